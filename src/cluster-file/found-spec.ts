@@ -41,8 +41,8 @@ export interface FoundPaths {
   readonly walDir: string | undefined;
   readonly state: string;
   readonly unit?: string | undefined;
-  /** Names in `data` of files that a start script keeps about the data. */
-  readonly notes?: readonly string[] | undefined;
+  /** The mount point of a container's volume with the data. */
+  readonly volume?: string | undefined;
   /** Only a static pod's, which a repair moves. No step can name another definition of the owner. */
   readonly manifest?: string | undefined;
 }
@@ -62,11 +62,15 @@ const releasedHost: HostSpec = {
   ports: "direct",
 };
 
-/** What Bitnami's scripts write into the data directory. It is true only of the data beside it. */
-export const bitnamiNotes: readonly string[] = ["member_id", "new_member_envs"];
+/** On a machine, a directory above the data is taken for the member's only if its name says so. */
+function directoriesUpFrom(directory: string, volume: string | undefined): string[] {
+  const parent = posix.dirname(directory);
+  const isOwn = volume === undefined ? posix.basename(parent).includes("etcd") : directory !== volume && parent !== "/";
+  return [directory, ...(isOwn ? directoriesUpFrom(parent, volume) : [])];
+}
 
 export function foundMember({ name, clientUrl, peerUrl }: MemberAddresses, paths: FoundPaths): MemberSpec {
-  const { data, walDir, state, unit = "etcd", manifest, notes = [] } = paths;
+  const { data, walDir, state, unit = "etcd", manifest, volume } = paths;
   const peer = endpointAt(peerUrl);
   return {
     name,
@@ -77,7 +81,8 @@ export function foundMember({ name, clientUrl, peerUrl }: MemberAddresses, paths
     unit,
     paths: {
       data,
-      dataEntries: ["member", ...notes],
+      dataEntries: ["member"],
+      noteDirectories: [posix.join(data, "member"), ...directoriesUpFrom(data, volume)],
       wal: walDir,
       walDir,
       certificates: posix.join(state, "certificates"),

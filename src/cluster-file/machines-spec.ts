@@ -1,6 +1,6 @@
 /** The spec of members that were found on machines, for the plans that repair them. */
 import type { Connection } from "./connection.js";
-import { bitnamiNotes, foundMember, specOfFound } from "./found-spec.js";
+import { foundMember, specOfFound } from "./found-spec.js";
 import type { MachineMember, Machines } from "./machines.js";
 import type { MemberSpec, ServiceSpec, Spec } from "./spec.js";
 
@@ -19,7 +19,4 @@ export const serviceOf = ({ place, user, group }: Pick<MachineMember, "place" | 
   memoryMax: undefined,
 });
 
-export function memberOnMachine(member: MachineMember): MemberSpec {
-  const isBitnami = member.place.container?.image?.includes("bitnami") === true;
-  return foundMember(member, { ...member, notes: isBitnami ? bitnamiNotes : [] });
-}
+export const memberOnMachine = (member: MachineMember): MemberSpec => foundMember(member, member);

@@ -1,5 +1,6 @@
 /** Members that were found on this machine, or on hosts that were named. No file describes them. Types only. */
 import type { MachinePlace } from "./place.js";
+import type { OwnersStart } from "./start-script.js";
 import type { FoundTrust } from "./workload.js";
 
 /** What names the hosts. */
@@ -41,6 +42,10 @@ export interface MachineMember extends MemberAddresses {
   /** Its host was named for ssh, and is the machine on which quorate runs. */
   readonly isOnThisMachine?: boolean | undefined;
   readonly manifest?: string | undefined;
+  /** As for a member in a container. */
+  readonly ownersStart?: (() => OwnersStart) | undefined;
+  /** Its settings are known only from its running process. */
+  readonly needsProcess?: true;
   /** Paths on its machine. */
   readonly data: string;
   readonly walDir: string | undefined;

@@ -10,8 +10,11 @@ import type { BackupSpec } from "./backup-spec.js";
 import type { Connection, Login } from "./connection.js";
 import type { DrillSpec } from "./drill.js";
 import type { Replacement } from "./replacements.js";
+import type { StartScript } from "./start-script.js";
 
 export interface Spec extends Connection {
+  /** By member. A survey adds them for members that were found. */
+  readonly startScripts?: Readonly<Record<string, StartScript>> | undefined;
   /** The ID of the platform that runs the members, unless that is quorate itself. */
   readonly platform?: string | undefined;
   /** Cluster name: letters, digits, dots and dashes. */
@@ -153,6 +156,8 @@ export interface PathsSpec {
   readonly data: string;
   /** Where `data` is somebody else's directory: the names in it that a repair moves. All others stay. */
   readonly dataEntries?: readonly string[] | undefined;
+  /** Where its owner's start script may keep notes. */
+  readonly noteDirectories?: readonly string[] | undefined;
   /** Folder for the write-ahead log, when it is outside `data`. For etcd only; moved and removed like `data`. */
   readonly wal: string | undefined;
   /** --wal-dir: the same folder as `wal`, or the folder `wal` in it. */

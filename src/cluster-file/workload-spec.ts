@@ -42,8 +42,8 @@ export function specOfWorkload(connection: Connection, workload: Workload, recor
 }
 
 /** One member, also of a workload that is only read. quorate's own files are on the volume, as nothing else lasts. */
-export function memberOf(member: WorkloadMember, { data, walDir, notes, volumes }: ContainerStorage): MemberSpec {
-  return foundMember(addressesOf(member), { data, walDir, notes, state: posix.join(volumes[0], ".quorate") });
+export function memberOf(member: WorkloadMember, { data, walDir, volumes: [volume] }: ContainerStorage): MemberSpec {
+  return foundMember(addressesOf(member), { data, walDir, volume, state: posix.join(volume, ".quorate") });
 }
 
 export const addressesOf = ({ name, client, peer }: WorkloadMember): MemberAddresses => ({

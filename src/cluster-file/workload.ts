@@ -2,6 +2,7 @@
 import type { ComposeProject } from "./compose-project.js";
 import type { Password } from "./login.js";
 import type { HostSpec } from "./spec.js";
+import type { OwnersStart } from "./start-script.js";
 
 export interface Workload {
   /** In a sentence, such as "StatefulSet shop/etcd". */
@@ -45,6 +46,8 @@ export interface WorkloadMember {
   readonly settingSources?: Readonly<Record<string, SettingSource>> | undefined;
   /** Reads a file by its path in the container. In a pod, only those of Secrets and ConfigMaps can be read. */
   readonly readFile?: ((path: string) => Promise<string | undefined>) | undefined;
+  /** Absent where etcd is started directly. It is a function, so that no variable is ever printed with the member. */
+  readonly ownersStart?: (() => OwnersStart) | undefined;
   readonly client: ContainerListener;
   readonly peer: ContainerListener;
   /** undefined unless all its data is on volumes that a helper can share. */
@@ -70,8 +73,6 @@ export interface ContainerListener {
 export interface ContainerStorage {
   readonly data: string;
   readonly walDir: string | undefined;
-  /** Names in `data` of files that a start script keeps about the data. */
-  readonly notes?: readonly string[];
   /** The mount points that have them, that of `data` first. */
   readonly volumes: readonly [string, ...string[]];
 }

@@ -1,6 +1,6 @@
 /** The last rehearsals in short, below the table of backups. */
 import type { LastRehearsals, Rehearsal } from "../adapters/records/rehearsal.js";
-import { obstacleText } from "../engine/diagnosis/advice/rehearsals.js";
+import { failureText, obstacleText } from "../engine/diagnosis/advice/rehearsals.js";
 import { shortSpan, signedLines } from "./backup-text.js";
 import type { TextLayout } from "./error-text.js";
 import { titleOf } from "./rehearsal-text.js";
@@ -25,6 +25,6 @@ export function lastRehearsalLines(
 /** What follows the name of the repair in a sentence. */
 export function outcomeText(rehearsal: Rehearsal): string {
   const { wouldWork, outageSeconds } = rehearsal;
-  if (!wouldWork) return `would not work: ${obstacleText(rehearsal)}`;
+  if (!wouldWork) return `${failureText(rehearsal)}: ${obstacleText(rehearsal)}`;
   return outageSeconds === undefined ? "would work" : `would work, with an outage of about ${outageSeconds} s`;
 }

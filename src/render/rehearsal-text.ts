@@ -31,8 +31,10 @@ export function rehearsalLines(rehearsal: Rehearsal, layout: TextLayout): string
   return blocks.flatMap((block, index) => (index === 0 ? block : ["", ...block]));
 }
 
-function verdictOf({ wouldWork, outageSeconds = 0, obstacles, repair }: Rehearsal): string {
+function verdictOf({ wouldWork, isInconclusive, outageSeconds = 0, obstacles, repair }: Rehearsal): string {
   const unchanged = "Nothing was changed.";
+  if (isInconclusive === true)
+    return `It is not fully tried: only a real start shows what the script does. ${unchanged}`;
   if (!wouldWork) return `It would not work: ${count(obstacles.length, "obstacle")}. ${unchanged}`;
   if (outageSeconds === 0) return `It would work, without an outage. ${unchanged}`;
   const outage =

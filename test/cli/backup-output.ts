@@ -40,6 +40,7 @@ export const rehearsal = {
   at: text,
   subject: text.optional(),
   wouldWork: flag,
+  isInconclusive: flag.optional(),
   outageSeconds: number.optional(),
   untried: z.array(text),
   obstacles: rehearsalProblems,

@@ -163,7 +163,6 @@ describe("a member", () => {
     expect(workload.members[0]?.storage).toEqual({
       data: "/bitnami/etcd/data",
       walDir: undefined,
-      notes: ["member_id", "new_member_envs"],
       volumes: ["/bitnami/etcd"],
     });
   });

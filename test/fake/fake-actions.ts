@@ -112,6 +112,8 @@ const actions: { readonly [K in HostAction["do"]]: Perform<K> } = {
   "replace-raft-snapshot": () => undefined,
   "exchange-data": exchangeData,
   "return-data": returnData,
+  "put-note": () => undefined,
+  "try-note": () => undefined,
   "own-data": () => undefined,
   "try-own-data": () => undefined,
   "try-exchange": () => undefined,

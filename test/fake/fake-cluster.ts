@@ -6,7 +6,7 @@ import { casIn, issuerIn } from "./fake-authority.js";
 import { fakeMemberAuth } from "./fake-auth.js";
 import type { FakeEtcd } from "./fake-etcd.js";
 import {
-  addLearner,
+  addMember,
   changeDowngrade,
   promoteMember,
   removeMember,
@@ -141,7 +141,8 @@ function fakeMember(clientUrl: string, { etcd, authority, now, alive }: Caller):
       const process = await voter();
       moveLeader(etcd.of(process), process, toMemberId, etcd);
     },
-    addLearner: (peerUrl) => change((asked) => addLearner(asked, peerUrl)),
+    addLearner: (peerUrl) => change((asked) => addMember(asked, peerUrl, true)),
+    addVoter: (peerUrl) => change((asked) => addMember(asked, peerUrl, false)),
     promoteMember: (id) => change((asked) => promoteMember(asked, id)),
     removeMember: (id) => change((asked) => removeMember(asked, id)),
     updateMember: (id, peerUrl) => change((asked) => updateMember(asked, id, peerUrl)),

@@ -26,7 +26,7 @@ export interface Asked {
   readonly lagOf: (process: FakeProcess) => number;
 }
 
-export function addLearner({ replica, process, now }: Asked, peerUrl: string): void {
+export function addMember({ replica, process, now }: Asked, peerUrl: string, isLearner: boolean): void {
   mustHaveQuorum(replica);
   const voters = votersOf(replica);
   const connected = connectedFor(replica, process, now);
@@ -39,7 +39,7 @@ export function addLearner({ replica, process, now }: Asked, peerUrl: string): v
   if (entries.some(({ learner }) => learner)) throw precondition("too many learner members in cluster");
   replica.index += 1;
   const id = memberIdOf([peerUrl], `added by entry ${replica.index} of ${replica.id}`);
-  replica.members.set(id, { id, name: "", peerUrl, clientUrl: undefined, learner: true });
+  replica.members.set(id, { id, name: "", peerUrl, clientUrl: undefined, learner: isLearner });
 }
 
 export function promoteMember({ replica, lagOf }: Asked, id: string): void {

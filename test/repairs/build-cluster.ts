@@ -9,6 +9,7 @@ import { insist, memberList, untilServing } from "../truth/catalogue/etcdctl.js"
 import { harms } from "../truth/catalogue/harms.js";
 import { placeOf, victimsOf, type RepairCase } from "./case.js";
 import { harmData } from "./harm-data.js";
+import { correctNotes, untilNoted } from "./notes.js";
 import { walDirectoryOf } from "./quirks.js";
 import { firstBootstrapOf, formerMember, foundersOf, initialClusterOf, lastBootstrapOf } from "./settings.js";
 import { peerUrlOf, rootPassword, type Bootstrap } from "./settings.js";
@@ -70,6 +71,7 @@ class Owner {
     await this.#add(member, through);
     await harmData(site, one, "emptied", [member]);
     await untilServing(site);
+    await untilNoted(site, one, [member]);
   }
 
   /** The restored cluster has another token, and so other IDs, than the settings give. */
@@ -85,6 +87,7 @@ class Owner {
       rmSync(scratch, { recursive: true });
     }
     await untilServing(site);
+    await correctNotes(site, this.one);
   }
 
   #restoreData(member: string, scratch: string): void {
@@ -113,6 +116,7 @@ class Owner {
   async #start(members: readonly string[]): Promise<void> {
     await this.define(members, (member) => firstBootstrapOf(this.one, member));
     for (const member of members) await insist(this.site, member, ["get", "/"]);
+    await untilNoted(this.site, this.one, members);
   }
 
   async #add(member: string, through: string): Promise<void> {

@@ -1,6 +1,7 @@
 /** A case of `npm run test:repairs` is one value for each trait, as plain JSON. */
 import { minorVersions } from "../support/etcd-binaries.js";
 import { fitsQuirk, quirks } from "./quirks.js";
+import { scripts } from "./start-scripts.js";
 
 /** The first value of each trait is the plainest one. */
 export const traitValues = {
@@ -25,6 +26,7 @@ export const traitValues = {
   /** An operator who names all hosts may still name one that is gone without a successor. */
   deadHost: ["named", "omitted"],
   quirk: quirks,
+  script: scripts,
 } as const;
 
 export type TraitName = keyof typeof traitValues;
@@ -35,6 +37,8 @@ export interface RepairCase extends Traits {
   readonly id: string;
   /** The cluster is filled to this size before its backup. */
   readonly megabytes?: number;
+  /** The repair has none of the records that a rehearsal leaves. */
+  readonly skipsRehearsal?: boolean;
 }
 
 export const places = ["units", "docker", "pods"] as const;
@@ -67,6 +71,8 @@ export const hostedOf = (traits: Traits): string[] =>
 /** Each rule is about etcd or its platform. What quorate cannot do is no reason to leave a case out. */
 const impossibilities: Readonly<Record<string, (traits: Traits) => boolean>> = {
   "the quirk does not fit the other traits": (traits) => !fitsQuirk(traits, traits.quirk),
+  "the script takes its data directory from a variable": ({ script, definition, quirk }) =>
+    script !== "none" && script !== "wrapper" && (definition !== "variables" || quirk === "default-directory"),
   "no host is left": ({ fault, victims }) => fault === "gone" && victims === "all",
   "a single member is all members": ({ members, victims }) => members === 1 && victims !== "all",
   "a majority of two is all members": ({ members, victims }) => members === 2 && victims === "majority",

@@ -30,10 +30,10 @@ export function labOfFile(place: PlaceName): () => RepairLab {
 export function fixedCases(place: PlaceName, cases: Readonly<Record<string, string>>): void {
   const lab = labOfFile(place);
   test.each(Object.entries(cases))("doctor's first command repairs %s", async (_title, traits) => {
-    const one = withTraits({ id: "plain", ...plainTraits }, traits);
+    const one = withTraits({ id: "plain", ...plainTraits, skipsRehearsal: !traits.includes("script=") }, traits);
     const transcript = new Transcript(join(project, ".cache", "repairs", "fixed", one.id));
     const site = await lab().open(one);
-    const { outcome } = await runCase(site, one, transcript).finally(() => site.remove());
-    expect(outcome, readFileSync(transcript.path, "utf8")).toBe("passed");
+    const { outcome, rehearsal = "would work" } = await runCase(site, one, transcript).finally(() => site.remove());
+    expect([rehearsal, outcome], readFileSync(transcript.path, "utf8")).toEqual(["would work", "passed"]);
   });
 }

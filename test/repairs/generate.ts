@@ -14,7 +14,7 @@ const traitsBy = (valueOf: (name: TraitName) => unknown): Traits =>
 export const plainTraits: Traits = traitsBy((name) => traitValues[name][0]);
 
 /** The matrix varies these traits. A new one would change the case of every ID, and a new quirk does not. */
-export const matrixTraits: readonly TraitName[] = traitNames.filter((name) => name !== "quirk");
+export const matrixTraits: readonly TraitName[] = traitNames.filter((name) => name !== "quirk" && name !== "script");
 
 const viewsOf = { units: ["ssh", "host"], docker: ["container"], pods: ["kube"] } as const;
 const mostAttempts = 200;
@@ -40,6 +40,7 @@ const choicesIn = (place: PlaceName): Choices => ({
   seenFrom: viewsOf[place],
   members: [1, 2, 3, 3, 3, 5],
   quirk: ["none"],
+  script: ["none"],
 });
 
 /** Of four seeds in a row, one is in pods and one in Docker. */
@@ -54,7 +55,22 @@ export function drawnCase(seed: number, place: PlaceName = placeOfSeed(seed)): R
   if (traits === undefined) throw new Error(`no possible case was found for ${id}`);
   const fitting = quirks.filter((quirk) => quirk !== "none" && fitsQuirk(traits, quirk));
   // Half of the drawn cases have a quirk.
-  return { id, ...traits, quirk: fitting[hashOf(`${id} quirk`) % (2 * fitting.length)] ?? "none" };
+  const one: RepairCase = { id, ...traits, quirk: fitting[hashOf(`${id} quirk`) % (2 * fitting.length)] ?? "none" };
+  return seed < firstSeedWithScripts ? one : withDrawnScript(one);
+}
+
+/** Earlier seeds keep the cases under which their evidence is recorded. */
+const firstSeedWithScripts = 400;
+
+/** Half of the cases have a script. */
+function withDrawnScript(one: RepairCase): RepairCase {
+  const [, ...kinds] = traitValues.script;
+  const script = kinds[hashOf(`${one.id} script`) % (2 * kinds.length)] ?? "none";
+  const candidates: RepairCase[] = [
+    { ...one, script },
+    { ...one, script, definition: "variables" },
+  ];
+  return candidates.find((candidate) => whyImpossible(candidate) === undefined) ?? one;
 }
 
 export function pairsOf(traits: Traits): string[] {

@@ -21,8 +21,17 @@ export type JudgedSite = WithEtcdctl & Pick<Site, "ownersFiles" | "restartAll">;
 const afterRepairMs = 15_000;
 const afterRestartMs = { units: 45_000, docker: 60_000, pods: 180_000 };
 
-export async function judgeRepair(site: JudgedSite, one: RepairCase, expected: Expected): Promise<Complaint> {
-  const complaint = (await judgeMembers(site, one, expected.keys, afterRepairMs)) ?? (await judgeFiles(site, expected));
+/** @param judgeMore runs once all members serve, and before their restart */
+export async function judgeRepair(
+  site: JudgedSite,
+  one: RepairCase,
+  expected: Expected,
+  judgeMore?: () => Promise<Complaint>,
+): Promise<Complaint> {
+  const complaint =
+    (await judgeMembers(site, one, expected.keys, afterRepairMs)) ??
+    (await judgeFiles(site, expected)) ??
+    (await judgeMore?.());
   if (complaint !== undefined) return complaint;
   const through = hostedOf(one).at(-1) ?? "";
   const keys = { ...(await readKeys(site, through, afterRepairMs)), "/repaired": "yes" };

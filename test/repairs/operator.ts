@@ -3,7 +3,7 @@ import { copyFileSync, existsSync, renameSync, rmSync, writeFileSync } from "nod
 import { join } from "node:path";
 import type { Ended } from "../lab/execute.js";
 import { hasLostHosts, stepsToFirstCommand, type DoctorAnswer } from "./advice.js";
-import { placeOf, victimsOf, type RepairCase } from "./case.js";
+import { placeOf, quorumOf, survivorsOf, victimsOf, type RepairCase } from "./case.js";
 import type { Complaint } from "./judge.js";
 import { rootPassword } from "./settings.js";
 import type { Shell } from "./site.js";
@@ -27,6 +27,7 @@ function complaintAbout(verb: string | undefined, ended: Ended): Complaint {
 export class Operator {
   /** The repairs that were run and the answer that was given, in their order. */
   readonly acts: string[] = [];
+  rehearsal: "would work" | "not fully tried" | "would not work" | undefined;
   hasRunRepair = false;
   /** A command that was killed at its time limit may have left processes in the lab. */
   hasKilledCommand = false;
@@ -41,6 +42,20 @@ export class Operator {
 
   async backUp(): Promise<Complaint> {
     return complaintAbout("backup", await this.#run(["backup", ...this.shell.target()]));
+  }
+
+  /** Rehearses the repair that the case's fault will need, with the hosts that it will need. */
+  async rehearse(): Promise<void> {
+    const { one, shell } = this;
+    const survivors = survivorsOf(one);
+    const isOfOne = survivors.length >= quorumOf(one);
+    const ofAll = survivors[0] === undefined ? ["restore"] : ["recover", "--from", survivors[0]];
+    const repair = isOfOne ? ["rebuild", ...victimsOf(one)] : ofAll;
+    const isOnItsHost = one.members === 1 || (isOfOne && one.fault !== "gone");
+    const target = (isOnItsHost ? undefined : shell.everyHost?.()) ?? shell.target();
+    const { code, stdout } = await this.#run([...repair, "--rehearse", ...target]);
+    const otherwise = stdout.includes("It is not fully tried") ? "not fully tried" : "would not work";
+    this.rehearsal = code === 0 ? "would work" : otherwise;
   }
 
   /** @param isWhole tells whether a command that reports success has left nothing to ask about */

@@ -13,7 +13,7 @@ export interface Result extends Verdict {
   readonly directory: string;
 }
 
-export const isPass = ({ outcome }: Verdict): boolean => outcome === "passed" || outcome === "healed";
+export const isPass = ({ outcome }: Verdict): boolean => outcome !== "failed" && outcome !== "error";
 
 export function readResults(path: string): Result[] {
   const lines = existsSync(path) ? readFileSync(path, "utf8").split("\n").filter(Boolean) : [];
@@ -24,8 +24,15 @@ export const latestResults = (results: readonly Result[]): Result[] => [
   ...new Map(results.map((result) => [result.case.id, result])).values(),
 ];
 
-export function resultLine({ outcome, case: one, seconds, acts, complaint }: Result): string {
-  const parts = [`${outcome.padEnd(6)} ${one.id}`, `${seconds} s`, describeTraits(one), acts.join(" > "), complaint];
+export function resultLine({ outcome, case: one, seconds, rehearsal, acts, complaint }: Result): string {
+  const parts = [
+    `${outcome.padEnd(6)} ${one.id}`,
+    `${seconds} s`,
+    describeTraits(one),
+    rehearsal,
+    acts.join(" > "),
+    complaint,
+  ];
   return parts.filter(Boolean).join(" | ");
 }
 
@@ -34,10 +41,16 @@ export function summaryLines(results: readonly Result[]): string[] {
   const latest = latestResults(results);
   const first = latestResults(results.filter(({ outcome }) => outcome !== "error").toReversed());
   const count = (outcome: Verdict["outcome"]): number => latest.filter((result) => result.outcome === outcome).length;
+  const promises = first.filter(({ rehearsal, outcome }) => rehearsal === "would work" && outcome === "failed");
+  const alarms = first.filter(
+    ({ rehearsal = "would work", outcome }) => rehearsal !== "would work" && outcome === "passed",
+  );
   return [
     ...latest.filter((result) => !isPass(result)).map(({ outcome, directory }) => `${outcome}: ${directory}`),
     `cases: ${latest.length}; repaired: ${count("passed")}; healed by themselves: ${count("healed")}`,
-    `failed: ${count("failed")}; errors of the generator: ${count("error")}`,
+    `stopped by a script, as foreseen: ${count("foreseen")}; failed: ${count("failed")}; errors of the generator: ${count("error")}`,
     `passed at the first attempt: ${first.filter(isPass).length} of ${first.length}`,
+    `rehearsals that passed before a failed repair: ${promises.length}`,
+    `rehearsals that did not pass before a repair that worked: ${alarms.length}`,
   ];
 }

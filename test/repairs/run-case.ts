@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { buildCluster } from "./build-cluster.js";
 import type { RepairCase } from "./case.js";
 import { judgeMembers, judgeRepair, type Complaint } from "./judge.js";
+import { judgeNotes } from "./notes.js";
 import { Operator } from "./operator.js";
 import type { Site } from "./site.js";
 import { stageFault } from "./stage-fault.js";
@@ -11,8 +12,12 @@ import type { Transcript } from "./transcript.js";
 import { mustKeepLateWrites, writeAfterBackup, writeBeforeBackup } from "./writes.js";
 
 export interface Verdict {
-  /** A `healed` cluster needed no command. An `error` is the generator's, and says nothing about quorate. */
-  readonly outcome: "passed" | "healed" | "failed" | "error";
+  /**
+   * A `healed` cluster needed no command. In a `foreseen` case, a script has stopped the repair, as the rehearsal warned.
+   * An `error` is the generator's, and says nothing about quorate.
+   */
+  readonly outcome: "passed" | "healed" | "foreseen" | "failed" | "error";
+  readonly rehearsal?: Operator["rehearsal"];
   readonly complaint?: Complaint;
 }
 
@@ -32,13 +37,14 @@ export async function runCase(site: Site, one: RepairCase, transcript: Transcrip
   transcript.note(`${verdict.outcome} ${verdict.complaint ?? ""}`);
   for (const member of site.members)
     writeFileSync(join(transcript.directory, `${member}.log`), await site.logOf(member).catch(String));
-  return { ...verdict, acts: operator.acts, isLabSpoiled: operator.hasKilledCommand };
+  return { ...verdict, rehearsal: operator.rehearsal, acts: operator.acts, isLabSpoiled: operator.hasKilledCommand };
 }
 
 async function tryRepair(site: Site, one: RepairCase, operator: Operator, transcript: Transcript): Promise<Verdict> {
   await buildCluster(site, one);
   const backedUp = await writeBeforeBackup(site, one);
   const ofBackup = await operator.backUp();
+  if (one.skipsRehearsal !== true) await operator.rehearse();
   const latest = await writeAfterBackup(site, one, backedUp);
   transcript.note("The fault is staged.");
   await stageFault(site, one);
@@ -50,7 +56,9 @@ async function tryRepair(site: Site, one: RepairCase, operator: Operator, transc
   else ofRepair = await operator.repair(isWhole);
   // The cluster may also have healed while doctor examined it.
   if (ofRepair === undefined || (mayHeal && !operator.hasRunRepair && (await isWhole())))
-    ofRepair = await judgeRepair(site, one, expected);
+    ofRepair = await judgeRepair(site, one, expected, () => judgeNotes(site, one));
+  const isForeseen = operator.rehearsal === "not fully tried" && ofRepair?.includes("E_LIST_CHANGED") === true;
+  if (isForeseen && ofBackup === undefined) return { outcome: "foreseen", complaint: ofRepair };
   const complaint = [ofBackup, ofRepair].filter(Boolean).join("; ");
   if (complaint !== "") return { outcome: "failed", complaint };
   return { outcome: operator.hasRunRepair ? "passed" : "healed" };

@@ -16,7 +16,7 @@ import { methodOf } from "./transport/method.js";
 
 type Changes =
   | ("addLearner" | "promoteMember" | "removeMember" | "updateMember" | "moveLeader" | "downgrade" | "disarm")
-  | ("defragment" | "hashKv" | "compact" | "isCompacted" | "snapshot" | "storedMembers");
+  | ("addVoter" | "defragment" | "hashKv" | "compact" | "isCompacted" | "snapshot" | "storedMembers");
 
 const idOf = (hex: string): bigint => BigInt(`0x${hex}`);
 
@@ -46,6 +46,7 @@ export function memberChanges(caller: Caller): Pick<Member, Changes> {
   return {
     addLearner: async (peerUrl, deadline) =>
       void (await cluster(memberAdd, { peerURLs: [peerUrl], isLearner: true }, deadline)),
+    addVoter: async (peerUrl, deadline) => void (await cluster(memberAdd, { peerURLs: [peerUrl] }, deadline)),
     promoteMember: async (memberId, deadline) => void (await cluster(memberPromote, { ID: idOf(memberId) }, deadline)),
     removeMember: async (memberId, deadline) => void (await cluster(memberRemove, { ID: idOf(memberId) }, deadline)),
     updateMember: async (memberId, peerUrl, deadline) =>

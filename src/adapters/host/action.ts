@@ -115,6 +115,10 @@ export type HostAction =
   | (Owner & DataDirectory & { readonly do: "exchange-data"; readonly staged: string; readonly aside: string })
   /** Fail where "exchange-data" or "move-aside" would. It uses files in `scratch`, and leaves none. */
   | (Owner & DataDirectory & { readonly do: "try-exchange"; readonly scratch: string })
+  /** Write a start script's note with this ID, or only create it for "". Without a text, it is removed. */
+  | { readonly do: "put-note"; readonly path: string; readonly text?: string | undefined }
+  /** Fail where "put-note" would. It leaves no file. */
+  | { readonly do: "try-note"; readonly path: string }
   /** As root, give the directory and etcd's entries in it to `user` (UID or UID:GID). It is created if need be. */
   | (DataDirectory & { readonly do: "own-data"; readonly user: string })
   /** Fail where "own-data" would. It leaves no file. */

@@ -9,7 +9,7 @@ import type { QuorateError } from "../../base/errors/errors.js";
 import type { MachinePlace } from "../../cluster-file/place.js";
 import type { ServiceSpec } from "../../cluster-file/spec.js";
 import type { DataDirectory, HostAction, Route } from "./action.js";
-import type { DataAge, StopEffect } from "./in-place.js";
+import type { BesideData, DataAge, StopEffect } from "./in-place.js";
 import type { NodeFact } from "./node.js";
 import type { DataUser, EtcdStart, ProcessFact, UnitFact } from "./process-facts.js";
 
@@ -77,6 +77,7 @@ export interface HostQuestion {
   readonly data: string;
   /** As `dataEntries` of a member's paths. */
   readonly dataEntries?: readonly string[] | undefined;
+  readonly noteDirectories?: readonly string[] | undefined;
   readonly wal: string | undefined;
   /** Folders whose earlier content may have been moved aside, to a path beside them; only `data` by default. */
   readonly folders?: readonly string[];
@@ -145,6 +146,8 @@ export interface Reachable {
   readonly dataOwners?: readonly string[];
   /** In a container: one of etcd's files that is another user's, so that etcd's may not read and write it. */
   readonly deniedPath?: string | undefined;
+  /** Only for a question with `noteDirectories`. */
+  readonly besideData?: BesideData | undefined;
   /** The owner of the data directory, as numbers; only for a question that names a program. */
   readonly dataIds?: { readonly user: string; readonly group: string };
   /** When `member` was created, in milliseconds since the epoch; absent where the file system does not tell. */

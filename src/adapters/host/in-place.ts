@@ -37,3 +37,11 @@ export type StopEffect =
   | { readonly kind: "removing-hook" }
   /** The StatefulSet has a newer template, and replaces its pods as soon as they are ready. */
   | { readonly kind: "rollout"; readonly set: string; readonly namespace: string };
+
+/** What lies in the directories in which a start script may keep notes. */
+export interface BesideData {
+  /** By directory. One that is missing or too large has no entry. */
+  readonly names: Readonly<Record<string, readonly string[]>>;
+  /** The files that are empty or hold only one number, by path. */
+  readonly texts: Readonly<Record<string, string>>;
+}

@@ -4,6 +4,7 @@ import { makeRecordsFolder, swapFile, syncFolder } from "../../base/files/durabl
 import { ifThere } from "../../base/files/if-there.js";
 import { readRecordFile, refuseNewerRecord } from "../../base/files/record-file.js";
 import { recordText, type RecordKind, type StoredRecord } from "../../base/files/record-format.js";
+import type { ScriptNote } from "../../cluster-file/start-script.js";
 import type { Formed, Ledger, SavedSnapshot } from "./ledger.js";
 import { digestBytes, endsWithDigest } from "../../base/files/snapshot-digest.js";
 import { processRuns } from "../../base/files/process-runs.js";
@@ -18,6 +19,7 @@ const forgotten: readonly RecordKind[] = [
   "unexpected.json",
   "drills.json",
   "rehearsals.json",
+  "notes.json",
   "users.json",
   "replacements.json",
   "paused.json",
@@ -43,6 +45,15 @@ export function openLedger(stateDir: string): Ledger {
     recordPlaces: (places) => write("places.json", places),
     unexpectedMembers: async () => listIn(read("unexpected.json")),
     recordUnexpectedMembers: (members) => write("unexpected.json", members),
+    async scriptNotes() {
+      const entries = listIn<{ member: string; notes: ScriptNote[] }>(read("notes.json"));
+      return Object.fromEntries(entries.map(({ member, notes }) => [member, notes]));
+    },
+    recordScriptNotes: (byMember) =>
+      write(
+        "notes.json",
+        Object.entries(byMember).map(([member, notes]) => ({ member, notes })),
+      ),
     snapshots: () => savedIn(file("snapshots")),
     async saveSnapshot(label, stream) {
       await makeRecordsFolder(stateDir);

@@ -1,4 +1,5 @@
 import type { MemberSpec, ListedMember } from "../../cluster-file/spec.js";
+import type { NotesByMember } from "../../cluster-file/start-script.js";
 import type { DrillReport } from "./drill-report.js";
 
 /** The operator's durable records of one cluster: its ID, version and members, and the journal of every run. */
@@ -18,6 +19,9 @@ export interface Ledger {
   /** Members of the last known member list whose hosts neither the cluster file nor the records name. */
   unexpectedMembers(): Promise<readonly ListedMember[]>;
   recordUnexpectedMembers(members: readonly ListedMember[]): Promise<void>;
+  /** The notes of start scripts that were last seen beside each member's data. */
+  scriptNotes?(): Promise<NotesByMember>;
+  recordScriptNotes?(notes: NotesByMember): Promise<void>;
   /** Saved snapshots of the database, oldest first. */
   snapshots(): Promise<readonly SavedSnapshot[]>;
   /**

@@ -12,6 +12,8 @@ export interface Rehearsal {
   readonly at: string;
   /** True exactly when there is no obstacle. */
   readonly wouldWork: boolean;
+  /** It is not fully tried: each obstacle is something that a start script may or may not do. */
+  readonly isInconclusive?: true | undefined;
   /** Seconds in which the cluster would accept no write; undefined when it would not work. */
   readonly outageSeconds: number | undefined;
   readonly obstacles: readonly RehearsalProblem[];

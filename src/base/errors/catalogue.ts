@@ -240,6 +240,8 @@ export const catalogue = define({
   E_RESTORE_CHECK: { title: "the members do not have the restored data", ...step(byHand`run ${quorate("restore")} to check again, or repeat the command that began it, with --anew`) },
   E_RESTORE_TRIAL: { title: "the restored cluster would not work on this host", next: "correct the cause, and run the same command again; no member was stopped" },
   E_JOIN_TRIAL: { title: "the member could not join on this host", next: "correct what its log shows, or set initial-advertise-peer-urls on every member" },
+  E_START_SCRIPT: { title: "a start script may interfere with the repair", next: "let the script leave the member list and the data alone when the member has data, or try the repair on a copy of your set-up" },
+  E_LIST_CHANGED: { title: "something else has changed the member list during the repair", ...step(byHand`keep the start script or the operator that adds members from doing so, and run ${quorate("doctor")}`) },
   E_RESTORE_UNDO: { title: "there is no restore that can be undone", ...step(byHand`see ${quorate("status")}; ${quorate("restore")} continues an unfinished restore`) },
   E_RESTORE_USED: { title: "clients may have used the restored cluster", next: "restart these clients after the restore is undone" },
   E_OLD_MEMBER: { title: "a member of the old cluster cannot be stopped", next: "stop that etcd, and run the same command again" },

@@ -14,6 +14,7 @@ export const recordFormats = {
   "unexpected.json": 1,
   "drills.json": 1,
   "rehearsals.json": 1,
+  "notes.json": 1,
   "users.json": 2,
   "cas.json": 1,
   "peer-names.json": 1,

@@ -4,7 +4,7 @@ import { quoted, type Problem, type YamlPath } from "../problem.js";
 import type { Candidate } from "../resolve/resolve.js";
 import { systemFolders, tidy, type MemberSpec, type PathsSpec } from "../spec.js";
 
-type Key = Exclude<keyof PathsSpec, "dataEntries" | "walDir" | "links" | "caCopy">;
+type Key = Exclude<keyof PathsSpec, "dataEntries" | "noteDirectories" | "walDir" | "links" | "caCopy">;
 const keys: readonly Key[] = ["data", "wal", "certificates", "binaries", "unit", "state"];
 
 export function paths(candidate: Candidate): (Problem | undefined)[] {

@@ -12,13 +12,14 @@ import { formatQuorum, observedQuorum } from "../observe/quorum.js";
 import type { Deviation } from "../conformance/deviation.js";
 import type { Expectation } from "../conformance/expectation.js";
 import { goals } from "../plan/goals/goals.js";
-import { refused, type Plan } from "../plan/plan.js";
+import { isRepair, refused, type Plan } from "../plan/plan.js";
 import { endpointKeeper } from "./endpoint-keeper.js";
 import type { Emit, Failure, Listener, Outcome } from "./events.js";
 import { causeNow } from "./explain-failure.js";
 import { hostKeeper } from "./host-keeper.js";
 import { Journal } from "./journal.js";
 import type { Keeper, RunLock } from "./keeper.js";
+import { ListWatch } from "./list-watch.js";
 import { holderOf } from "./lock.js";
 import { observeFinally } from "./final-observation.js";
 import { confirm, performStage, type StageContext } from "./perform-stage.js";
@@ -71,6 +72,9 @@ const keeperOf = (run: AnyRun): Keeper =>
 
 const isOnHosts = (run: AnyRun): run is ApplyOptions => hasHosts(run);
 
+const listWatchOf = (run: AnyRun): ListWatch | undefined =>
+  isOnHosts(run) && isRepair(run.plan.goal) ? new ListWatch(run.plan.clusterId, run.spec.startScripts) : undefined;
+
 export type Ending = Pick<Report, "outcome" | "failure">;
 
 export type StagesResult = Pick<Report, "outcome" | "failure" | "stagesDone">;
@@ -120,6 +124,7 @@ export async function apply(options: AnyRun): Promise<Report> {
       formed,
       saved: plan.before.saved,
       emit,
+      list: listWatchOf(options),
     });
     const stages = (): Promise<StagesResult> =>
       runStages(
@@ -190,6 +195,7 @@ async function runStages(
   const quorumNow = async (): Promise<string | undefined> => {
     if (unconfirmed.length > 0) return undefined;
     await stageContext.watcher.observeCluster();
+    stageContext.watcher.list?.demandUnchanged();
     // The wait that saw the loss may have ended before it looked again.
     reportRestoredQuorum(stageContext);
     return formatQuorum(observedQuorum(stageContext.watcher.facts()));

@@ -226,6 +226,7 @@ async function performStep(one: Begun, stageContext: StageContext, prefetched: P
   if (prefetched === undefined) emitStarted(one, stageContext);
   const journalled = hasHosts(stageContext) ? sendJournal(step, stageContext) : undefined;
   if (startsProcess(step)) stageContext.watcher.expectStart(step.member);
+  stageContext.watcher.list?.expect(step);
   const acted = runStep(step, doingOf(one, stageContext), prefetched?.get(one));
   // The member may have just failed. That is a failed step, not an internal error of quorate.
   const failed = failsAs("E_CHANGE_REFUSED", "the request to etcd failed", step.member);

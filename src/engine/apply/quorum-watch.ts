@@ -28,6 +28,8 @@ export interface RunContext {
 export interface Waiting extends RunContext {
   /** Whether the cluster has a quorum before and after the plan. If so, losing it ends a wait. */
   readonly keepsQuorum: boolean;
+  /** Replaces the step's own timeout. */
+  readonly limitMs?: number;
 }
 
 interface Missing {
@@ -66,9 +68,10 @@ export class QuorumWatch {
     this.#lookedAt = context.world.clock.elapsed();
   }
 
-  /** @throws QuorateError E_NO_QUORUM when the quorum has been lost for `timeout` milliseconds */
+  /** @throws QuorateError E_NO_QUORUM when the quorum has been lost for `timeout` milliseconds; E_LIST_CHANGED */
   async look(): Promise<void> {
     const { world, watcher, keepsQuorum: isKept } = this.#context;
+    watcher.list?.demandUnchanged();
     const now = world.clock.elapsed();
     if (!isKept || now - this.#lookedAt < pause) return;
     this.#lookedAt = now;

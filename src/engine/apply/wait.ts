@@ -37,7 +37,7 @@ export async function waitForGuard(step: Step, before: Facts, waiting: Waiting):
   let searchedAt = started;
   const quorumWatch = new QuorumWatch(step.member, waiting);
   const timeout = kind.process === "restarts" ? watcher.connectTimeout : (kind.guardTimeoutMs ?? kind.timeoutMs);
-  while (refusal !== undefined && world.clock.elapsed() - started < timeout) {
+  while (refusal !== undefined && world.clock.elapsed() - started < (waiting.limitMs ?? timeout)) {
     for (const source of kind.guardedBy ?? []) {
       if (source === "host") {
         if (world.clock.elapsed() - hostSeenAt < hostPause) continue;
@@ -96,7 +96,7 @@ export async function waitForEffect(
     unprobedSince = lacksOnlyProbe(step, watcher.facts()) ? (unprobedSince ?? now) : undefined;
     if (unprobedSince !== undefined && now - unprobedSince >= unprobedMs)
       return "etcd runs, but its peer port does not answer this machine; it is checked once a quorum runs";
-    if (now - started > timeoutMs) throw await noEffect(step, watcher, now - started);
+    if (now - started > (waiting.limitMs ?? timeoutMs)) throw await noEffect(step, watcher, now - started);
     const network = open.filter((source) => source !== "host");
     const around = network.includes("cluster");
     await Promise.all(

@@ -17,6 +17,7 @@ import { everyone, everyPlace } from "../../cluster-file/spec.js";
 import type { FactSource } from "../steps/step.js";
 import { hasHosts, type HostSite, type Site } from "../../world/upkeep-world.js";
 import type { Emit } from "./events.js";
+import type { ListWatch } from "./list-watch.js";
 import { dialTimeoutOf, Restarts } from "./restarts.js";
 import { StreamLogs } from "./stream-logs.js";
 import type { Formed } from "../../adapters/records/ledger.js";
@@ -59,10 +60,13 @@ interface WatcherContext extends Site {
   readonly formed: Formed | undefined;
   readonly saved: readonly string[];
   readonly emit?: Emit;
+  /** Only for a repair. */
+  readonly list?: ListWatch | undefined;
 }
 
 export class Watcher {
   readonly spec: Connection;
+  readonly list: ListWatch | undefined;
   /** A lost quorum was reported and has not been restored yet. */
   quorumLost = false;
   /** Milliseconds for a member to be connected after its first answer. */
@@ -83,6 +87,7 @@ export class Watcher {
 
   constructor(context: WatcherContext) {
     this.spec = context.spec;
+    this.list = context.list;
     const hosts: HostSite | undefined = hasHosts(context) ? context : undefined;
     this.#hosts = hosts;
     const dialTimeout = hosts === undefined ? 0 : dialTimeoutOf(hosts.spec, context.observation.hosts);
@@ -170,6 +175,7 @@ export class Watcher {
       return last ?? observeEndpoint(this.#world.cluster.member(client.url), observationDeadline);
     });
     const observation = await withPublished(this.spec, this.#world, { ...this.#observation, etcd });
+    this.list?.see(observation.etcd);
     // Hosts may have been observed in the meantime.
     this.#observation = { ...this.#observation, etcd: keepLinks(observation.etcd, this.#observation.etcd) };
     this.#facts = undefined;

@@ -4,7 +4,7 @@ import { tidy, type MemberSpec } from "../../cluster-file/spec.js";
 import { byText } from "./by-text.js";
 import { configurationFlags } from "./configuration-file.js";
 import { configurationFileOf, flagsInForce, knownFlags, unknown, type Command, type Flags } from "./flags.js";
-import { startInScript } from "./start-script.js";
+import { startBehindScript } from "./start-script.js";
 import { imageVersionIn, isMounted, staticPodOf, withHostPaths } from "./static-pod.js";
 import { commandOfRunScript, commandOfUnit, configIn, withoutLauncher } from "./unit-command.js";
 
@@ -68,9 +68,9 @@ const flagsInConfiguration = byText(configurationFlags);
 
 function startBy(start: Command & Partial<EtcdStart>): MemberStart {
   const words = withoutLauncher(start);
-  const [program = "", option = "", script = ""] = words;
+  const [program = "", option = ""] = words;
   const isScript = /(^|\/)(ba|da)?sh$/.test(program) && /^-[a-z]*c$/.test(option);
-  const command = isScript ? startInScript(script, start.environment) : { arguments: words };
+  const command = isScript ? startBehindScript({ ...start, arguments: words }) : { arguments: words };
   const flags = flagsOfStart({ ...start, ...command });
   const isKnown = flags !== undefined && Object.values(flags).every(({ value }) => !value.includes(unknown));
   return {

@@ -102,6 +102,7 @@ export function questionAbout(
     releases: [],
     data: paths.data,
     ...(paths.dataEntries && { dataEntries: paths.dataEntries }),
+    ...(paths.noteDirectories && { noteDirectories: paths.noteDirectories }),
     wal: paths.walDir,
     folders: dataFolders(member),
     state: paths.state,

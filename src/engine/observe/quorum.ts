@@ -123,3 +123,9 @@ export function formatQuorum({ voters, needed, live, spare, connected, uncertain
   if (unseen !== undefined) return `${counted}, ${unseen} not seen, ${Math.max(0, spare)} known to spare`;
   return spare < 0 ? `${counted}, ${needed} needed` : `${counted}, ${needed} needed, ${spare} to spare`;
 }
+
+/** Whether the quorum holds with one more voter, which does not run yet. */
+export function canAddVoter(facts: Facts): boolean {
+  const { live, voters } = quorum(facts);
+  return live >= quorumOf(voters + 1);
+}

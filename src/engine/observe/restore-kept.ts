@@ -25,6 +25,8 @@ export interface Kept {
   readonly owners: readonly OwnedPath[];
   /** The unit, the member marker, the record of a recovery, and the certificates without their keys. */
   readonly files: readonly KeptFile[];
+  /** The notes of its owner's start script. One without a text did not exist. */
+  readonly notes?: readonly Pick<KeptFile, "path" | "text">[] | undefined;
   /** The link to the set of certificates that was in use. */
   readonly live?: { readonly path: string; readonly target: string } | undefined;
   /** Drop-ins of an adopted unit that were still in force. */

@@ -95,6 +95,8 @@ async function readMember(situation: Situation, world: World, member: MemberSpec
     isStopped,
     mends: situation.mends,
   });
+  if (situation.isSupposed === true && found.damage?.kind === "torn-wal")
+    return { ...known, ...found, damage: undefined };
   const listed = found.log && membersOf({ ...found, name, id: known.id ?? "", log: found.log });
   if (isSuspect && (isOfOtherCluster || listed?.length === 1) && beganEmpty(observation, name, identityOf(found.store)))
     return damaged("founded-anew", keptAside);

@@ -37,6 +37,8 @@ export interface Situation {
   readonly usualBump: bigint;
   /** Read databases that have lost pages too. */
   readonly mends?: true;
+  /** A rehearsal supposes the loss, so the survivor's WAL is still being written. */
+  readonly isSupposed?: true;
   /** A member knows a leader. */
   readonly hasQuorum: boolean;
 }

@@ -117,11 +117,14 @@ export function wreckWithoutQuorum(
     return { name, seat, state: survivor.damage === undefined ? "other-history" : stateOf(survivor.damage) };
   });
   const [best] = candidates;
+  // A single member has no peer to lose, so a rehearsal supposes that it does not start on its own files.
+  const isSupposedOfOne = situation.isSupposed === true && voters.length === 1;
   return {
     members,
     hasQuorum: false,
     bestCopy: best && { name: best.name, mostRevision: Number(mostRevisionOf(best)) },
-    isRestartUnsafe: isDecided(situation) || whyNoRestart(situation, candidates, voters) !== undefined,
+    isRestartUnsafe:
+      isSupposedOfOne || isDecided(situation) || whyNoRestart(situation, candidates, voters) !== undefined,
   };
 }
 

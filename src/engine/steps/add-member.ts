@@ -1,11 +1,13 @@
 import { withMember } from "../observe/facts.js";
-import { quorum } from "../observe/quorum.js";
+import { canAddVoter, quorum } from "../observe/quorum.js";
 import { callDeadline, changeCluster, entryAt, waitUntilListed } from "./ask-cluster.js";
 import type { StepBase, StepKind } from "./step.js";
 
 /** Add a member to the cluster as a learner, which does not count for the quorum until it is promoted. */
 export interface AddMember extends StepBase<"add-member"> {
   readonly peerUrl: string;
+  /** It votes at once. That is for a member whose start script would spoil a learner's entry. */
+  readonly asVoter?: true;
 }
 
 export const addMember: StepKind<AddMember> = {
@@ -14,24 +16,30 @@ export const addMember: StepKind<AddMember> = {
   actsOn: "cluster",
   guardedBy: ["cluster"],
   timeoutMs: 30_000,
-  title: (step) => `add it to the cluster as a learner, at ${step.peerUrl}`,
+  title: (step) => `add it to the cluster as a ${step.asVoter === true ? "voter" : "learner"}, at ${step.peerUrl}`,
   guard(step, now) {
     if (now.members[step.member]?.listed !== "absent") return undefined;
     if (quorum(now).spare < 0)
       return { code: "E_NO_QUORUM", message: "the cluster has no quorum, so it cannot add a member" };
+    if (step.asVoter === true && !canAddVoter(now))
+      return { code: "E_NO_QUORUM", message: "with one more voter, the members that serve would be no quorum" };
     const learner = Object.entries(now.members).find(([, other]) => other.learner);
     if (learner === undefined) return undefined;
     return { code: "E_LEARNER_WAITS", message: `${learner[0]} is still a learner, and etcd allows one at a time` };
   },
   effect(step, now) {
     if (now.members[step.member]?.listed !== "absent") return now;
-    return withMember(now, step.member, { listed: "unstarted", listedPeerUrl: step.peerUrl, learner: true });
+    return withMember(now, step.member, {
+      listed: "unstarted",
+      listedPeerUrl: step.peerUrl,
+      learner: step.asVoter !== true,
+    });
   },
   async run(step, context) {
     await changeCluster(
       context,
       async () => (await entryAt(context, step.peerUrl)) !== undefined,
-      (leader) => leader.addLearner(step.peerUrl, callDeadline),
+      (leader) => leader[step.asVoter === true ? "addVoter" : "addLearner"](step.peerUrl, callDeadline),
     );
     await waitUntilListed(context, step.peerUrl);
   },

@@ -23,9 +23,9 @@ interface NewEntry extends Joining {
   readonly source: Member;
 }
 
-/** With an empty WAL this member would not find the leader, and its program cannot run with other flags either. */
+/** An empty WAL would not do: the member's script looks for a database, or it has no other way to find the leader. */
 export function joinsOnSnapshot(spec: Spec, hostOf: StepContext["hostOf"], name: string): boolean {
-  if (misleadingContainers(spec, name).length > 0) return true;
+  if (misleadingContainers(spec, name).length > 0 || spec.startScripts?.[name]?.needsDatabase === true) return true;
   return hasUnadvertisedPeers(spec, hostOf, name) && ownersProgramOf(spec, memberNamed(spec, name)) === undefined;
 }
 

@@ -1,10 +1,11 @@
 import { withMember } from "../observe/facts.js";
 import { isHealthy } from "../observe/quorum.js";
 import { callDeadline, changeCluster, entryAt } from "./ask-cluster.js";
+import { putNotes, titleWithNotes, type WithNotes } from "./put-notes.js";
 import type { StepBase, StepKind } from "./step.js";
 
 /** Promote a learner to a voter, once it has caught up with the other members. */
-export interface PromoteMember extends StepBase<"promote-member"> {
+export interface PromoteMember extends StepBase<"promote-member">, WithNotes {
   readonly peerUrl: string;
 }
 
@@ -15,7 +16,7 @@ export const promoteMember: StepKind<PromoteMember> = {
   guardedBy: ["cluster"],
   // The larger the database, the longer a learner takes to catch up.
   timeoutMs: 3_600_000,
-  title: () => "promote it to a voter once it has caught up",
+  title: (step) => titleWithNotes(step, "promote it to a voter once it has caught up"),
   guard(step, now) {
     const member = now.members[step.member];
     if (member !== undefined && isHealthy(member)) return undefined;
@@ -26,13 +27,15 @@ export const promoteMember: StepKind<PromoteMember> = {
   // The guard has waited until the member has caught up and is connected.
   effect: (step, now) =>
     withMember(now, step.member, { learner: false, serving: "yes", caughtUp: "yes", connected: "yes" }),
-  run: (step, context) =>
-    changeCluster(
+  async run(step, context) {
+    if (step.notes !== undefined) await putNotes(step, context);
+    await changeCluster(
       context,
       async () => (await entryAt(context, step.peerUrl))?.isLearner === false,
       async (leader) => {
         const entry = await entryAt(context, step.peerUrl);
         if (entry !== undefined) await leader.promoteMember(entry.id, callDeadline);
       },
-    ),
+    );
+  },
 };

@@ -58,7 +58,7 @@ function presentState(
   member: MemberSpec,
   host: Reachable,
   { owner, group }: Owner,
-): Pick<Kept, "data" | "owners" | "files" | "live" | "dropIns"> {
+): Pick<Kept, "data" | "owners" | "files" | "notes" | "live" | "dropIns"> {
   const { unit, state } = member.paths;
   const fileAt = (path: string, text = host.texts[path]): KeptFile => {
     const stat = host.stats[path];
@@ -84,6 +84,7 @@ function presentState(
       fileAt(recoveryPath(member)),
       ...certificates,
     ],
+    notes: spec.startScripts?.[member.name]?.notes.map(({ path }) => ({ path, text: host.besideData?.texts[path] })),
     live: target === undefined ? undefined : { path: live, target },
     dropIns: isAsAdopted ? (readMarker(host.marker)?.adopted?.dropIns ?? []) : [],
   };

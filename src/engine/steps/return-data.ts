@@ -50,6 +50,7 @@ export const returnData: StepKind<ReturnData> = {
       ...returningActions(kept),
       ...(kept.live === undefined ? [] : [{ do: "link" as const, ...kept.live }]),
       ...kept.files.map(putOrRemove),
+      ...(kept.notes ?? []).map(({ path, text }): HostAction => ({ do: "put-note", path, text })),
       ...bringBack(paths.unit, kept.dropIns),
       { do: "reload-units" },
       // An adopted member may have its unit in another folder of systemd.

@@ -1,11 +1,12 @@
 import { canServe, runningQuorum } from "../observe/quorum.js";
 import { withMember, type MemberFacts } from "../observe/facts.js";
 import { giveFirstLog } from "./first-log.js";
+import { putNotes, titleWithNotes, type WithNotes } from "./put-notes.js";
 import { putText, type TextFile } from "./put-text.js";
 import type { StepBase, StepKind } from "./step.js";
 
 /** Start the member's process. It serves only when a quorum of voters runs, so no step waits for readiness. */
-export interface StartMember extends StepBase<"start-member"> {
+export interface StartMember extends StepBase<"start-member">, WithNotes {
   readonly unit: string;
   /** Digest of the configuration that the process will report. */
   readonly config: string;
@@ -29,7 +30,7 @@ export const startMember: StepKind<StartMember> = {
   timeoutMs: 90_000,
   confirmLater: true,
   initialDelayMs: ({ together }) => (together === true ? 150 : 0),
-  title: (step) => (step.bootstrap === undefined ? "start etcd" : "start etcd for the first time"),
+  title: (step) => titleWithNotes(step, step.bootstrap === undefined ? "start etcd" : "start etcd for the first time"),
   guard(step, now) {
     const member = now.members[step.member];
     if (member?.data === "foreign")
@@ -57,6 +58,7 @@ export const startMember: StepKind<StartMember> = {
   async run(step, context) {
     const { member, unit, bootstrap, joinsByLog = false } = step;
     if (joinsByLog) await giveFirstLog(member, context);
+    if (step.notes !== undefined) await putNotes(step, context);
     const settings = joinsByLog || bootstrap === undefined ? [] : [putText({ ...bootstrap, mode: "0644" })];
     await context.world.host(member).act([...settings, { do: "start", unit }]);
   },

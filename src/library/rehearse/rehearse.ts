@@ -45,6 +45,7 @@ export async function rehearse(context: Context, options: RehearseOptions = {}):
     subject,
     at: new Date().toISOString(),
     wouldWork: obstacles.length === 0,
+    ...(obstacles.length > 0 && obstacles.every(isDoubt) && { isInconclusive: true }),
     outageSeconds: obstacles.length === 0 ? outageSeconds : undefined,
     obstacles: obstacles.map(stored),
     warnings: problems.filter((problem) => !isObstacle(problem)).map(stored),
@@ -78,7 +79,10 @@ function rehearseChosen(context: Context, options: RehearseOptions): Promise<Reh
 }
 
 /** A recovery goes ahead although a member has no room to join, and then does not finish. */
-const isObstacle = ({ severity, code }: Problem): boolean => severity !== "warn" || code === "E_NO_SPACE";
+const isObstacle = (problem: Problem): boolean =>
+  problem.severity !== "warn" || problem.code === "E_NO_SPACE" || isDoubt(problem);
+
+const isDoubt = ({ severity, code }: Problem): boolean => severity === "warn" && code === "E_START_SCRIPT";
 
 const stored = ({ code, member, message, found, next = catalogue[code].next }: Problem): RehearsalProblem => ({
   code,

@@ -2,20 +2,30 @@
 import { supervisorOf } from "../../adapters/host/places/supervisors.js";
 import { byHand, quorate } from "../../base/errors/advice.js";
 import { inWorkFolder } from "../../base/files/work-folder.js";
+import type { MemberList } from "../../cluster-file/member-list.js";
 import type { Spec } from "../../cluster-file/spec.js";
+import { wasFound } from "../../cluster-file/target.js";
+import { settingOf } from "../../engine/observe/member-start.js";
+import { reachableHost } from "../../engine/observe/observation.js";
 import { refuse, type Problem } from "../../engine/plan/plan.js";
 import type { RecoveryOptions } from "../../engine/recovery/situation.js";
 import { adviceFor } from "../../platforms/of-cluster.js";
+import type { Survey } from "../../use-cases/change/survey.js";
+import { listInLastBackup } from "../../use-cases/found/last-backup.js";
 import { planRecovery } from "../../use-cases/recover/recover.js";
 import { joinTrials } from "../../use-cases/rehearse/stage-join.js";
 import { stagingTrials } from "../../use-cases/rehearse/stage-plan.js";
 import { joinedResults, noTrials, runTrials, type TrialResults } from "../../use-cases/rehearse/trial.js";
+import { lossTrials } from "../../use-cases/rehearse/try-loss.js";
+import { waitTrials } from "../../use-cases/rehearse/try-waits.js";
 import { demandNoUnfinishedRepair } from "../../use-cases/rehearse/unfinished-repair.js";
 import { withLock } from "../../use-cases/rehearse/with-lock.js";
 import { hasHosts } from "../../world/upkeep-world.js";
+import type { World } from "../../world/world.js";
 import { demandNotAborted, prepare } from "../change/change.js";
 import type { Prepared } from "../change/prepared.js";
 import type { Context } from "../context.js";
+import { earlierLists } from "../found/records.js";
 import { inPhase, progressOf, type JobOptions } from "../job.js";
 import { restore, type RestoreOptions } from "../restore/restore.js";
 import { prepareRebuild } from "../upkeep/rebuild.js";
@@ -101,16 +111,27 @@ async function stage(context: Context, prepared: Prepared, options: JobOptions):
   demandNotAborted(options);
   const { world } = prepared.site;
   const progress = progressOf(options) ?? (() => undefined);
+  const planned = { surveyed, plan };
+  const asked = await runTrials([
+    ...lossTrials(planned, await storedLists(surveyed, world)),
+    ...waitTrials(planned, world),
+  ]);
   const staged = await inPhase(options, "transfer", () =>
     withLock(surveyed, world, context.command, async () => {
       await demandNoUnfinishedRepair(surveyed, world);
       return inWorkFolder((folder) =>
-        runTrials([...stagingTrials({ surveyed, plan }, world, progress), ...joinTrials(surveyed, world, folder)]),
+        runTrials([...stagingTrials(planned, world, progress), ...joinTrials(surveyed, world, folder)]),
       );
     }),
   );
   demandNotAborted(options);
-  const trials = joinedResults(prepared.trials ?? noTrials, staged);
+  const trials = [prepared.trials ?? noTrials, asked, staged].reduce(joinedResults);
   const start = "the start of the members on the new data, with their own settings and scripts: no member is stopped";
   return { problems, trials: { ...trials, untried: [...trials.untried, start] } };
+}
+
+async function storedLists({ spec, observation }: Survey, world: World): Promise<MemberList[]> {
+  if (!wasFound(spec)) return [];
+  const written = spec.members.map((one) => settingOf(one, reachableHost(observation, one.name), "initial-cluster"));
+  return [...(await listInLastBackup(spec, world)), ...(await earlierLists(spec.stateDir, written))];
 }

@@ -17,6 +17,8 @@ export interface RehearsalState {
   /** The backup, the survivor, or the member that would be rebuilt. */
   readonly subject?: string | undefined;
   readonly wouldWork: boolean;
+  /** It is not fully tried: each obstacle is something that a start script may or may not do. */
+  readonly isInconclusive?: true | undefined;
   /** The expected time without writes; absent when it would not work. */
   readonly outageMs?: number | undefined;
   /** The obstacles, which have the severity "refuse", and then the warnings. */

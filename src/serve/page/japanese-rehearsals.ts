@@ -9,6 +9,7 @@ export const rehearsalWords = {
   Recovery: "クォーラムの復旧",
   Rebuild: "メンバーの再構築",
   "would work": "成功の見込み",
+  "not fully tried": "一部未確認",
   "would not work": "失敗の見込み",
   "Rehearsed with": "対象",
   "Expected outage": "予想停止時間",

@@ -5,6 +5,7 @@ import type { Alarm, ListedMember, MemberListing, MemberStatus } from "../../ada
 import type { ConfigurationFault } from "../../engine/observe/configuration-file.js";
 import type { Flags } from "../../engine/observe/flags.js";
 import type { Target } from "./target.js";
+import type { UnitScripts } from "./unit-scripts.js";
 
 /** What starts etcd on the host. */
 export type Supervisor =
@@ -55,6 +56,9 @@ export interface Reading {
   readonly binary: string | undefined;
   /** `flags` may lack some: a script in its container sets them, or they name what the host does not have. */
   readonly lacksFlags?: boolean;
+  readonly scripts?: UnitScripts | undefined;
+  /** Its unit does not show how etcd is started, so only a running process has the flags. */
+  readonly needsProcess?: boolean;
   /** Only for a unit that runs one. `binary` is then undefined. */
   readonly container?: UnitContainer;
 }

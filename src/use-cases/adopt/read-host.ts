@@ -163,12 +163,12 @@ function realPathsIn({ disks, stats }: Reachable): Record<string, string> {
   return Object.fromEntries(entries);
 }
 
-function questionsFor({ flags, sources }: Reading, more: readonly string[]): Partial<HostQuestion> {
+function questionsFor({ flags, sources, scripts }: Reading, more: readonly string[]): Partial<HostQuestion> {
   const paths = (names: readonly string[]): string[] => [...new Set(names.flatMap((name) => absolute(flags, name)))];
   const [data, wal] = [dataFolderOf(flags), walFolderOf(flags)];
   const folders = [data, wal].filter((path) => path !== undefined);
   return {
-    texts: [...sources.filter(plain), ...more],
+    texts: [...new Set([...sources, ...(scripts?.paths ?? []), ...more])].filter(plain),
     certificates: paths(certificateFlags),
     stats: [...paths([...certificateFlags, ...keyFlags]), ...folders.filter(plain)],
     ...(data !== undefined && plain(data) && { data }),

@@ -10,6 +10,7 @@ import { filesOf, sectionOf, type UnitSupervisor } from "./stopped-unit.js";
 import { podOf, withoutInnerFolders } from "./containers/container-flags.js";
 import type { InUnit } from "./containers/in-unit.js";
 import { isProxy } from "../../cluster-file/runs-etcd.js";
+import { scriptsOfUnit } from "./unit-scripts.js";
 
 /** Contents of the host's text files, by path. */
 type Texts = Readonly<Record<string, string>>;
@@ -44,6 +45,8 @@ export function readingOf({ supervisor, process }: Chosen, texts: Texts, inUnit?
     variables: written?.variables ?? {},
     sources: [...new Set([...(written?.sources ?? []), ...configuration.map(inside)])],
     binary: process?.executable || written?.binary,
+    ...(written?.scripts && { scripts: written.scripts }),
+    ...(written?.needsProcess === true && { needsProcess: true }),
     ...(isStopped && written?.lacksFlags === true && { lacksFlags: true }),
   };
 }
@@ -87,7 +90,7 @@ function withDataDir(flags: Flags, folder: string | undefined): Flags {
     : { ...flags, "data-dir": { value: posix.join(folder, path), source } };
 }
 
-interface Written {
+interface Written extends Pick<Reading, "scripts" | "needsProcess"> {
   readonly flags: Flags | undefined;
   readonly unset: readonly string[];
   readonly sources: readonly string[];
@@ -105,7 +108,10 @@ function unitReading(unit: UnitSupervisor, texts: Texts, isStopped: boolean): Wr
   const files = filesOf(unit);
   const section = sectionOf(unit, texts, isStopped);
   const asWritten = startedBy(section, (path) => texts[path]);
-  const started = isStopped ? { ...asWritten, arguments: withoutShell(asWritten) } : asWritten;
+  const scripts = scriptsOfUnit(section, texts);
+  const direct = withoutShell(asWritten);
+  const whenStopped = direct[0]?.endsWith("etcd") === true ? { arguments: direct } : scripts?.etcd;
+  const started = isStopped ? { ...asWritten, ...whenStopped } : asWritten;
   const [binary] = started.arguments;
   const readable =
     files.every((path) => texts[path] !== undefined) &&
@@ -113,11 +119,15 @@ function unitReading(unit: UnitSupervisor, texts: Texts, isStopped: boolean): Wr
     !isProxy(started.arguments);
   const folder = section["WorkingDirectory"]?.at(-1)?.replace(/^-/, "") ?? "/";
   return {
-    flags: readable ? inForce(started.arguments, started.environment, texts) : undefined,
+    flags: readable ? knownFlags(inForce(started.arguments, started.environment, texts)) : undefined,
+    scripts,
+    needsProcess: whenStopped === undefined,
     binary: readable ? binary : undefined,
     folder: readable && folder.startsWith("/") ? folder : undefined,
     unset: started.unset,
-    variables: Object.fromEntries(Object.entries(started.environment).filter(([name]) => !started.used.includes(name))),
+    variables: Object.fromEntries(
+      Object.entries(asWritten.environment).filter(([name]) => !started.used.includes(name)),
+    ),
     sources: [...files, ...environmentFilesOf(section)],
     configuration: configurationFileOf(started.arguments, started.environment),
   };

@@ -8,7 +8,6 @@ import type { Connection } from "../../cluster-file/connection.js";
 import type { Diagnosis } from "../../engine/recovery/diagnosis.js";
 import type { Formed } from "../../adapters/records/ledger.js";
 import { wasFound } from "../../cluster-file/target.js";
-import { QuorateError } from "../../base/errors/errors.js";
 import { platformKeeps } from "../../platforms/of-cluster.js";
 import { laterRun, laterRunProblem, type LaterRun } from "./later-run.js";
 import { factsOf, plannedClusterId } from "../../engine/observe/facts-of.js";
@@ -37,11 +36,12 @@ import { resultOf, type Restoration } from "../../engine/plan/restoration.js";
 import { withFormer, withPlaces } from "../../cluster-file/former-members.js";
 import { formedOnVolumes, podsIn, savedManifest } from "./survey-pods.js";
 import { rememberTrust } from "./remember-trust.js";
+import { withStartScripts } from "./survey-scripts.js";
+import { firstArch, versionInUnits, versionNamed } from "./survey-version.js";
 import { findUpgradePath, type UpgradePath } from "./upgrade.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import type { World } from "../../world/world.js";
 import { withUsualRemedies } from "./usual-remedies.js";
-import { startOf } from "../../engine/observe/member-start.js";
 
 export interface Survey<C extends Connection = Spec> {
   /**
@@ -148,7 +148,11 @@ export async function survey(fileSpec: Spec, world: World, goal: Goal = "running
   const more = versions.some((one) => !first.includes(one)) && mayHoldReleases(spec, observation);
   const latest = more ? await observe(spec, world, versions) : observation;
   const etcd = { ...spec.etcd, settings: pods?.settings ?? spec.etcd.settings };
-  const present = { ...spec, etcd, presentConfigs: presentConfigs(spec, latest) };
+  const present = {
+    ...(await withStartScripts(spec, world, latest)),
+    etcd,
+    presentConfigs: presentConfigs(spec, latest),
+  };
   return {
     spec: withUnexpected(clears ? withVacated(present, factsOf(spec, latest, versions, formed)) : present, latest),
     observation: latest,
@@ -171,18 +175,6 @@ const withUnexpected = (spec: Spec, observation: Observation): Spec =>
     ? spec
     : { ...spec, unexpected: [...readListing(spec, observation).unexpectedMembers.values()] };
 
-/**
- * The newest version that the units of members with data start. The records may be older: they get the version only at
- * the end of a run in which everything succeeded.
- */
-function versionInUnits(spec: Spec, observation: Observation, formed: Formed | undefined): string | undefined {
-  const facts = factsOf(spec, observation, [], formed);
-  if (facts.formed === "no") return undefined;
-  const started = spec.members.filter(({ name }) => facts.members[name]?.data === "ours");
-  const starts = started.map((member) => startOf(member, reachableHost(observation, member.name)));
-  return oldestFirst(starts.flatMap((start) => start?.version ?? [])).at(-1);
-}
-
 /** A host may still hold files of a former member that has no facts, so such a member becomes a place. */
 function withVacated(spec: Spec, { members }: Facts): Spec {
   const isMember = ({ name }: MemberSpec): boolean => members[name] !== undefined;
@@ -193,28 +185,6 @@ function withVacated(spec: Spec, { members }: Facts): Spec {
 /** Whether a host has a folder for binaries. Without one, no host is observed again for its releases. */
 const mayHoldReleases = (spec: Spec, observation: Observation): boolean =>
   spec.members.some(({ name, paths }) => reachableHost(observation, name)?.stats[paths.binaries] !== undefined);
-
-interface VersionChoice {
-  readonly version: string;
-  /** Where the version comes from, in words. */
-  readonly source: string;
-  readonly warnings: readonly string[];
-}
-
-/**
- * Without a version in the cluster file, a running cluster keeps its version, whatever was chosen for it earlier.
- * Members that run different versions are the result of an interrupted run. They go to the newest of these versions,
- * since a downgrade has to be enabled in etcd and is done only on request.
- */
-const versionNamed = (version: string | undefined, source: string): VersionChoice | undefined =>
-  version === undefined ? undefined : { version, source, warnings: [] };
-
-function firstArch(observation: Observation): string {
-  for (const host of Object.values(observation.hosts)) if (host.reach === "reachable") return host.arch;
-  const failure = Object.values(observation.hosts).find((host) => host.reach === "unreachable");
-  if (failure?.reach === "unreachable") throw failure.error;
-  throw new QuorateError("E_HOST_UNREACHABLE", "no host can be reached");
-}
 
 /** Whether members read a CRL, from the operator's records unless the cluster file sets it. */
 const withRevocation = (spec: Spec, { revokes }: Observation): Spec => ({

@@ -39,6 +39,7 @@ export function placementOf(search: FoundMember, machine: HostSpec, version?: st
   const walDir = ofWal === `${data}/member/wal` ? undefined : ofWal;
   const fault = layoutFaultOf(found, data, walDir);
   if (fault !== undefined) return obstacle(fault);
+  const start = found.scripts?.start;
   const member: MachineMember = {
     name: valueOf(found.flags, "name") ?? "default",
     clientUrl,
@@ -48,6 +49,8 @@ export function placementOf(search: FoundMember, machine: HostSpec, version?: st
     walDir,
     state: `${stateRoot}/repairs@${runner.unit ?? runner.platform}`,
     ...ownerOf(search, data),
+    ...(start && { ownersStart: () => start }),
+    ...(found.needsProcess === true && { needsProcess: true }),
   };
   return { kind: "placed", member };
 }

@@ -9,13 +9,13 @@ import { isTransient, refused, type Plan } from "../../engine/plan/plan.js";
 import { diagnose } from "../../engine/recovery/diagnose.js";
 import type { Diagnosed, Diagnosis } from "../../engine/recovery/diagnosis.js";
 import { versionOf, type RecoveryOptions } from "../../engine/recovery/situation.js";
-import { supposeLoss } from "../../engine/recovery/suppose-loss.js";
 import type { World } from "../../world/world.js";
 import { planComparing } from "../change/compare-before-adding.js";
 import { explainRefusal } from "../change/explain-refusal.js";
 import { surveyDatabase } from "../change/survey-database.js";
 import { survey, type PlanOptions, type Survey } from "../change/survey.js";
 import { situationOf } from "./situation-of.js";
+import { supposeLoss } from "./suppose-loss.js";
 
 export interface PlannedRecovery extends Diagnosed {
   readonly surveyed: Survey;
@@ -68,7 +68,7 @@ async function planOnce(found: Survey, world: World, options: PlanningOptions): 
   const { spec, facts } = situation;
   const real = await explainRefusal(await diagnose(situation, world), spec, world);
   const isSupposed = options.supposesLoss === true && real.diagnosis.case === "healthy";
-  const { diagnosis: plain, survivors } = isSupposed ? await supposeLoss(situation, world, real.survivors) : real;
+  const { diagnosis: plain, survivors } = isSupposed ? await supposeLoss(found, world, options, real.survivors) : real;
   const diagnosis = withFolders(plain, found);
   const { members, record } = diagnosis;
   const by = async (surveyed: Survey, planning: PlanOptions): Promise<PlannedRecovery> => ({

@@ -14,6 +14,7 @@ import { runTrials, type Trial, type TrialResults } from "./trial.js";
 import { firstStartTrial } from "./try-first-start.js";
 import { peerUrlTrials } from "./try-peer-urls.js";
 import { peerTrials } from "./try-peers.js";
+import { scriptTrials } from "./try-scripts.js";
 import { withLock } from "./with-lock.js";
 
 /**
@@ -42,6 +43,7 @@ export function tryPlan(
     ...membersWith(movesData).map((member) => exchangeTrial(member, planned, world)),
     ...(isOwners ? membersWith(switchesProcess).map((member) => stopTrial(member, world)) : []),
     ...firstStarts,
+    ...scriptTrials(planned, world),
     ...(plan.goal === "drilled" ? [] : peerUrlTrials(surveyed)),
     ...peerTrials(planned, world),
   ];

@@ -3,7 +3,6 @@ import { posix } from "node:path";
 import { QuorateError } from "../../base/errors/errors.js";
 import { addressIn, isAnyAddress } from "../../cluster-file/any-address.js";
 import { initialPeerUrl, isQualifiedFormOf } from "../../cluster-file/flags/listed-peer-url.js";
-import { bitnamiNotes } from "../../cluster-file/found-spec.js";
 import { tidy } from "../../cluster-file/spec.js";
 import type { ContainerListener, ContainerStorage, WorkloadMember } from "../../cluster-file/workload.js";
 import { containerName } from "./clusters.js";
@@ -24,6 +23,7 @@ export function membersOf(starts: readonly ContainerStart[]): WorkloadMember[] {
       settings,
       hasAllSettings,
       settingSources,
+      ownersStart: start.ownersStart,
       readFile: (path) => found.readFile(path),
       client: listenerOf(start, others, "client", new URL(peer.urls[0]).hostname),
       peer,
@@ -92,7 +92,7 @@ function listedUrlOf(
   return written === undefined || isQualifiedFormOf(entry, written) ? entry : written;
 }
 
-function storageOf({ found, settings, hasAllSettings, isBitnami }: ContainerStart): ContainerStorage | undefined {
+function storageOf({ found, settings, hasAllSettings }: ContainerStart): ContainerStorage | undefined {
   const written = settings["data-dir"] ?? (hasAllSettings ? `${settings["name"] ?? "default"}.etcd` : undefined);
   if (written === undefined) return undefined;
   const absolute = (path: string): string => posix.resolve(found.workingDirectory, path);
@@ -107,7 +107,6 @@ function storageOf({ found, settings, hasAllSettings, isBitnami }: ContainerStar
   return {
     data,
     walDir,
-    ...(isBitnami && { notes: bitnamiNotes }),
     volumes: ofWal === ofData ? [ofData] : [ofData, ofWal],
   };
 }

@@ -1,18 +1,20 @@
 /** How a container starts etcd: by its command, its variables, its configuration file, or else its log. */
 import { posix } from "node:path";
 import type { FoundContainer } from "../../adapters/host/host.js";
+import type { OwnersStart } from "../../cluster-file/start-script.js";
 import type { WorkloadMember } from "../../cluster-file/workload.js";
 import { digestLines } from "../../engine/diagnosis/evidence/log/digest/digest-lines.js";
 import { configurationFlags } from "../../engine/observe/configuration-file.js";
 import {
   commandLineFlags,
   environmentFlags,
-  type Flags,
   flagsInForce,
   knownFlags,
+  type Command,
+  type Flags,
 } from "../../engine/observe/flags.js";
 import { settingsOf, type Settings } from "../doctor/hosts/settings.js";
-import { startBehindScript } from "../../engine/observe/start-script.js";
+import { readScripts, startBehindScript } from "../../engine/observe/start-script.js";
 import { versionOfImage } from "../../base/versions/image.js";
 
 export interface ContainerStart {
@@ -24,6 +26,7 @@ export interface ContainerStart {
   /** As in `WorkloadMember`. */
   readonly loggedVersion?: string | undefined;
   readonly settingSources?: WorkloadMember["settingSources"];
+  readonly ownersStart?: WorkloadMember["ownersStart"];
   /** It may have passwords. */
   readonly environment: Readonly<Record<string, string>>;
 }
@@ -36,9 +39,9 @@ export async function readStart(found: FoundContainer): Promise<ContainerStart> 
   const isBitnami = /bitnami/.test(found.image) || ["BITNAMI_DEBUG", "BITNAMI_APP_NAME"].some((n) => n in environment);
   const [program = "etcd", ...args] = found.command[0]?.startsWith("-") ? ["etcd", ...found.command] : found.command;
   const isDirect = posix.basename(program) === "etcd" && (!isBitnami || found.command.length > 0);
-  const written = isDirect
-    ? { ...environmentFlags(environment), ...commandLineFlags(args) }
-    : flagsBehindScript(found, environment);
+  const start = isDirect ? undefined : await readOwnersStart(found, environment, isBitnami);
+  const written =
+    start === undefined ? { ...environmentFlags(environment), ...commandLineFlags(args) } : flagsBehindScript(start);
   const file = written["config-file"]?.value;
   const ofFile = file === undefined ? undefined : configurationFlags((await found.readFile(file)) ?? "");
   const hasAllSettings = isDirect && (file === undefined || ofFile !== undefined);
@@ -50,7 +53,8 @@ export async function readStart(found: FoundContainer): Promise<ContainerStart> 
   const settings = { ...known, ...(lacksSettings && log?.settings) };
   const loggedVersion = lacksVersion ? log?.version : undefined;
   const settingSources = sourcesOf(ofFile ?? written);
-  return { found, settings, hasAllSettings, settingSources, isBitnami, loggedVersion, environment };
+  const ownersStart = start && ((): OwnersStart => start);
+  return { found, settings, hasAllSettings, settingSources, isBitnami, loggedVersion, ownersStart, environment };
 }
 
 const sourcesOf = (flags: Flags): WorkloadMember["settingSources"] =>
@@ -60,7 +64,24 @@ const sourcesOf = (flags: Flags): WorkloadMember["settingSources"] =>
     ),
   );
 
-function flagsBehindScript({ command, hostname }: FoundContainer, environment: ContainerStart["environment"]): Flags {
-  const start = startBehindScript({ arguments: command, environment: { HOSTNAME: hostname, ...environment } });
+type ScriptedStart = OwnersStart & { readonly commands: readonly [Command] };
+
+async function readOwnersStart(
+  found: FoundContainer,
+  environment: ContainerStart["environment"],
+  isKnown: boolean,
+): Promise<ScriptedStart> {
+  const commands = [{ arguments: found.command, environment: { HOSTNAME: found.hostname, ...environment } }] as const;
+  if (isKnown) return { commands, scripts: new Map(), isKnown };
+  const readIn = (directory: string, word: string): Promise<string | undefined> =>
+    found.readFile(posix.resolve(directory, word));
+  // Images keep a script that is named without a directory on their PATH.
+  const read = async (word: string): Promise<string | undefined> =>
+    (await readIn(found.workingDirectory, word)) ?? (word.includes("/") ? undefined : readIn("/usr/local/bin", word));
+  return { commands, scripts: await readScripts(commands, read) };
+}
+
+function flagsBehindScript({ commands: [command], scripts }: ScriptedStart): Flags {
+  const start = startBehindScript(command, scripts);
   return knownFlags(flagsInForce(start.arguments, start.environment, () => undefined));
 }

@@ -1,9 +1,10 @@
 /** This is the Compose file that the owner of a case writes. Pure. */
 import { stringify } from "yaml";
-import { etcdImage } from "../../lab/images.js";
 import type { Traits } from "../case.js";
 import { asFlags, asVariables } from "../definitions.js";
 import { hasAuthority, type Layout, type Settings } from "../settings.js";
+import { scriptPath } from "../start-scripts.js";
+import { imageOf } from "./image.js";
 
 const subnet = "172.30.0";
 const configPath = "/etc/etcd/etcd.yaml";
@@ -34,14 +35,15 @@ function serviceOf(traits: Traits, member: string, settings: Settings): object {
   const args = { variables: [], flags: asFlags(settings), file: [`--config-file=${configPath}`] };
   return {
     container_name: member,
-    image: etcdImage(traits.version).name,
+    image: imageOf(traits).name,
     restart: "always",
-    command: ["/usr/local/bin/etcd", ...args[definition]],
+    command: [...(traits.script === "none" ? ["/usr/local/bin/etcd"] : ["sh", scriptPath]), ...args[definition]],
     environment: definition === "variables" ? asVariables(settings) : undefined,
     networks: { default: { ipv4_address: layout.addressOf(member) } },
     volumes: [
       `${member}:${layout.dataDirectory}`,
       ...(definition === "file" ? [`./${member}.yaml:${configPath}:ro`] : []),
+      ...(traits.script === "none" ? [] : [`./${member}.sh:${scriptPath}:ro`]),
       ...(hasAuthority(traits) ? [`./tls:${layout.tlsDirectory}:ro`] : []),
     ],
   };

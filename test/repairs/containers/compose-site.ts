@@ -9,6 +9,7 @@ import type { CertificatesFor } from "../certificates.js";
 import { asConfigFile } from "../definitions.js";
 import { certificateNamesOf, settingsOf, type Bootstrap, type Layout, type Settings } from "../settings.js";
 import type { Shell, Site } from "../site.js";
+import { scriptOf } from "../start-scripts.js";
 import { composeFile, composeLayout } from "./compose-file.js";
 import { etcdctlOn } from "./etcdctl.js";
 import { shellWithDocker } from "./shells.js";
@@ -51,6 +52,7 @@ export class ComposeSite implements Site {
       this.#defined.set(member, settings);
       this.#hosted.add(member);
       if (this.one.definition === "file") write(`${member}.yaml`, asConfigFile(settings));
+      if (this.one.script !== "none") write(`${member}.sh`, scriptOf(this.one, this.layout, member));
     }
     write("compose.yaml", composeFile(this.one, this.#defined));
     await this.#recreate(members);

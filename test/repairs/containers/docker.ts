@@ -3,12 +3,13 @@ import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { createDockerLab } from "../../lab/by-docker.js";
 import { must } from "../../lab/execute.js";
-import { etcdImage, imageLoader } from "../../lab/images.js";
+import { imageLoader } from "../../lab/images.js";
 import { etcdFolder } from "../../support/etcd-binaries.js";
 import { createCertificates } from "../certificates.js";
 import { packageParts } from "../copy-build.js";
 import type { CreateRepairLab } from "../site.js";
 import { ComposeSite } from "./compose-site.js";
+import { imageOf } from "./image.js";
 import { buildOnHost } from "./shells.js";
 
 export const createDockerRepairLab: CreateRepairLab = async (build) => {
@@ -20,7 +21,7 @@ export const createDockerRepairLab: CreateRepairLab = async (build) => {
   const certificatesFor = createCertificates(lab.folder);
   return {
     async open(one) {
-      await load(etcdImage(one.version));
+      await load(imageOf(one));
       await must(["cp", "-rLuT", etcdFolder(one.version), join(programs, one.version)]);
       return new ComposeSite(host, one, certificatesFor);
     },

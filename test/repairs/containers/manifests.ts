@@ -1,8 +1,9 @@
 /** These are the Kubernetes objects that the owner of a case applies. Pure. */
-import { etcdImage } from "../../lab/images.js";
 import { membersOf, type Traits } from "../case.js";
 import { asFlags, asVariables } from "../definitions.js";
 import { hasAuthority, settingsOf, type Bootstrap, type Layout } from "../settings.js";
+import { scriptOf } from "../start-scripts.js";
+import { imageOf } from "./image.js";
 
 const labels = { app: "etcd" };
 const service = "kv";
@@ -81,8 +82,9 @@ function containerOf(traits: Traits, layout: Layout, bootstrap: Bootstrap): obje
   const variables = traits.definition === "variables" ? asVariables(settings) : {};
   return {
     name: "etcd",
-    image: etcdImage(traits.version).name,
-    command: ["/usr/local/bin/etcd"],
+    image: imageOf(traits).name,
+    command:
+      traits.script === "none" ? ["/usr/local/bin/etcd"] : ["sh", "-c", scriptOf(traits, layout, "$(POD_NAME)"), "sh"],
     args: traits.definition === "flags" ? asFlags(settings) : [],
     env: [
       { name: "POD_NAME", valueFrom: { fieldRef: { fieldPath: "metadata.name" } } },

@@ -1,8 +1,8 @@
 /** All jobs of a run share one Kubernetes node, on which each case has a namespace. */
 import { createPodsLab, type PodsLab } from "../../lab/by-pods.js";
-import { etcdImage } from "../../lab/images.js";
 import { createCertificates } from "../certificates.js";
 import type { CreateRepairLab } from "../site.js";
+import { imageOf } from "./image.js";
 import { PodsSite } from "./pods-site.js";
 
 interface SharedNode {
@@ -25,7 +25,7 @@ export const createPodsRepairLab: CreateRepairLab = async (build) => {
     async open(one) {
       own.cases += 1;
       site = new PodsSite(node, own.cases === 1 ? "shop" : `shop${own.cases}`, one, build, certificatesFor);
-      await node.load(etcdImage(one.version));
+      await node.load(imageOf(one));
       await site.prepare();
       return site;
     },

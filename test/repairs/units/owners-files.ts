@@ -3,6 +3,7 @@ import type { Traits } from "../case.js";
 import { asConfigFile, asFlags, asVariables } from "../definitions.js";
 import type { Quirk } from "../quirks.js";
 import type { Settings } from "../settings.js";
+import { scriptPath } from "../start-scripts.js";
 
 const configFile = "/etc/etcd/etcd.yml";
 const variablesFile = "/etc/etcd/etcd.env";
@@ -26,7 +27,7 @@ const linesOf = (values: Settings): string =>
 function unitOf(traits: Traits, settings: Settings): string {
   const { definition, quirk } = traits;
   const args = { variables: [], flags: asFlags(settings), file: [`--config-file ${configFile}`] }[definition];
-  const command = ["/usr/local/bin/etcd", ...args].join(" \\\n  ");
+  const command = [traits.script === "none" ? "/usr/local/bin/etcd" : scriptPath, ...args].join(" \\\n  ");
   const service = linesOf({
     Type: "notify",
     User: userOf(traits),

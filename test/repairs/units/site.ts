@@ -17,6 +17,7 @@ import {
   type Bootstrap,
 } from "../settings.js";
 import type { Shell, Site } from "../site.js";
+import { scriptOf, scriptPath } from "../start-scripts.js";
 import { Hosts } from "./hosts.js";
 import { ownersFilesOf, userOf } from "./owners-files.js";
 import { describeShells, homeOnHost, seatOf, shellOnHost, shellOverSsh } from "./shells.js";
@@ -70,6 +71,10 @@ export class UnitsSite implements Site {
     for (const member of members) {
       const files = ownersFilesOf(this.one, settingsOf(this.one, this.layout, member, bootstrap));
       for (const [path, text] of Object.entries(files)) writeFileSync(join(this.layout.of(member).root, path), text);
+      if (this.one.script === "none") continue;
+      writeFileSync(join(this.layout.of(member).root, scriptPath), scriptOf(this.one, this.layout, member), {
+        mode: 0o755,
+      });
     }
     await this.#onHosts(members, `systemctl daemon-reload; ${stop}; ${start}`);
   }

@@ -1,7 +1,7 @@
 /** Turns host actions into commands. Pure; values reach a script only through quote.ts. */
 import { posix } from "node:path";
 import type { Command } from "./command.js";
-import { copyFolder, listFiles, readPart, replaceEnd, unpackPrograms } from "./data-commands.js";
+import { copyFolder, listFiles, putNote, readPart, replaceEnd, unpackPrograms } from "./data-commands.js";
 import type { HostAction } from "../host.js";
 import {
   appendText,
@@ -124,6 +124,9 @@ function commandFor(
       return exchangeData(action);
     case "try-exchange":
       return tryExchange(action);
+    case "put-note":
+    case "try-note":
+      return putNote(action);
     case "own-data":
     case "try-own-data":
       return ownData(action);

@@ -39,3 +39,10 @@ export const replaceEnd = ({ path, offset, bytes }: Action<"replace-end">): Comm
   script: shellScript("host/scripts/replace-end.sh", [quotePath(path), offset, offset + bytes.length]),
   payload: async () => bytes,
 });
+
+export function putNote(action: Action<"put-note" | "try-note">): Command {
+  const text = action.do === "put-note" ? action.text : undefined;
+  const change = text === undefined ? "remove" : "put";
+  const args = [quotePath(action.path), quote(action.do === "try-note" ? "try" : change), quote(text ?? "")];
+  return { intent: `write ${action.path}`, script: shellScript("host/scripts/put-note.sh", args) };
+}

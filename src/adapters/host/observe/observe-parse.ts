@@ -7,6 +7,7 @@ import { claimsIn } from "./observe-claims.js";
 import { disksOf, statsOf } from "./observe-disk.js";
 import { binaryUsersOf } from "./observe-leftovers.js";
 import { addressesOf, listenersOf } from "./observe-network.js";
+import { besideDataIn } from "./observe-notes.js";
 import { diskPaths, statPaths } from "./observe-script.js";
 import { fieldsOf, Sections, sectionsOf } from "./observe-sections.js";
 import { binaryVersionIn, processesIn, unitsOf } from "./observe-other-etcds.js";
@@ -73,6 +74,7 @@ export function parseObservation(
     // `stat` prints 0, or no number, for a time that it does not know.
     ...(/^[1-9]\d{0,11}$/.test(born) && { dataMadeAt: Number(born) * 1_000 }),
     ...(group !== undefined && user !== undefined && { dataIds: { user, group } }),
+    ...(question.noteDirectories && { besideData: besideDataIn(sections, question.noteDirectories) }),
     ...claimsIn(sections),
     listeners,
     ...(sections.has("listeners") && freePorts.length > 0 && { freePorts }),

@@ -45,6 +45,7 @@ export function observeScript(question: HostQuestion, nonce: string): string {
     textOfCall(dataUsersScript(question)),
     part("data", [quotePath(data), quotePath(walFolder(question)), Number(wal !== undefined)]),
     ...(question.program === undefined ? [] : [part("data-ids", [quotePath(data)])]),
+    ...(question.noteDirectories === undefined ? [] : [part("notes", question.noteDirectories.map(quotePath))]),
     ...leftoversScript(question),
     ...(ports.length === 0 ? [] : [part("listeners", ports.map(hexadecimalPort))]),
     ...certificatesScript(question),

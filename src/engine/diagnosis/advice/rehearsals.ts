@@ -35,6 +35,9 @@ export function adviseOnRehearsals(connection: Connection, input: AdvisedRehears
   return drafts.map((draft) => inWords(draft, site));
 }
 
+export const failureText = ({ isInconclusive }: Rehearsal): string =>
+  isInconclusive === true ? "is not fully tried" : "would not work";
+
 /** The first obstacle, and how many follow. */
 export function obstacleText({ obstacles: [first, ...more] }: Rehearsal): string {
   if (first === undefined) return "no obstacle is recorded";
@@ -52,8 +55,8 @@ function failed(connection: Connection, rehearsal: Rehearsal): Draft {
     id: "rehearsal-failed",
     // Where no rehearsal can replace this one, a warning would never end.
     severity: canRepeat ? "warn" : "note",
-    what: `a ${name} would not work, as rehearsed at ${at.slice(0, 16)}Z: ${obstacleText(rehearsal)}`,
-    why: "the repair would meet the same obstacle when it is needed",
+    what: `a ${name} ${failureText(rehearsal)}, as rehearsed at ${at.slice(0, 16)}Z: ${obstacleText(rehearsal)}`,
+    why: `the repair ${rehearsal.isInconclusive === true ? "may" : "would"} meet the same obstacle when it is needed`,
     do: canRepeat ? [mend, byHand`repeat ${commandToRepeat(connection, rehearsal)}`] : [mend],
     source,
   };

@@ -16,6 +16,10 @@ export function firstLogHazards({ spec, observation }: HazardContext, { stages }
     (one) => settingOf(one, reachableHost(observation, one.name), "enable-v2") === "true",
   );
   if (!hasV2) return [];
+  if (spec.startScripts?.[joiner]?.needsDatabase === true) {
+    const why = `the start script of ${joiner} looks for a database, and a snapshot would lack the keys of the v2 API`;
+    return [refuse("E_START_SCRIPT", joiner, why, "let the script look for the directory `member` instead")];
+  }
   const message = `${joiner} could not join: ${flag} does not show it the way to the leader, and a snapshot would lack the keys of the v2 API`;
   const next = `set ${flag} to each member's listed peer URL, restart one at a time, and run the same command again; with a member down, each restart interrupts the quorum`;
   return [refuse("E_ADOPT_LAYOUT", joiner, message, next)];

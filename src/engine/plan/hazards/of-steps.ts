@@ -6,6 +6,7 @@ import { joinRoomHazards } from "./join-room.js";
 import { loggedInputHazards } from "./logged-input.js";
 import { installHazards } from "./machine.js";
 import { reconfigHazards } from "./reconfig.js";
+import { startScriptHazards } from "./start-scripts.js";
 import { stopHazards } from "./stop-effects.js";
 import { unreadMetricsHazards } from "./unseen.js";
 
@@ -17,6 +18,7 @@ const checks = [
   joinRoomHazards,
   unreadMetricsHazards,
   reconfigHazards,
+  startScriptHazards,
 ];
 
 export const hazardsOfSteps = (context: HazardContext, plan: Plan): Problem[] =>

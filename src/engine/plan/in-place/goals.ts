@@ -51,6 +51,7 @@ import {
   withDefinitions,
 } from "./members.js";
 import { isNewNode, newNodeHazards, registerNodes } from "../kubeadm/new-nodes.js";
+import { stopJoiningScript } from "./start-scripts.js";
 import { leavingDefinitions } from "./steps.js";
 import { recoveryRules } from "./recover.js";
 import { restoreRules, undoRules } from "./restore.js";
@@ -132,6 +133,7 @@ const variants: Readonly<Partial<Record<Goal, Variant>>> = {
   rebuilt: {
     rules: [
       stopOnForeignData,
+      stopJoiningScript,
       removeCorruptMember,
       disarmCorrupt,
       ...[setAside, createDataFolders, startRest, join, markServing, awaitApiServers].map(ofRebuilt),

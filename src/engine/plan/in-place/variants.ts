@@ -9,6 +9,7 @@ import type { HazardCheck } from "../hazards.js";
 import { inPlace } from "./goals.js";
 import { refuse, type Problem } from "../plan.js";
 import type { Rule } from "../request.js";
+import { suitingScripts } from "./start-scripts.js";
 
 /** `recover` corrects the member list with the goal "running". */
 const repairs: ReadonlySet<string> = new Set(["rebuilt", "recovered", "restored", "restore-undone", "running"]);
@@ -20,7 +21,7 @@ function repairOf(usual: GoalKind, preconditions: readonly HazardCheck[]): GoalK
   const goal = inPlace(usual);
   return {
     ...goal,
-    rules: goal.rules.map(joiningByLog),
+    rules: goal.rules.map(joiningByLog).map((rule) => (usual.goal === "drilled" ? rule : suitingScripts(rule))),
     preconditions,
     hazards: goal.hazards.map(withMountedVolumes),
   };

@@ -43,9 +43,12 @@ function withCauses(message: string, verdict: ClusterState["verdict"], member?: 
   return [message, ...causes.map(({ what }) => what)].join("; ");
 }
 
-function rehearsalFailure({ repair, problems: [first] }: RehearsalState): string {
+function rehearsalFailure({ repair, isInconclusive, problems: [first] }: RehearsalState): string {
   const obstacle = [first?.member, first?.message].filter((part) => part !== undefined);
-  return [`the last rehearsal of ${repair} found an obstacle`, ...obstacle].join(": ");
+  return [
+    `the last rehearsal of ${repair} ${isInconclusive === true ? "could not try everything" : "found an obstacle"}`,
+    ...obstacle,
+  ].join(": ");
 }
 
 /** By the command of a condition: the one to use where it needs hosts. */

@@ -28,6 +28,7 @@ const rehearsalState = (rehearsal: Rehearsal): RehearsalState => ({
   at: Date.parse(rehearsal.at),
   subject: rehearsal.subject,
   wouldWork: rehearsal.wouldWork,
+  isInconclusive: rehearsal.isInconclusive,
   outageMs: rehearsal.outageSeconds === undefined ? undefined : rehearsal.outageSeconds * 1_000,
   problems: [
     ...rehearsal.obstacles.map((one) => problemView(one, "refuse")),

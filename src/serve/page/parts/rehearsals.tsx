@@ -34,12 +34,13 @@ export function Rehearsals({ cluster: { rehearsals }, live }: Omit<ViewProps, "i
 
 function Result({ rehearsal }: { rehearsal: RehearsalState }): JSX.Element {
   const { repair, at, subject, wouldWork, outageMs, problems, untried } = rehearsal;
+  const otherwise = rehearsal.isInconclusive === true ? "not fully tried" : "would not work";
   return (
     <div class="stack">
       <h3>{t(repairNames[repair])}</h3>
       <Facts
         of={{
-          Result: <Status is={wouldWork ? "would work" : "would not work"} />,
+          Result: <Status is={wouldWork ? "would work" : otherwise} />,
           Time: when(at),
           ...(subject !== undefined && { "Rehearsed with": <span lang="en">{subject}</span> }),
           ...(outageMs !== undefined && { "Expected outage": outageMs === 0 ? t("none") : duration(outageMs) }),

@@ -37,6 +37,7 @@ const tones: Readonly<Record<"good" | "warn" | "bad", readonly Word[]>> = {
     "being repaired",
     "needs a person",
     "left to a person",
+    "not fully tried",
   ],
   bad: [
     "down",

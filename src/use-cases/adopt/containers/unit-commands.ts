@@ -26,7 +26,7 @@ export function engineCommandsOf(section: ReturnType<typeof serviceSection>, key
   });
 }
 
-const isPrefix = (word: string): boolean => /^(?:exec|if|then|else|do|!|(?:.*\/)?env|\w+=.*)$/.test(word);
+const isPrefix = (word: string): boolean => /^(?:(?:.*\/)?env|\w+=.*)$/.test(word);
 
 function commandsOf(started: Command, texts: Texts): { commands: readonly Command[]; script?: string } {
   const { arguments: words, environment } = started;

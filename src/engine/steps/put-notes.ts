@@ -1,0 +1,41 @@
+/** Makes a start script's notes agree with the data that lies in a member's directory now. */
+import type { HostAction } from "../../adapters/host/host.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import { memberNamed } from "../../cluster-file/spec.js";
+import type { ScriptNote } from "../../cluster-file/start-script.js";
+import { questionFor } from "../observe/question.js";
+import { textOfNote } from "../observe/script-notes.js";
+import type { StepContext } from "./step.js";
+
+export interface WithNotes {
+  readonly member: string;
+  /** The step writes these first. */
+  readonly notes?: readonly ScriptNote[];
+  /** The notes get an ID that no member has, so that the script's `member update` fails. */
+  readonly withholdsId?: true;
+}
+
+const noMember = "ffffffffffffffff";
+
+/** @returns the step's title, with each note before it */
+export function titleWithNotes({ notes = [], withholdsId }: WithNotes, title: string): string {
+  const verbs = {
+    nothing: "put back the empty file",
+    "member-id": withholdsId === true ? "write a placeholder to" : "write the member's ID to",
+    "cluster-id": "write the cluster's ID to",
+  };
+  return [...notes.map(({ holds, path }) => `${verbs[holds]} ${path}`), title].join("; ");
+}
+
+/** @throws QuorateError E_CHANGED, E_HOST_* */
+export async function putNotes(step: WithNotes, { spec, world }: StepContext): Promise<void> {
+  const { member, notes = [], withholdsId } = step;
+  const host = await world.host(member).observe(questionFor(spec, memberNamed(spec, member), []));
+  if (host.reach === "unreachable") throw host.error;
+  const { data } = host;
+  if (data.kind !== "member")
+    throw new QuorateError("E_CHANGED", `${member} has no WAL with the ID for its script's notes`, { where: member });
+  const ids = withholdsId === true ? { ...data, memberId: noMember } : data;
+  const actions = notes.map((note): HostAction => ({ do: "put-note", path: note.path, text: textOfNote(note, ids) }));
+  await world.host(member).act(actions);
+}

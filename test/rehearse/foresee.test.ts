@@ -1,0 +1,62 @@
+import { expect, test } from "vitest";
+import { foundMember } from "../../src/cluster-file/found-spec.js";
+import type { ScriptNote } from "../../src/cluster-file/start-script.js";
+import { foreseeScript } from "../../src/engine/observe/foresee-script.js";
+import { notesFor } from "../../src/engine/observe/script-notes.js";
+import { podsLayout } from "../repairs/containers/manifests.js";
+import { plainTraits } from "../repairs/generate.js";
+import { scriptOf, type Script } from "../repairs/start-scripts.js";
+
+const member = foundMember(
+  { name: "kv-0", clientUrl: "http://kv-0:2379", peerUrl: "http://kv-0:2380" },
+  { data: "/v/data", volume: "/v", walDir: undefined, state: "/v/.quorate" },
+);
+const marker: ScriptNote = { path: "/v/data/.joined", holds: "nothing" };
+
+function foresee(text: string, notes: ScriptNote[] = []) {
+  const commands = [{ arguments: ["sh", "-c", text], environment: { ETCD_DATA_DIR: "/v/data", ETCD_NAME: "kv-0" } }];
+  const names = { "/v": ["data", "peers.env"], "/v/data": ["member"] };
+  return foreseeScript({ member, start: { commands, scripts: new Map() }, notes, names, serves: true });
+}
+
+const generated = (script: Script) => scriptOf({ ...plainTraits, script }, podsLayout(plainTraits, "shop"), "kv-0");
+const rejoins = ["member remove", "member add", "rm /v/data"];
+
+test.each<[Script, object]>([
+  ["wrapper", { changes: [], joinsByItself: false, updatesMember: "no", needsDatabase: false, unread: [] }],
+  [
+    "member-id",
+    { changes: [], joinsByItself: true, notes: [marker, { path: "/v/data/member_id", holds: "member-id" }] },
+  ],
+  ["marker", { changes: [] }],
+  ["updates", { changes: [], updatesMember: "by-note" }],
+  ["needs-database", { changes: [], needsDatabase: true }],
+  ["asks-list", { changes: rejoins, differsFromRestart: false, unread: [] }],
+])("the script %s is foreseen as %j", (script, expected) => {
+  expect(foresee(generated(script), [marker])).toMatchObject(expected);
+});
+
+test("a script whose note is not known would add its member again", () => {
+  expect(foresee(generated("marker")).changes).toEqual(rejoins);
+});
+
+test.each([
+  ["[ -f /v/peers.env ] || etcdctl member add a", { changes: ["member add"], differsFromRestart: true }],
+  ["[ -f /v/restore-now ] && rm -rf /v/data/*", { changes: [] }],
+  ['[ -z "$(ls -A /v/data)" ] && etcdctl member add a', { changes: [] }],
+  ["set -e; etcdctl member update $(cat /v/member_id)", { updatesMember: "yes" }],
+  ["set -e; etcdctl member update $(cat /v/member_id) | true", { updatesMember: "by-note" }],
+  ["etcdctl member update $(etcdctl member list | cut -d, -f1)", { updatesMember: "yes" }],
+  ["/opt/join.sh", { unread: ["/opt/join.sh"] }],
+])("%s is foreseen as %j", (text, expected) => {
+  expect(foresee(`${text}\nexec etcd`)).toMatchObject(expected);
+});
+
+test("a member without a record gets the notes that all the others have", () => {
+  const own: ScriptNote = { path: "/v/founder", holds: "nothing" };
+  expect(notesFor(member, { "kv-1": [marker, own], "kv-2": [marker] })).toEqual([marker]);
+});
+
+test("a record cannot name a file outside of the member's directories", () => {
+  expect(notesFor(member, { "kv-0": [{ path: "/etc/nologin", holds: "nothing" }] })).toEqual([]);
+});
