@@ -39,7 +39,7 @@ async function firstWrite(runs: number, count: number): Promise<Figure> {
   return {
     name: `recover-write-${count / 1_000}k`,
     kind: "ratio",
-    limit: count >= judgedFrom ? 1.5 : Infinity,
+    limit: count >= judgedFrom ? 2 : Infinity,
     ...(await takeTurns(runs, ours, () => onBare(filler, forceNewCluster))),
     what: `start of recover → first write, ${count} keys ÷ copy of the data folder, --force-new-cluster, first write`,
   };

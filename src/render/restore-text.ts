@@ -14,7 +14,7 @@ import { isLocalCluster } from "../cluster-file/local-cluster.js";
 /** The assumed speed of this machine's network, in bytes per millisecond: 1 Gbit/s. */
 const uploadSpeed = 110_000;
 
-/** Milliseconds. Each member restores once and starts once; the constants are trials, elections and the final check. */
+/** Milliseconds. Each member starts once; the constants are trials, elections and the final check. */
 export function expectedMs({ members }: Spec, prepared: PreparedRestore): number | undefined {
   const { snapshot, measuredMs, restartMs = 0, fence } = prepared;
   if (snapshot === undefined || measuredMs === undefined) return undefined;

@@ -74,6 +74,8 @@ export interface World {
     restoreFlags?: readonly string[],
     v2Keys?: readonly V2Key[],
   ): Promise<ScratchEtcd>;
+  /** Waits for the throw-away start of a restore's data, if that runs beside the staging. @throws its failure */
+  restoredDataTried?(): Promise<unknown>;
   /**
    * Make the data of a cluster of one on this machine, from the files of a member, which are only read.
    * @param copyDatabase writes the member's database to a file, for one whose own file keeps changing

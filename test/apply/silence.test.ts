@@ -17,7 +17,7 @@ async function saidDuring(kind: Step["kind"], work: (silence: Silence) => Promis
 }
 
 it("names the open steps within every ten seconds, or else the stage, and nothing afterwards", async () => {
-  const said = await saidDuring("stage-data", async (silence) => {
+  const said = await saidDuring("send-data", async (silence) => {
     await vi.advanceTimersByTimeAsync(10_000);
     for (const member of ["a", "b"]) silence.hear({ type: "step-started", step: member, member, title: "copy" });
     await vi.advanceTimersByTimeAsync(10_000);

@@ -2,9 +2,11 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import type { Member } from "../../src/adapters/etcd/cluster.js";
 import { writeBoltFile } from "../../src/adapters/etcd/database/bolt-writer.js";
 import type { KeyClient } from "../../src/adapters/etcd/keys/api.js";
 import { inWorkFolder } from "../../src/base/files/work-folder.js";
+import type { ScratchEtcd } from "../../src/data/backup/store.js";
 import type { RestoreChoices } from "../../src/use-cases/restore/prepare-restore.js";
 import { restoreSurveyor } from "../../src/use-cases/restore/survey-restore.js";
 import type { Survey } from "../../src/use-cases/change/survey.js";
@@ -20,7 +22,12 @@ export class CountingWorld extends FakeWorld {
   override session(...given: Parameters<FakeWorld["session"]>): FakeSession {
     const { cluster, ...rest } = super.session(...given);
     const keys = async () => ({ kv: { range: async () => ({ count: this.count, kvs: [] }) } }) as unknown as KeyClient;
-    return { ...rest, cluster: { ...cluster, member: (url) => ({ ...cluster.member(url), keys }) } };
+    const scratchEtcd = async (): Promise<ScratchEtcd> => {
+      const kv = { range: async () => ({ count: 0n }) };
+      const empty = { status: async () => ({ revision: 1n }), keys: async () => ({ kv }) };
+      return { member: empty as unknown as Member, stop: async () => undefined };
+    };
+    return { ...rest, scratchEtcd, cluster: { ...cluster, member: (url) => ({ ...cluster.member(url), keys }) } };
   }
 }
 

@@ -77,7 +77,7 @@ const etcd =
 const asking =
   (options: PlanOptions): Change =>
   (surveyed) => ({ ...surveyed, options });
-const large = choose({ snapshot: { file: "/a.db", length: 2 ** 30, bump: "7" } });
+const large = choose({ snapshot: { file: "/a.db", length: 2 ** 30, bump: "7", made: { a: [], b: [], c: [] } } });
 const free = (mebibytes: number) => disks(() => ({ freeBytes: mebibytes * 2 ** 20 }));
 const mounted = disks((path) => ({ mount: path }));
 const up = [asking({ goal: "running" }), (surveyed: Survey) => ({ ...surveyed, restoration: undefined })];
@@ -108,10 +108,10 @@ const cases: Record<string, [Base, ...Change[]]> = {
     stopped,
     wiped,
     large,
-    free(2176),
+    free(1152),
     (surveyed) => choose({ own: [...(surveyed.restoration?.own ?? []), "e0"] })(surveyed),
   ],
-  "b lacks room": ["running", large, free(2175)],
+  "b lacks room": ["running", large, free(1151)],
   "this machine lacks room": ["local", large, free(3455)],
   "b is down": ["running", silent, away("E_SSH_TIMEOUT")],
   "b serves, but refuses the login": ["stop the old", away("E_SUDO_REFUSED")],
@@ -172,15 +172,13 @@ const cases: Record<string, [Base, ...Change[]]> = {
 
 function stepLine(step: Step): string {
   const details =
-    step.kind === "stage-data"
-      ? [step.unpack.tool, step.unpack.wal, ...step.unpack.flags.slice(4)]
-      : step.kind === "note-restore"
-        ? step.remove
-        : step.kind === "exchange-data"
-          ? [...step.folders.map(({ path }) => path), /listen-client-urls=\S+/.exec(step.file.text)]
-          : step.kind === "retire-member"
-            ? step.moves.map(({ path }) => path)
-            : [];
+    step.kind === "note-restore"
+      ? step.remove
+      : step.kind === "exchange-data"
+        ? [...step.folders.map(({ path }) => path), /listen-client-urls=\S+/.exec(step.file.text)]
+        : step.kind === "retire-member"
+          ? step.moves.map(({ path }) => path)
+          : [];
   return [kindOf(step).title(step), ...details].filter(Boolean).join("; ");
 }
 

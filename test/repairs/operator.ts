@@ -20,7 +20,8 @@ const outputOf = ({ stdout, stderr }: Ended): string => `${stdout}\n${stderr}`;
 /** Exit code 3 says that something is left to do, and etcdctl decides whether that matters. */
 function complaintAbout(verb: string | undefined, ended: Ended): Complaint {
   if (ended.code === 0 || ended.code === 3) return undefined;
-  const error = /^.*\bE_[A-Z_]+\b.*$/m.exec(outputOf(ended))?.[0] ?? outputOf(ended).trim().split("\n").at(-1) ?? "";
+  const error =
+    /^(?!!).*\bE_[A-Z_]+\b.*$/m.exec(outputOf(ended))?.[0] ?? outputOf(ended).trim().split("\n").at(-1) ?? "";
   return `${verb} exits with ${ended.code}: ${error.trim().replaceAll(/ +/g, " ").slice(0, 200)}`;
 }
 

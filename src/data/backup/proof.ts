@@ -43,6 +43,20 @@ export async function compareWithManifest(member: Member, manifest: Claims, file
   }
 }
 
+/** Whether the file itself has the revisions and the HashKV of the manifest. It does not count the keys. */
+export function showsManifest(file: string, { revision, compactRevision, source, version }: Claims): boolean {
+  try {
+    return withBoltFile(file, (opened) => {
+      const stored = storeState(opened);
+      if (`${stored.revision}` !== revision || `${stored.compactRevision}` !== compactRevision) return false;
+      return source.unhashed !== true && hashKvOf(opened, BigInt(source.revision), version) === source.hashKv;
+    });
+  } catch (error) {
+    if (error instanceof RangeError) return false;
+    throw error;
+  }
+}
+
 function hashClaimedFor(servedBy: string, { version, source }: Claims, file: string | undefined): number {
   if (version !== undefined || file === undefined) return source.hashKv;
   return withBoltFile(file, (opened) => hashKvOf(opened, BigInt(source.revision), servedBy));

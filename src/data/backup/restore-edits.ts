@@ -2,24 +2,17 @@
 import { User } from "../../adapters/etcd/proto/auth.js";
 import { openBoltFile, withBoltFile, type BoltFile } from "../../adapters/etcd/database/bolt-file.js";
 import type { Pair } from "../../adapters/etcd/database/bolt-writer.js";
-import { changesIn, revisionKey, storeState } from "../../adapters/etcd/database/mvcc.js";
-import { appendDigest, sortedByKey, writeDatabase } from "../../adapters/etcd/database/snapshot-writer.js";
+import { revisionKey, storeState } from "../../adapters/etcd/database/mvcc.js";
+import { sortedByKey, writeDatabase } from "../../adapters/etcd/database/snapshot-writer.js";
 import { changesWithout } from "../coordination/old-data.js";
 import type { Transfer } from "./fetch.js";
 
 export interface SnapshotContent {
   readonly revision: bigint;
-  /**
-   * The revision of the last stored change, from which etcdutl bumps; 0n when there is none. It is below `revision`
-   * when no key was ever written, or when a compaction has removed a last deletion.
-   */
-  readonly storedRevision: bigint;
   /** The cluster's version, such as "3.5.0"; undefined when the snapshot has none. */
   readonly clusterVersion: string | undefined;
   /** Users with the role root; undefined when authentication is disabled. */
   readonly roots: readonly string[] | undefined;
-  /** It has alarms or an enabled downgrade, which would apply to the new cluster too. */
-  readonly hasOldState: boolean;
 }
 
 /** Reads a few pages. @throws DamagedDatabase */
@@ -28,14 +21,10 @@ export const snapshotContent = (path: string): SnapshotContent =>
     const { revision, authEnabled } = storeState(file);
     const cluster = new Map([...file.entries("cluster")].map(({ key, value }) => [key.toString(), value.toString()]));
     const roots = [...file.entries("authUsers")].filter(({ value }) => User.decode(value).roles.includes("root"));
-    const [last] = changesIn(file, true);
     return {
       revision,
-      storedRevision: last?.revision ?? 0n,
       clusterVersion: /^\d+\.\d+\.\d+$/.exec(cluster.get("clusterVersion") ?? "")?.[0],
       roots: authEnabled ? roots.map(({ key }) => key.toString()) : undefined,
-      hasOldState:
-        [...file.entries("alarm")].length > 0 || cluster.get("downgrade")?.includes('"enabled":true') === true,
     };
   });
 
@@ -65,12 +54,6 @@ export async function writeCleanDatabase(
   } finally {
     file.close();
   }
-}
-
-/** The same with its digest, for etcd's tools. */
-export async function writeCleanSnapshot(from: string, to: string, edits: DatabaseEdits): Promise<void> {
-  await writeCleanDatabase(from, to, edits);
-  await appendDigest(to);
 }
 
 function bumped(file: BoltFile, stored: Iterable<Pair>, revision: Buffer): Record<"key" | "meta", Iterable<Pair>> {

@@ -11,6 +11,7 @@ import { workFolder } from "../../base/files/work-folder.js";
 import type { EtcdPrograms } from "../../adapters/release/on-path.js";
 import { milliseconds } from "../../base/time/monotonic.js";
 import { within } from "../../base/time/within.js";
+import { compareVersions } from "../../base/versions/versions.js";
 import { onFreePort } from "./free-port.js";
 import { scratchTls } from "./scratch-tls.js";
 import type { ScratchEtcd } from "./store.js";
@@ -68,6 +69,8 @@ export async function startScratchEtcd(
         ...["--heartbeat-interval=10", "--election-timeout=100"],
         `--quota-backend-bytes=${size + 8 * 2 ** 30}`,
         ...(isDirectory ? ["--force-new-cluster"] : []),
+        // etcd would otherwise write the whole copy to the disk at its start.
+        ...(compareVersions(version, "3.4.9") >= 0 ? ["--unsafe-no-fsync"] : []),
         ...(v2Keys === undefined ? [] : ["--enable-v2"]),
         ...flags,
       ]);

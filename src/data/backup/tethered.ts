@@ -23,7 +23,8 @@ export function tethered(program: string, argv: readonly string[], cwd: string):
   const script = `exec 3<&0; { read -r _ <&3; kill -KILL 0; } 2>/dev/null & exec "$@"`;
   // The operator's ETCD_* variables must not reach it. etcd 3.4 runs on arm64 only when that is allowed.
   // Behind a proxy that does not exist, it cannot dial the real peers that its data may name.
-  const env = { ETCD_UNSUPPORTED_ARCH: thisArch(), HTTP_PROXY: noProxy, HTTPS_PROXY: noProxy };
+  // Most of a start is the building of the index, which is faster with fewer garbage collections.
+  const env = { GOGC: "300", ETCD_UNSUPPORTED_ARCH: thisArch(), HTTP_PROXY: noProxy, HTTPS_PROXY: noProxy };
   const child = spawn("/bin/sh", ["-c", script, "sh", program, ...argv], {
     cwd,
     env,

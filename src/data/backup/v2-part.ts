@@ -1,14 +1,9 @@
 /** The keys of the v2 API. etcd's snapshots do not have them, so they are a part of their own. */
-import { writeFile } from "node:fs/promises";
-import { join } from "node:path";
 import * as z from "zod/mini";
 import { specBehind, type Connection } from "../../cluster-file/connection.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { asEtcdError, EtcdError, type Member, type V2Key } from "../../adapters/etcd/cluster.js";
-import { raftSnapshotWith, type NewCluster } from "../../adapters/etcd/v2/raft-snapshot.js";
-import { sha256Of } from "../../base/files/digest.js";
-import type { RaftSnapshotFile } from "../../adapters/host/host.js";
 import { compareVersions } from "../../base/versions/versions.js";
 import type { Backup } from "./backup.js";
 import { readJson } from "./fetch.js";
@@ -68,19 +63,6 @@ export async function readV2Part(connection: Connection, { name, member, status 
 export async function fetchV2Keys(store: Store, backup: Backup): Promise<readonly V2Key[] | undefined> {
   const { v2 } = backup.manifest.parts;
   return v2 && (await readJson(store, backup, v2, partShape)).keys;
-}
-
-/** Write the file that gives a new cluster these keys. @param now milliseconds since the epoch, when the TTLs begin */
-export async function writeRaftSnapshot(
-  folder: string,
-  keys: readonly V2Key[],
-  cluster: NewCluster,
-  now: number,
-): Promise<RaftSnapshotFile> {
-  const { name, bytes } = raftSnapshotWith(keys, cluster, now);
-  const file = join(folder, name);
-  await writeFile(file, bytes, { mode: 0o600 });
-  return { name, file, length: bytes.length, sha256: sha256Of(bytes) };
 }
 
 /**

@@ -1,8 +1,9 @@
 /** Writes the data folder that `etcdutl snapshot restore` would, without any program of etcd. */
 import { constants } from "node:fs";
-import { copyFile, writeFile } from "node:fs/promises";
+import { copyFile, rename, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { ListedMember, V2Key } from "../../adapters/etcd/cluster.js";
+import { patchBoltFile } from "../../adapters/etcd/database/bolt-patch.js";
 import { clusterIdOf } from "../../adapters/etcd/identity.js";
 import { raftSnapshotWith } from "../../adapters/etcd/v2/raft-snapshot.js";
 import { emptyV2Store, v2StoreJson, withMembership, type Membership } from "../../adapters/etcd/wal/v2-store.js";
@@ -19,12 +20,14 @@ export interface RestoredCluster extends DatabaseEdits {
   readonly now: number;
   /** Only the first directory gets the database, which is the same for all members. */
   readonly hasOneDatabase?: true;
+  /** The snapshot itself may become the database, by a rename. It is then not defragmented. */
+  readonly takesSnapshot?: boolean;
 }
 
 /** Nothing is synced. @param folders by member; they are replaced @throws DamagedDatabase */
 export async function writeRestoredFolders(
   snapshot: string,
-  { members, token, bumpTo, leftOut, v2Keys, now, hasOneDatabase }: RestoredCluster,
+  { members, token, bumpTo, leftOut, v2Keys, now, hasOneDatabase, takesSnapshot = false }: RestoredCluster,
   folders: ReadonlyMap<ListedMember, string>,
   progress?: Transfer["progress"],
 ): Promise<void> {
@@ -40,8 +43,10 @@ export async function writeRestoredFolders(
     await makeDataFolder(folder);
     if (database === undefined) {
       database = databaseIn(folder);
-      await writeCleanDatabase(snapshot, database, { bumpTo, leftOut }, progress);
-      setDatabaseState(database, { ...position, membership });
+      const isTaken = takesSnapshot && (leftOut?.size ?? 0) === 0;
+      if (isTaken) await takeAsDatabase(snapshot, database);
+      else await writeCleanDatabase(snapshot, database, { bumpTo, leftOut }, progress);
+      setDatabaseState(database, { ...position, membership, ...(isTaken && { bumpTo }) });
     } else if (hasOneDatabase !== true) {
       progress?.(0, undefined, `copying the database for ${name}`);
       await copyFile(database, databaseIn(folder), constants.COPYFILE_FICLONE);
@@ -50,4 +55,10 @@ export async function writeRestoredFolders(
     await writeRaftFiles(folder, identity, { ...position, voters, learners: [], v2Store });
     if (withV2Keys !== undefined) await writeFile(join(partOf(folder, "snap"), withV2Keys.name), withV2Keys.bytes);
   }
+}
+
+/** The patch also cuts the snapshot's digest off. */
+async function takeAsDatabase(snapshot: string, database: string): Promise<void> {
+  await rename(snapshot, database);
+  patchBoltFile(database, { replaced: { cluster: [], alarm: [] } });
 }

@@ -5,14 +5,12 @@
  */
 import { createHash } from "node:crypto";
 import { constants, createReadStream } from "node:fs";
-import { cp, readdir, rename, stat } from "node:fs/promises";
+import { cp, readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
 import type { MemberSpec } from "../../cluster-file/spec.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { ifEtcdFails, type Member } from "../../adapters/etcd/cluster.js";
-import { openBoltFile } from "../../adapters/etcd/database/bolt-file.js";
 import { DamagedDatabase } from "../../adapters/etcd/database/bolt-meta.js";
-import { writeDatabase } from "../../adapters/etcd/database/snapshot-writer.js";
 import type { RaftSnapshot } from "../../adapters/etcd/wal/raft-snapshot.js";
 import {
   membershipIn,
@@ -23,12 +21,13 @@ import {
 } from "../../adapters/etcd/wal/v2-store.js";
 import { workFolder } from "../../base/files/work-folder.js";
 import type { Host } from "../../adapters/host/host.js";
-import { changesWithout, coordinationIn, v2KeysIn, v2StoreWithout } from "../coordination/old-data.js";
+import { coordinationIn, v2KeysIn, v2StoreWithout } from "../coordination/old-data.js";
 import { leftOutOf } from "../coordination/coordination.js";
 import { checksumsOf, writeChangedBlocks } from "./changed-blocks.js";
 import { databaseIn, makeDataFolder, partOf, setDatabaseState, writeRaftFiles } from "./data-folder.js";
 import { snapFolder } from "./folders.js";
 import { contentOf, completeDatabase, fetchDatabase, gatherV2Store, type Gathering } from "./gather.js";
+import { leaveOut } from "./leave-out.js";
 import { MemberFiles } from "./member-files.js";
 import type { DatabaseCopies, Salvaged, SalvagedFile, SalvageOrder } from "./order.js";
 import { runUntil } from "./throw-away.js";
@@ -59,7 +58,8 @@ export async function salvage(
     await completeDatabase(gathering, databaseIn(data));
     const v2 = await gatherV2Store(gathering);
     const coordination = order.setsBack && coordinationIn(databaseIn(data), v2KeysIn(v2), order.setsBack);
-    if (coordination !== undefined) await leaveOut(databaseIn(data), leftOutOf(coordination, "v3"));
+    if (coordination !== undefined)
+      await leaveOut(databaseIn(data), leftOutOf(coordination, "v3"), BigInt(order.bumpTo));
     const revision = await makeAlone(data, member, order, coordination ? v2StoreWithout(v2, coordination) : v2);
     const [whole, changes] = await Promise.all([
       filesOf(data, member.host.kind !== "local"),
@@ -83,14 +83,6 @@ async function originalOf(
 ): Promise<{ readonly path: string; readonly checksums: readonly number[] } | undefined> {
   if (member.host.kind === "local" || order.database === undefined || copyDatabase !== undefined) return undefined;
   return { path: join(snapFolder(member), order.database), checksums: await checksumsOf(fetched) };
-}
-
-async function leaveOut(database: string, names: ReadonlySet<string>): Promise<void> {
-  if (names.size === 0) return;
-  const edited = `${database}-edited`;
-  const file = openBoltFile(database, { mayBeCut: true });
-  await writeDatabase(edited, file, { key: changesWithout(file, names) }).finally(() => file.close());
-  await rename(edited, database);
 }
 
 /** @returns the revision with which etcd must start */

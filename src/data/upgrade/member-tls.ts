@@ -30,6 +30,8 @@ export type PeerTrial =
   /** `versions` are those that have connected to each other. */
   | { readonly kind: "connected"; readonly versions: readonly string[] }
   | { readonly kind: "rejected"; readonly members: readonly string[]; readonly reason: string }
+  /** undecided: the peers were started, and gave no result. */
+  | { readonly kind: "undecided"; readonly reason: string }
   | { readonly kind: "left-out"; readonly reason: string };
 
 export interface SeenCertificates {

@@ -54,7 +54,10 @@ const lastError = (lines: readonly Line[]): string | undefined =>
 function outcomeOfEnd({ member, version, lines, text }: Peer): PeerTrial {
   const error = lastError(lines);
   if (error === undefined)
-    return { kind: "left-out", reason: `etcd ${version} has exited: ${text.trim().split("\n").at(-1)?.slice(0, 200)}` };
+    return {
+      kind: "undecided",
+      reason: `etcd ${version} has exited: ${text.trim().split("\n").at(-1)?.slice(0, 200)}`,
+    };
   return { kind: "rejected", members: [member], reason: `etcd ${version} does not start with its peer TLS: ${error}` };
 }
 

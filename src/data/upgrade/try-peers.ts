@@ -126,7 +126,17 @@ async function runInNamespace(
   signal?: AbortSignal,
 ): Promise<PeerTrial> {
   const asRoot = process.getuid?.() === 0 ? [] : ["--map-root-user"];
-  const argv = [...asRoot, "--mount", "--net", "--pid", "--fork", "sh", "-c", scriptText("etcd/try-peers.sh")];
+  const argv = [
+    ...asRoot,
+    "--mount",
+    "--propagation=private",
+    "--net",
+    "--pid",
+    "--fork",
+    "sh",
+    "-c",
+    scriptText("etcd/try-peers.sh"),
+  ];
   // The C library could ask a resolver outside of the namespace.
   const env = { PATH: "/usr/sbin:/usr/bin:/sbin:/bin", GODEBUG: "netdns=go" };
   const child = spawn("unshare", argv, { cwd: directory, env, stdio: ["pipe", "ignore", "pipe"] });
@@ -146,7 +156,7 @@ async function runInNamespace(
       const outcome = outcomeIn(await Promise.all(standIns.map((one) => logOf(one, directory))));
       if (outcome !== undefined) return outcome;
     }
-    return { kind: "left-out", reason: `the peers neither connected nor named an error within ${timeoutMs / 1000} s` };
+    return { kind: "undecided", reason: `the peers neither connected nor named an error within ${timeoutMs / 1000} s` };
   } finally {
     child.stdin.destroy();
     await within(timeoutMs, ended, undefined);

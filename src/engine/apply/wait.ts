@@ -19,6 +19,8 @@ const networkPause = (waited: number): number => Math.min(1_000, Math.max(5, wai
 const hostPause = 1_000;
 /** The same when only the host can show the effect: 5 per cent of the time waited so far, within 100 and 1,000. */
 const hostAlonePause = (waited: number): number => Math.min(hostPause, Math.max(100, waited / 20));
+/** A member that loads a large database needs its processors, so the pause grows to half of the time waited so far. */
+const startingHostPause = (waited: number): number => Math.min(4 * hostPause, Math.max(hostPause, waited / 2));
 /** Milliseconds between two searches for a reason why the members that a step waits for will never serve. */
 const hopelessPause = 20_000;
 /** A process that has run for so many milliseconds counts as started, although its peer port cannot be probed. */
@@ -111,7 +113,7 @@ export async function waitForEffect(
     const hostIsDue =
       network.length === 0
         ? now - hostSeenAt >= hostAlonePause(now - started)
-        : affectsMember(risk) && now - hostSeenAt >= hostPause;
+        : affectsMember(risk) && now - hostSeenAt >= startingHostPause(now - started);
     if (hostIsDue) {
       hostSeenAt = now;
       await watcher.look(step.member, "host");

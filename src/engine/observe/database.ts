@@ -25,12 +25,12 @@ export const dataRoom: number = 512 * 2 ** 20;
 export const logBytes: number = 128 * 2 ** 20;
 
 /**
- * A host holds the snapshot and the data that is made of it; local members share one disk and read one snapshot.
+ * Each member gets the database and a WAL. Local members share one disk.
  * @param localMembers their number; undefined on a host
  * @returns bytes
  */
 export const roomToRestore = (snapshotBytes: number, localMembers: number | undefined): number =>
-  localMembers === undefined ? 2 * snapshotBytes + logBytes : localMembers * (snapshotBytes + logBytes);
+  (localMembers ?? 1) * (snapshotBytes + logBytes);
 
 type Sizes = Pick<MemberStatus, "dbSize" | "dbSizeInUse" | "dbSizeQuota">;
 type Asked = { readonly etcd: Pick<EtcdSpec, "settings"> } | Connection;

@@ -3,7 +3,6 @@ import type { Reverting } from "../copies/reverting.js";
 import { fenced } from "../../cluster-file/fence.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import { invariant } from "../../base/errors/errors.js";
-import type { RaftSnapshotFile } from "../../adapters/host/host.js";
 import type { SalvagedFile } from "../../data/salvage/order.js";
 import type { Coordination } from "../../data/coordination/coordination.js";
 import type { Facts } from "../observe/facts.js";
@@ -16,15 +15,15 @@ import type { PlanRequest } from "./request.js";
 
 export interface Restoration {
   readonly record: RestoreRecord;
-  /** The checked file on this machine, and the bump (decimal) that it still needs; undefined when a restore continues. */
+  /** The new database on this machine; undefined when a restore continues. */
   readonly snapshot:
     | {
         readonly file: string;
         readonly length: number;
+        /** @deprecated It is always "0", since the database has its new revision. */
         readonly bump: string;
-        readonly raftSnapshot?: RaftSnapshotFile | undefined;
-        /** By member: the files of its new data, where that is made on this machine. */
-        readonly made?: Readonly<Record<string, readonly SalvagedFile[]>> | undefined;
+        /** By member: the files of its new data. */
+        readonly made: Readonly<Record<string, readonly SalvagedFile[]>>;
       }
     | undefined;
   /** Some host records that the members may serve: clients may have written since, so no data is replaced. */
@@ -66,7 +65,7 @@ export interface Undoing {
 
 export interface PreparedRestore
   extends Pick<Restoration, "record" | "own">, Partial<Pick<Restoration, "snapshot" | "fence">> {
-  /** Milliseconds that the restore into a throw-away etcd took; absent when a restore continues. */
+  /** Milliseconds that the restore into a throw-away etcd took, or the test restore; absent when a restore continues. */
   readonly measuredMs?: number;
   /** What the runtime of the members adds to a stop and a start. The time of a control plane is not estimated. */
   readonly restartMs?: number;

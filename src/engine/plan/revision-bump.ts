@@ -15,7 +15,3 @@ const margin = 1_000_000_000n;
 /** The result grows with time faster than a cluster can, so a second restore of one backup continues above the first. */
 export const revisionAfter = (known: readonly KnownRevision[], now: number): bigint =>
   highest(known.map(({ revision, at }) => revision + BigInt(Math.ceil(Math.max(0, now - at))) * writesPerMs + margin));
-
-/** The flags of `etcdutl snapshot restore` that add this amount (decimal) to the last stored revision. */
-export const bumpFlags = (bump: string): string[] =>
-  bump === "0" ? [] : [`--bump-revision=${bump}`, "--mark-compacted"];

@@ -1,3 +1,4 @@
+import type { Host, Owner } from "../../adapters/host/host.js";
 import { quorateText } from "../../base/errors/instructions.js";
 import { connectionFlags } from "../../cluster-file/connection.js";
 import { memberNamed } from "../../cluster-file/spec.js";
@@ -5,9 +6,9 @@ import { adviceWord, byHand, quorate } from "../../base/errors/advice.js";
 import { invariant, QuorateError } from "../../base/errors/errors.js";
 import { quotaOf } from "../observe/database.js";
 import { withMember } from "../observe/facts.js";
-import type { Salvaged, SalvageOrder } from "../../data/salvage/order.js";
+import type { Salvaged, SalvagedFile, SalvageOrder } from "../../data/salvage/order.js";
 import { putText, type TextFile } from "./put-text.js";
-import { sendFiles } from "./send-data.js";
+import { receiving, stagedPlaceOf, type SendData } from "./send-data.js";
 import type { StepBase, StepContext, StepKind } from "./step.js";
 
 /** Put a changed copy of a member's data beside it, as a cluster of one, and try it. The member is not touched. */
@@ -67,4 +68,25 @@ function withAlternative(member: string, error: unknown): unknown {
     byHand`no member was stopped or changed. If TMPDIR has room for twice the database, choose another member than ${adviceWord(member)} with --from, or run ${quorate("restore")}`,
   ];
   return new QuorateError(error.code, error.message, { where: member, remedies });
+}
+
+/** A file with a known difference is made from the host's own, and is sent whole only if that has changed meanwhile. */
+export async function sendFiles(
+  host: Host,
+  files: readonly SalvagedFile[],
+  { staged, ...owner }: Owner & Pick<SendData, "staged">,
+  progress: StepContext["progress"],
+): Promise<void> {
+  const whole = new Set(files);
+  for (const file of files) {
+    const { difference, length, sha256 } = file;
+    if (difference === undefined || sha256 === undefined) continue;
+    const answer = (isMade: boolean): void => void (isMade && whole.delete(file));
+    await host.act([
+      { do: "receive-changes", ...stagedPlaceOf(staged, file), ...difference, length, sha256, ...owner, answer },
+    ]);
+  }
+  const total = [...whole].reduce((sum, { length }) => sum + length, 0);
+  const actions = [...whole].map((file) => receiving(staged, file, owner));
+  await host.act(actions, (sent) => progress(Math.min(sent, total), total, "data"));
 }

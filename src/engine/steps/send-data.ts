@@ -1,10 +1,10 @@
-import type { Host, HostAction, Owner } from "../../adapters/host/host.js";
+import type { HostAction, Owner } from "../../adapters/host/host.js";
 import type { SalvagedFile } from "../../data/salvage/order.js";
 import { withMember } from "../observe/facts.js";
 import { putText, type TextFile } from "./put-text.js";
-import type { StepBase, StepContext, StepKind } from "./step.js";
+import type { StepBase, StepKind } from "./step.js";
 
-/** Put restored data that was made on this machine beside a member's own, for hosts without etcd's tools. */
+/** Put restored data that was made on this machine beside a member's own. */
 export interface SendData extends StepBase<"send-data">, Owner {
   readonly files: readonly SalvagedFile[];
   /** For the data, then for the log if it has a folder of its own. */
@@ -27,6 +27,7 @@ export const sendData: StepKind<SendData> = {
     const receive = files.map((file) => receiving(staged, file, { owner, group }));
     try {
       await host.act([...clear, ...receive, putText(note)], (sent) => progress(Math.min(sent, total), total, "data"));
+      await world.restoredDataTried?.();
     } catch (error) {
       // The member may still run, so a failure must not leave its disk full.
       await host.act(clear).catch(() => undefined);
@@ -35,28 +36,7 @@ export const sendData: StepKind<SendData> = {
   },
 };
 
-/** A file with a known difference is made from the host's own, and is sent whole only if that has changed meanwhile. */
-export async function sendFiles(
-  host: Host,
-  files: readonly SalvagedFile[],
-  { staged, ...owner }: Owner & Pick<SendData, "staged">,
-  progress: StepContext["progress"],
-): Promise<void> {
-  const whole = new Set(files);
-  for (const file of files) {
-    const { difference, length, sha256 } = file;
-    if (difference === undefined || sha256 === undefined) continue;
-    const answer = (isMade: boolean): void => void (isMade && whole.delete(file));
-    await host.act([
-      { do: "receive-changes", ...placeOf(staged, file), ...difference, length, sha256, ...owner, answer },
-    ]);
-  }
-  const total = [...whole].reduce((sum, { length }) => sum + length, 0);
-  const actions = [...whole].map((file) => receiving(staged, file, owner));
-  await host.act(actions, (sent) => progress(Math.min(sent, total), total, "data"));
-}
-
-const placeOf = (
+export const stagedPlaceOf = (
   [data = "", log]: readonly string[],
   { folder, name }: SalvagedFile,
 ): Record<"staged" | "name", string> =>
@@ -65,5 +45,5 @@ const placeOf = (
 /** @param staged as in the step */
 export function receiving(staged: readonly string[], salvaged: SalvagedFile, owner: Owner): HostAction {
   const { file, length, sha256 } = salvaged;
-  return { do: "receive-file", ...placeOf(staged, salvaged), source: { file, length }, sha256, ...owner };
+  return { do: "receive-file", ...stagedPlaceOf(staged, salvaged), source: { file, length }, sha256, ...owner };
 }

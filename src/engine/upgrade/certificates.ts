@@ -22,17 +22,19 @@ export function certificateFindings(seen: SeenUpgrade, site: Site): Draft[] {
   return [
     ...faultFindings(left, shownTarget(seen), site),
     ...(peerTrial === undefined || faults.some(isTried) ? [] : trialFindings(peerTrial, seen)),
-    ...unread.map(({ member, paths }): Draft => ({
-      kind: "unseen",
-      id: "certificates",
-      members: [member],
-      what: `its certificates: ${namesText(paths)} could not be read`,
-      remedies: [
-        byHand`see that these files exist, since etcd reads them at its start, and that this user may read them`,
-      ],
-    })),
+    ...unread.map(unreadFinding),
   ];
 }
+
+export const unreadFinding = ({ member, paths }: { member: string; paths: readonly string[] }): Draft => ({
+  kind: "unseen",
+  id: "certificates",
+  members: [member],
+  what: `its certificates: ${namesText(paths)} could not be read`,
+  remedies: [
+    byHand`see that these files exist, since etcd reads them at its start, and that this user may read them; of a pod, only the files of Secrets and ConfigMaps can be checked`,
+  ],
+});
 
 /** Members that have the same fault at the same path share one finding. */
 export function faultFindings(faults: readonly CertificateFault[], to: string, site: Site): Draft[] {
@@ -57,6 +59,18 @@ function trialFindings(trial: PeerTrial, { members }: SeenUpgrade): Draft[] {
   if (trial.kind === "rejected") {
     const remedies = [byHand`correct the certificate or the setting that etcd names`];
     return [{ kind: "obstacle", id, members: trial.members, what: trial.reason, remedies }];
+  }
+  if (trial.kind === "undecided") {
+    const remedies = [byHand`repeat the check on a machine that is less busy`];
+    return [
+      {
+        kind: "unseen",
+        id: "certificates",
+        members: [],
+        what: `whether the peers accept each other: ${trial.reason}`,
+        remedies,
+      },
+    ];
   }
   const warning = { kind: "warning", id: "certificates-untried", members: [] } as const;
   if (trial.kind === "left-out") {

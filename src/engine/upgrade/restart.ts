@@ -6,7 +6,7 @@ import { isOutage } from "../diagnosis/rank.js";
 import type { Draft, SeenUpgrade, UpgradeFinding } from "./check.js";
 
 /** No judge that matters here needs rates, so the metrics are sampled only briefly. */
-export const restartSampleMs = 200;
+export const restartExamination = { sampleMs: 200, hashesAnySize: true } as const;
 
 /** A cluster with a member that fails has none to spare. */
 export const againstRestart = ({ findings }: Diagnosis): Finding[] =>
@@ -25,14 +25,14 @@ export function asObstacle({ id, members, what, symptom, remedies, steps, next, 
   return { id, members, what: `${what}; ${symptom}`, remedies, steps, next, commands };
 }
 
-/** doctor hashes no large database, and a member with the initial corruption check exits if its hash differs. */
+/** A member with the initial corruption check exits if its hash differs. */
 export function uncomparedData({ notSeen }: Diagnosis): Draft[] {
   const why = notSeen.find(({ kind, state }) => kind === "hashes" && state !== "read")?.why;
   if (why === undefined) return [];
-  const what = `the members' data was not compared: ${why}`;
+  const what = `whether the members have the same data: ${why}`;
   return [
     {
-      kind: "warning",
+      kind: "unseen",
       id: "hashes",
       members: [],
       what,

@@ -30,6 +30,8 @@ export interface DoctorOptions extends FileSources, Pick<SshOptions, "unit" | "b
   readonly since?: Date | number | undefined;
   /** Between the two readings of the metrics. Default: 3.5 s. */
   readonly sampleMs?: number | undefined;
+  /** Also a large database is hashed, however long that takes. */
+  readonly hashesAnySize?: boolean | undefined;
   /** Save the evidence in this file. */
   readonly bundle?: string | undefined;
   /** Replace the names of keys, in the result and in the files. */
@@ -91,7 +93,7 @@ export async function examineForRepair(
 /** Only the evidence, for a job that asks the judges itself. */
 export async function collectEvidence(
   context: Context,
-  options: Pick<DoctorOptions, "sampleMs" | "signal">,
+  options: Pick<DoctorOptions, "sampleMs" | "hashesAnySize" | "signal">,
 ): Promise<ClusterEvidence> {
   return withoutSecrets((await collect(context, options)).evidence);
 }
@@ -172,12 +174,17 @@ const reachMs = (since = Infinity): number => Math.max(hourMs, Date.now() - sinc
 async function askCluster(
   context: Context,
   connection: Connection,
-  { sampleMs, signal }: DoctorOptions,
+  { sampleMs, hashesAnySize, signal }: DoctorOptions,
   since: number | undefined,
 ): Promise<Asked> {
   if (specBehind(connection) === undefined) {
     const { examineWithoutFile } = await import("./examine-without-file.js");
-    const evidence = await examineWithoutFile(context, connection, { sampleMs, signal, sinceMs: reachMs(since) });
+    const evidence = await examineWithoutFile(context, connection, {
+      sampleMs,
+      hashesAnySize,
+      signal,
+      sinceMs: reachMs(since),
+    });
     return { evidence, healing: await idleHealing(connection, context.file) };
   }
   const { examineCluster } = await import("../../use-cases/doctor/examine-cluster.js");
@@ -188,7 +195,7 @@ async function askCluster(
       : ` -f ${adviceWord(context.file)}`;
   return context.inWorld({ observing: true, connectSeconds }, async (spec, world) => {
     const [evidence, healing] = await Promise.all([
-      examineCluster(spec, world, { sampleMs, signal, fileFlag, sinceMs: reachMs(since) }),
+      examineCluster(spec, world, { sampleMs, hashesAnySize, signal, fileFlag, sinceMs: reachMs(since) }),
       idleHealing(spec, context.file, { spec, world }),
     ]);
     return { evidence, healing };

@@ -115,6 +115,7 @@ async function refusalIfGone(
 ): Promise<Planned["refusal"]> {
   const advised = adviceIfGone(evidence);
   if (advised === undefined) return undefined;
+  if (advised.kind !== "recover" && (evidence.lastBackup?.bytes ?? 0) > mostBytes) return undefined;
   const job = advised.kind === "recover" ? recover : restore;
   const result = await job(observing(context), { ...options, gone: advised.gone, dryRun: true }).catch(asFailure);
   const refusal = refusalIn(result, advised.kind, options);
@@ -130,8 +131,9 @@ function refusalIn(result: ChangeResult | QuorateError, repair: string, { signal
   return { repair, code, message, next };
 }
 
-/** No certificate is issued in the worlds of this context. */
+/** No certificate is issued in the worlds of this context, and no warning speaks of a repair that is only planned. */
 const observing = (context: Context): Context => ({
   ...context,
+  options: { ...context.options, warn: () => undefined },
   inWorld: (needs, work) => context.inWorld({ ...needs, observing: true }, work),
 });

@@ -31,7 +31,7 @@ export interface RestoreOptions
     ChangeOptions,
     SourceChoice,
     Pick<Allowances, "moveAside">,
-    Omit<RestoreChoices, "source" | "folder" | "isRehearsal"> {
+    Omit<RestoreChoices, "source" | "folder" | "isRehearsal" | "onTrial"> {
   /** Without a cluster file: the names of members whose hosts will not return. The restored cluster lacks them. */
   readonly gone?: readonly string[] | undefined;
 }
@@ -81,17 +81,43 @@ export async function restore(
     const fence = isAsked || options.fence;
     return inWorkFolder((folder) =>
       ofRest.inWorld({ check: true, behindFence: fence === true }, (spec, world) =>
-        restoreIn(ofRest, spec, nodes?.equip(world) ?? world, { ...options, fence, folder }, nodes),
+        restoreBesideTrial(ofRest, spec, nodes?.equip(world) ?? world, { ...options, fence, folder }, nodes),
       ),
     );
   });
+}
+
+type OptionsInFolder = RestoreOptions & Pick<RestoreChoices, "folder" | "isRehearsal" | "onTrial">;
+
+/** A restore that is to be applied stages its data while a throw-away etcd starts on a copy. */
+async function restoreBesideTrial(
+  context: Context,
+  spec: Spec,
+  world: World,
+  options: OptionsInFolder,
+  nodes: LostNodes | undefined,
+): Promise<RestoreResult | Fenced> {
+  if (options.dryRun === true || options.isRehearsal === true) return restoreIn(context, spec, world, options, nodes);
+  let trial: Promise<unknown> | undefined;
+  const onTrial = (begun: Promise<unknown>): void => void (trial = begun);
+  try {
+    return await restoreIn(
+      context,
+      spec,
+      { ...world, restoredDataTried: async () => trial },
+      { ...options, onTrial },
+      nodes,
+    );
+  } finally {
+    await Promise.allSettled([trial]);
+  }
 }
 
 async function restoreIn(
   context: Context,
   spec: Spec,
   world: World,
-  options: RestoreOptions & Pick<RestoreChoices, "folder" | "isRehearsal">,
+  options: OptionsInFolder,
   nodes: LostNodes | undefined,
 ): Promise<RestoreResult | Fenced> {
   if (platformOfCluster(spec).hasControlPlane === true && options.fence === true)

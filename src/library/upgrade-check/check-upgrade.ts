@@ -7,7 +7,7 @@ import { digestBytes } from "../../base/files/snapshot-digest.js";
 import { specBehind, type Connection } from "../../cluster-file/connection.js";
 import { FolderFiles } from "../../data/salvage/folder-files.js";
 import type { UpgradeCheck } from "../../engine/upgrade/check.js";
-import { restartSampleMs } from "../../engine/upgrade/restart.js";
+import { restartExamination } from "../../engine/upgrade/restart.js";
 import { askedVersion } from "../../engine/upgrade/target.js";
 import { platformKeeps } from "../../platforms/of-cluster.js";
 import { askMembers, stopped, type AskedCluster } from "../../use-cases/upgrade-check/ask-members.js";
@@ -40,7 +40,7 @@ export async function checkUpgrade(context: Context, options: CheckUpgradeOption
   const asked = options.to === undefined ? undefined : askedVersion(options.to);
   const directories = await directoriesOf(context.cwd, options);
   // First, since the copies burden the members, and the judges would see that.
-  const evidence = await collectEvidence(context, { sampleMs: restartSampleMs, signal: options.signal });
+  const evidence = await collectEvidence(context, { ...restartExamination, signal: options.signal });
   demandNotAborted(options);
   return context.inConnection((connection, world) =>
     inTransferPhase(options, () =>

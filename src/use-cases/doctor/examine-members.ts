@@ -18,6 +18,8 @@ import { readUsage } from "./read-usage.js";
 import { metricsMs, type Sample, type SampleOptions, type Sampler } from "./sample.js";
 
 export interface ExamineOptions extends SampleOptions {
+  /** Also a large database is hashed, however long that takes. */
+  readonly hashesAnySize?: boolean | undefined;
   /** false leaves out these requests, which read the database. */
   readonly hashes?: boolean | undefined;
   readonly usage?: boolean | undefined;
@@ -46,7 +48,7 @@ export async function examineMembers(
   if (options.signal?.aborted === true) return { members, sources };
   // These come after the samples, which would otherwise show their load.
   const [hashes, usage, rewrites, probed, unjoined] = await Promise.all([
-    options.hashes === false ? undefined : readHashes(sampled, world, deadlineMs),
+    options.hashes === false ? undefined : readHashes(sampled, world, deadlineMs, options.hashesAnySize),
     options.usage === false ? undefined : readUsage(sampled, world, deadlineMs),
     options.usage === false ? undefined : readRewrites(sampled, world, deadlineMs),
     Promise.all(members.map((member) => withPorts(member, peerToDial(connection, evidence, member), world))),

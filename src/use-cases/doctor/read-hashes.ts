@@ -3,7 +3,7 @@ import { quorateText } from "../../base/errors/instructions.js";
 import { within } from "../../base/time/within.js";
 import type { StatusEvidence } from "../../engine/diagnosis/evidence/api-evidence.js";
 import type { ClusterEvidence, SourceReport } from "../../engine/diagnosis/evidence/cluster-evidence.js";
-import { compareHashes } from "../../engine/observe/hashes.js";
+import { compareHashes, hashDeadline } from "../../engine/observe/hashes.js";
 import type { ConnectionWorld } from "../../world/world.js";
 import { isStruggling, servingMembers } from "./serving.js";
 
@@ -20,7 +20,8 @@ const triflingBytes = 16 * 2 ** 20;
 export async function readHashes(
   evidence: ClusterEvidence,
   world: ConnectionWorld,
-  deadlineMs: number,
+  usualDeadlineMs: number,
+  isAnySize = false,
 ): Promise<Hashes> {
   const voters = servingMembers(evidence).filter(({ api }) => !api.isLearner && api.isProxy !== true);
   if (voters.length < 2) return { byMember: new Map(), sources: [] };
@@ -29,7 +30,9 @@ export async function readHashes(
     byMember: new Map(),
     sources: [{ kind: "hashes", state, why: `${why}; ${check} compares them` }],
   });
-  if (voters.some(({ api }) => api.databaseBytes > mostBytes)) return without("skipped", "the database is large");
+  const deadlineMs = isAnySize ? hashDeadline : usualDeadlineMs;
+  if (!isAnySize && voters.some(({ api }) => api.databaseBytes > mostBytes))
+    return without("skipped", "the database is large");
   const isTrifling = voters.every(({ api }) => api.databaseBytes <= triflingBytes);
   if (!isTrifling && voters.some(isStruggling)) return without("skipped", "a member is overloaded");
   const members = voters.map(({ name, api }) => ({ name, client: { url: api.url } }));

@@ -4,7 +4,6 @@
  */
 import type { HostAction } from "../../adapters/host/host.js";
 import { memberNamed } from "../../cluster-file/spec.js";
-import { logBytes } from "../../engine/observe/database.js";
 import { servingUrl } from "../../engine/observe/observation.js";
 import type { CopyData } from "../../engine/steps/copy-data.js";
 import { kindOf, type Step } from "../../engine/steps/kinds.js";
@@ -78,16 +77,15 @@ export function stagingTrials(planned: Planned, world: World, progress: StepCont
     switch (step.kind) {
       case "try-host":
         return [{ what: "the new unit and its peers", member, run: async () => lackOfPrograms(step) ?? perform(step) }];
-      case "stage-data": {
-        const { snapshot, data, wal } = step.unpack;
-        const paths = [step.note.path, data, ...(wal === undefined ? [] : [wal])];
-        const run: Trial["run"] = async () =>
-          lackOfPrograms(step) ?? stage(step, 2 * snapshot.length + logBytes, paths);
-        return [{ what: stagingOfData, member, run }];
-      }
       case "send-data": {
         const bytes = step.files.reduce((sum, { length }) => sum + length, 0);
-        return [{ what: stagingOfData, member, run: () => stage(step, bytes, [step.note.path, ...step.staged]) }];
+        return [
+          {
+            what: stagingOfData,
+            member,
+            run: async () => lackOfPrograms(step) ?? stage(step, bytes, [step.note.path, ...step.staged]),
+          },
+        ];
       }
       case "copy-data":
         return ofSurvivor(step);

@@ -4,6 +4,7 @@ import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import { machinePlaceOf } from "../../cluster-file/target.js";
 import { observePeerRoutes } from "../../engine/observe/peer-routes.js";
 import type { Plan } from "../../engine/plan/plan.js";
+import { platformKeeps } from "../../platforms/of-cluster.js";
 import type { World } from "../../world/world.js";
 import type { Planned } from "../change/compare-before-adding.js";
 import type { Trial } from "./trial.js";
@@ -17,6 +18,7 @@ type Way = "open" | "unknown" | { readonly obstacle: string };
 export function peerTrials(planned: Planned, world: World): Trial[] {
   const { surveyed, plan } = planned;
   const steps = plan.stages.flatMap((stage) => stage.steps);
+  if (plan.goal === "restored" && !platformKeeps(surveyed.spec, "versions")) return [];
   const isNew = ({ name }: MemberSpec): boolean =>
     steps.some(({ kind, member }) => member === name && (kind === "add-member" || kind === "send-data"));
   return surveyed.spec.members.filter(isNew).flatMap((member): Trial[] => {

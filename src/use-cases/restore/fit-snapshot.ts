@@ -1,17 +1,15 @@
 /** Checks on this machine that a snapshot gives a working cluster with the version that is to run it. */
 import { rm, stat } from "node:fs/promises";
-import { join } from "node:path";
 import { asEtcdError, type Member } from "../../adapters/etcd/cluster.js";
 import { etcdErrorName } from "../../adapters/etcd/keys/error-names.js";
+import { awaitedLater } from "../../base/files/write-stream.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { QuorateError } from "../../base/errors/errors.js";
-import { snapshotContent, writeCleanSnapshot, type SnapshotContent } from "../../data/backup/restore-edits.js";
-import { servesV2 } from "../../data/backup/v2-part.js";
+import { snapshotContent, type SnapshotContent } from "../../data/backup/restore-edits.js";
 import { databaseIn } from "../../data/salvage/data-folder.js";
 import { commonNameIn } from "../../engine/observe/auth.js";
 import { quotaOf } from "../../engine/observe/database.js";
 import type { Restoration } from "../../engine/plan/restoration.js";
-import { bumpFlags } from "../../engine/plan/revision-bump.js";
 import { compareVersions, lineOf } from "../../base/versions/versions.js";
 import type { Coordination } from "../../data/coordination/coordination.js";
 import { coordinationIn } from "../../data/coordination/old-data.js";
@@ -36,7 +34,8 @@ interface Fitting {
   readonly token: string;
   /** Milliseconds since the epoch. */
   readonly at: number;
-  readonly isRehearsal?: boolean | undefined;
+  readonly v2Keys?: FetchedSnapshot["v2Keys"];
+  readonly onTrial?: RestoreChoices["onTrial"];
 }
 
 const statusDeadlineMs = 60_000;
@@ -62,10 +61,35 @@ export const coordinationOf = (fetched: FetchedSnapshot, choices: RestoreChoices
 
 type Fitted = Pick<Restoration, "snapshot"> & { keys: number; measuredMs: number };
 
-/** @returns the files to send @throws QuorateError E_RESTORE_SOURCE, E_SCRATCH_ETCD */
+/**
+ * At most two copies of the database exist on this machine at a time.
+ * @returns the files to send @throws QuorateError E_RESTORE_SOURCE, E_SCRATCH_ETCD
+ */
 export async function fitSnapshot(fitting: Fitting): Promise<Fitted> {
   await demandUsable(fitting);
-  return platformKeeps(fitting.spec, "versions") ? asDataDirectories(fitting) : asSnapshot(fitting);
+  const { spec, fetched, content, bumpedTo, leftOut, v2Keys, folder, token, at } = fitting;
+  const bumpTo = bumpedTo === content.revision ? undefined : bumpedTo;
+  // Nearer to the quota, a defragmented copy is worth its time.
+  const takesSnapshot = fetched.isTemporary === true && 2 * (await stat(fetched.file)).size < quotaIn(spec);
+  const cluster = { token, bumpTo, leftOut, v2Keys, now: at, takesSnapshot };
+  const members = await makeMembers(spec, fetched.file, cluster, folder).catch(asUnfit(fetched));
+  demandBelowQuota(fitting, members.databaseBytes);
+  if (fetched.isTemporary === true) await rm(fetched.file, { force: true });
+  const [made, tried] = await Promise.all([members.listFiles(), beginTrial(fitting, members.first)]);
+  return { snapshot: { file: databaseIn(members.first), length: members.databaseBytes, bump: "0", made }, ...tried };
+}
+
+type Tried = Omit<Fitted, "snapshot">;
+
+/** Data that has never been started, and a password that may be wrong, must refuse the restore before consent. */
+async function beginTrial(fitting: Fitting, data: string): Promise<Tried> {
+  const { spec, fetched, content, leftOut, onTrial } = fitting;
+  const { keys, provenMs } = fetched;
+  const trial = tryData(fitting, data);
+  const hasLoginToTry = content.roots !== undefined && spec.login?.user !== undefined;
+  if (onTrial === undefined || keys === undefined || provenMs === undefined || hasLoginToTry) return trial;
+  onTrial(awaitedLater(trial));
+  return { keys: keys - leftOut.size, measuredMs: provenMs };
 }
 
 const quotaIn = (spec: Spec): bigint | number => quotaOf(spec, { dbSizeQuota: 0n }) ?? Infinity;
@@ -79,54 +103,11 @@ function demandBelowQuota({ spec, fetched }: Fitting, bytes: number): void {
   );
 }
 
-/** For hosts without etcd's tools. At most two copies of the database exist on this machine at a time. */
-async function asDataDirectories(fitting: Fitting): Promise<Fitted> {
-  const { spec, fetched, content, bumpedTo, leftOut, folder, token, at } = fitting;
-  const bumpTo = bumpedTo === content.revision ? undefined : bumpedTo;
-  const members = await makeMembers(spec, fetched.file, { token, bumpTo, leftOut, now: at }, folder).catch(
-    asUnfit(fetched),
-  );
-  demandBelowQuota(fitting, members.databaseBytes);
-  if (fetched.isTemporary === true) await rm(fetched.file);
-  const [made, tried] = await Promise.all([members.listFiles(), trySnapshot(fitting, members.first, "0")]);
-  return { snapshot: { file: databaseIn(members.first), length: members.databaseBytes, bump: "0", made }, ...tried };
-}
-
-/** Each host restores the file, which may be a changed copy, with etcd's tool. */
-async function asSnapshot(fitting: Fitting): Promise<Fitted> {
-  const { spec, fetched, content, version, bumpedTo, leftOut, folder } = fitting;
-  const isOtherLine = lineOf(content.clusterVersion ?? version) !== lineOf(version);
-  const isCopied =
-    compareVersions(version, "3.5.10") < 0 ||
-    isOtherLine ||
-    leftOut.size > 0 ||
-    content.hasOldState ||
-    (await stat(fetched.file)).size >= quotaIn(spec);
-  const [file, revision] = isCopied ? [join(folder, "clean.db"), bumpedTo] : [fetched.file, content.revision];
-  const bumpTo = bumpedTo === content.revision ? undefined : bumpedTo;
-  if (isCopied) await writeCleanSnapshot(fetched.file, file, { bumpTo, leftOut }).catch(asUnfit(fetched));
-  const bump = bumpedTo === revision ? 0n : bumpedTo - content.storedRevision;
-  const snapshot = { file, length: (await stat(file)).size, bump: String(bump) };
-  demandBelowQuota(fitting, snapshot.length);
-  if (isCopied && fetched.isTemporary === true) await rm(fetched.file);
-  const hasLoginToTry = content.roots !== undefined && spec.login?.user !== undefined;
-  const isAsProven = !isCopied && bump === 0n && fetched.version === version && !hasLoginToTry;
-  if (isAsProven && fitting.isRehearsal !== true && fetched.provenMs !== undefined && fetched.keys !== undefined)
-    return { snapshot, keys: fetched.keys, measuredMs: fetched.provenMs };
-  return { snapshot, ...(await trySnapshot(fitting, file, snapshot.bump)) };
-}
-
-/** Does on this machine what every host will do, with the same bytes, tool and bump. @param file or a data directory */
-async function trySnapshot(
-  { spec, world, fetched, content, version, bumpedTo, leftOut }: Fitting,
-  file: string,
-  bump: string,
-): Promise<{ keys: number; measuredMs: number }> {
+/** @param data the directory of one member, of which a copy is started */
+async function tryData(fitting: Fitting, data: string): Promise<Tried> {
+  const { spec, world, fetched, content, version, bumpedTo, leftOut, v2Keys } = fitting;
   const begun = world.clock.elapsed();
-  const v2Keys = servesV2(spec, version) ? fetched.v2Keys : undefined;
-  // Its source has just checked the digest, which is much of the tool's work.
-  const restoreFlags = [...bumpFlags(bump), "--skip-hash-check"];
-  const scratch = await world.scratchEtcd(file, version, [], restoreFlags, v2Keys);
+  const scratch = await world.scratchEtcd(data, version, v2Keys === undefined ? [] : ["--enable-v2"]);
   const measuredMs = world.clock.elapsed() - begun;
   const failed = failsAs("E_SCRATCH_ETCD", "the restored data could not be read", fetched.title);
   try {

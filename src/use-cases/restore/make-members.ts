@@ -1,8 +1,9 @@
-/** Makes the new data of every member on this machine, for nodes that have none of etcd's tools. */
+/** Makes the new data of every member on this machine. */
 import { stat } from "node:fs/promises";
 import { join } from "node:path";
 import { memberIdOf } from "../../adapters/etcd/identity.js";
 import type { ListedMember } from "../../adapters/etcd/cluster.js";
+import { isLocalCluster } from "../../cluster-file/local-cluster.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { databaseIn } from "../../data/salvage/data-folder.js";
 import type { SalvagedFile } from "../../data/salvage/order.js";
@@ -21,18 +22,18 @@ export interface MadeMembers {
 export async function makeMembers(
   spec: Spec,
   snapshot: string,
-  cluster: Pick<RestoredCluster, "token" | "bumpTo" | "leftOut" | "now">,
+  cluster: Omit<RestoredCluster, "members" | "hasOneDatabase">,
   folder: string,
 ): Promise<MadeMembers> {
   const members = spec.members.map(({ name, peer }): ListedMember => {
     return { id: memberIdOf([peer.url], cluster.token), name, peerUrls: [peer.url], clientUrls: [], isLearner: false };
   });
   const folders = new Map(members.map((member) => [member, join(folder, `member-${member.id}`)]));
-  await writeRestoredFolders(snapshot, { ...cluster, members, v2Keys: undefined, hasOneDatabase: true }, folders);
+  await writeRestoredFolders(snapshot, { ...cluster, members, hasOneDatabase: true }, folders);
   const [first = ""] = folders.values();
   async function listFiles(): ReturnType<MadeMembers["listFiles"]> {
     const lists = await Promise.all(
-      [...folders].map(async ([{ name }, path]) => ({ name, files: await filesOf(path, true) })),
+      [...folders].map(async ([{ name }, path]) => ({ name, files: await filesOf(path, !isLocalCluster(spec)) })),
     );
     const database = lists.flatMap(({ files }) => files.filter(({ file }) => file === databaseIn(first)));
     return Object.fromEntries(lists.map(({ name, files }) => [name, [...new Set([...database, ...files])]]));

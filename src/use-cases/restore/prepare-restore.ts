@@ -33,7 +33,12 @@ export interface RestoreChoices extends ExactChoice {
   readonly dropV2?: boolean | undefined;
   /** Do not try units, certificates and peer connections on the hosts before the old members stop. */
   readonly skipHostChecks?: boolean | undefined;
-  /** The data is started in a throw-away etcd, even if a test restore has done just that. */
+  /**
+   * With this, the plan for a restore-tested backup does not wait for the throw-away start of its new data. The caller
+   * gets that start, and must let the staging wait for it, by `World.restoredDataTried`.
+   */
+  readonly onTrial?: ((trial: Promise<unknown>) => void) | undefined;
+  /** No unfinished restore is continued. */
   readonly isRehearsal?: boolean | undefined;
   /** Added to the revision, in place of the computed amount; 0n keeps the revision and the history. */
   readonly bumpRevision?: bigint | undefined;
@@ -69,6 +74,7 @@ export async function prepareRestore(
   const bumpedTo =
     choices.bumpRevision === undefined ? revisionAfter(known, at) : content.revision + choices.bumpRevision;
   const token = `restore-${new Date(at).toISOString().replace(/[-:]|\.\d+/g, "")}-${randomBytes(2).toString("hex")}`;
+  const v2 = prepareV2Keys(spec, fetched, version, choices);
   const { snapshot, keys, measuredMs } = await fitSnapshot({
     spec,
     world,
@@ -80,7 +86,8 @@ export async function prepareRestore(
     folder: choices.folder,
     token,
     at,
-    isRehearsal: choices.isRehearsal,
+    v2Keys: v2.keys,
+    onTrial: choices.onTrial,
   });
   const record: RestoreRecord = {
     token,
@@ -98,7 +105,6 @@ export async function prepareRestore(
     ...(choices.fence === true && { fenced: true }),
     ...(coordination.leftOut.length > 0 && { leavesOutKeys: true }),
   };
-  const v2 = await prepareV2Keys(spec, fetched, record, choices);
   const recorded = [formed?.clusterId ?? fetched.clusterId ?? old, fetched.clusterId];
   // A host may have the record of another cluster with the same name.
   const lineage = earlier === undefined ? [] : [earlier.clusterId, earlier.replaces];
@@ -106,7 +112,7 @@ export async function prepareRestore(
   const copies = servingIn(observation.etcd).map(({ name, status }) => servedCopy(name, status));
   return {
     record,
-    snapshot: snapshot && { ...snapshot, raftSnapshot: v2.raftSnapshot },
+    snapshot,
     v2Outcome: v2.outcome,
     coordination,
     own: own.filter((id) => id !== undefined),

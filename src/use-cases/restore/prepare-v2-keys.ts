@@ -1,26 +1,24 @@
 /** What a restore does about the keys of the v2 API. They become part of the new data, so no later step can lose them. */
-import { canServeV2, servesV2, writeRaftSnapshot } from "../../data/backup/v2-part.js";
+import { canServeV2, servesV2 } from "../../data/backup/v2-part.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { QuorateError } from "../../base/errors/errors.js";
-import type { RaftSnapshotFile } from "../../adapters/host/host.js";
-import type { RestoreRecord } from "../../engine/observe/restore-record.js";
 import type { RestoreChoices } from "./prepare-restore.js";
 import type { FetchedSnapshot } from "./restore-source.js";
 
 export interface PreparedV2Keys {
   /** For each member's new data; absent when no such keys are restored. */
-  readonly raftSnapshot?: RaftSnapshotFile;
+  readonly keys?: FetchedSnapshot["v2Keys"];
   /** What becomes of the keys, in words; absent when neither the source nor the cluster has that API. */
   readonly outcome?: string;
 }
 
 /** @throws QuorateError E_RESTORE_SOURCE when the keys would be lost, and the operator has not accepted that */
-export async function prepareV2Keys(
+export function prepareV2Keys(
   spec: Spec,
   { title, v2Keys }: FetchedSnapshot,
-  { version, token, at }: Pick<RestoreRecord, "version" | "token" | "at">,
-  { folder, dropV2 }: RestoreChoices,
-): Promise<PreparedV2Keys> {
+  version: string,
+  { dropV2 }: RestoreChoices,
+): PreparedV2Keys {
   const isServed = servesV2(spec, version);
   if (v2Keys === undefined) return isServed ? { outcome: "none in this source, so the v2 API starts empty" } : {};
   const amount = `${v2Keys.length} with their directories`;
@@ -32,7 +30,5 @@ export async function prepareV2Keys(
       next: `write ${settings} into the cluster file; or add --drop-v2 to restore without these keys`,
     });
   }
-  const cluster = { peerUrls: spec.members.map(({ peer }) => peer.url), token };
-  const raftSnapshot = await writeRaftSnapshot(folder, v2Keys, cluster, at);
-  return { raftSnapshot, outcome: `${amount}, as the backup has them` };
+  return { keys: v2Keys, outcome: `${amount}, as the backup has them` };
 }

@@ -10,7 +10,7 @@ import { readCatalogue } from "../../data/backup/catalogue.js";
 import { chooseBackup } from "../../data/backup/choose.js";
 import { fetchSnapshot, type Transfer } from "../../data/backup/fetch.js";
 import { ownAndEarlier } from "../../data/backup/owner.js";
-import { compareWithManifest } from "../../data/backup/proof.js";
+import { compareWithManifest, showsManifest } from "../../data/backup/proof.js";
 import { unpackSnapshot, type UnpackOptions } from "../../data/backup/unpack/unpack-snapshot.js";
 import { fetchV2Keys } from "../../data/backup/v2-part.js";
 import type { V2Key } from "../../adapters/etcd/cluster.js";
@@ -68,7 +68,7 @@ export const snapshotSource = (
 const isUnpacked = (path: string, given: string, folder: string): boolean =>
   path.startsWith(`${folder}/`) && !path.startsWith(given);
 
-/** A backup without a proof is proven first. @param name as for `chooseBackup`; the latest proven backup by default */
+/** An untested backup is first compared with its manifest. @param name as for `chooseBackup`; the latest proven backup by default */
 export const backupSource = (world: BackupWorld, name?: string): RestoreSource => ({
   asked: name ?? "",
   async fetch(folder, transfer) {
@@ -83,7 +83,8 @@ export const backupSource = (world: BackupWorld, name?: string): RestoreSource =
     const hasLater = newer.some((one) => !isStale(one)) || (await readChain(backup)).segments.length > 0;
     const fetched = { ...described(backup, catalogue), file, keys, hasLater, v2Keys: await fetchV2Keys(store, backup) };
     if (proof !== undefined) return { ...fetched, provenMs: proof.rtoMs - proof.fetchMs };
-    return { ...fetched, provenMs: await proveFile(world, file, manifest) };
+    await checkUntested(world, file, manifest);
+    return fetched;
   },
 });
 
@@ -101,24 +102,25 @@ export const momentSource = (
     const base = described(reached.backup, await readCatalogue(store));
     const title = `${base.title} at revision ${manifest.revision}`;
     const v2Keys = await fetchV2Keys(store, reached.backup);
+    await checkUntested(world, file, manifest);
     return {
       ...base,
       title,
       file,
       v2Keys,
       keys: manifest.source.keys,
-      provenMs: await proveFile(world, file, manifest),
     };
   },
 });
 
-/** @returns the milliseconds until a throw-away etcd served the file */
-async function proveFile(world: BackupWorld, file: string, manifest: Manifest): Promise<number> {
-  const begun = world.clock.elapsed();
+/**
+ * The restore starts the data anyway, and counts its keys. So only a file that does not show what its manifest says gets
+ * a start of its own, in which etcd has the last word.
+ */
+async function checkUntested(world: BackupWorld, file: string, manifest: Manifest): Promise<void> {
+  if (showsManifest(file, manifest)) return;
   const scratch = await world.scratchEtcd(file, manifest.version);
-  const tookMs = world.clock.elapsed() - begun;
   await compareWithManifest(scratch.member, manifest, file).finally(() => scratch.stop());
-  return tookMs;
 }
 
 const described = ({ name, manifest }: Backup, catalogue: Catalogue): Omit<FetchedSnapshot, "file"> => ({

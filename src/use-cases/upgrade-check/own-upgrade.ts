@@ -5,9 +5,9 @@ import { diagnose } from "../../engine/diagnosis/diagnose.js";
 import { startOf } from "../../engine/observe/member-start.js";
 import { reachableHost } from "../../engine/observe/observation.js";
 import type { Plan, Problem } from "../../engine/plan/plan.js";
-import { faultFindings } from "../../engine/upgrade/certificates.js";
+import { faultFindings, unreadFinding } from "../../engine/upgrade/certificates.js";
 import type { UpgradeFinding } from "../../engine/upgrade/check.js";
-import { againstRestart, asObstacle, restartSampleMs } from "../../engine/upgrade/restart.js";
+import { againstRestart, asObstacle, restartExamination } from "../../engine/upgrade/restart.js";
 import { adviceFor, siteOfCluster } from "../../platforms/of-cluster.js";
 import type { World } from "../../world/world.js";
 import type { Survey } from "../change/survey.js";
@@ -29,7 +29,7 @@ export async function obstaclesToUpgrade(survey: Survey, plan: Plan, world: Worl
     remedy.kind === "renew-certificates"
       ? remedy.members.every((name) => renewed.includes(name))
       : byEveryPlan.includes(remedy.kind);
-  const diagnosis = diagnose(await examineCluster(spec, world, { sampleMs: restartSampleMs }));
+  const diagnosis = diagnose(await examineCluster(spec, world, restartExamination));
   const obstacles = [
     ...againstRestart(diagnosis)
       .filter(({ remedies }) => !remedies.every(isPlanned))
@@ -57,7 +57,12 @@ async function certificateObstacles(
       return readTls(member.name, member.peer.url, tlsOnHost(world.host(member.name), flags, { withKeys: false }));
     }),
   );
-  const drafts = faultFindings(certificateFaults(members, version, world.clock.now()), version, siteOfCluster(spec));
+  const drafts = [
+    ...faultFindings(certificateFaults(members, version, world.clock.now()), version, siteOfCluster(spec)),
+    ...members
+      .filter(({ unread }) => unread.length > 0)
+      .map(({ name, unread }) => unreadFinding({ member: name, paths: unread })),
+  ];
   return drafts.map(({ id, members: names, what, remedies }) => ({
     id,
     members: names,

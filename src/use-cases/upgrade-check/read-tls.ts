@@ -20,6 +20,12 @@ export const tlsOnHost = (host: Host, flags: Flags, { withKeys }: Pick<TlsSource
     if (path.startsWith("/")) await host.act([{ do: "read-file", path, answer: (found) => (text = found) }]);
     return text;
   },
+  async canRead(path) {
+    let length = 0;
+    if (path.startsWith("/"))
+      await host.act([{ do: "read-file", path, firstBytes: 1, answer: (text) => ({ length } = text) }]);
+    return length > 0;
+  },
 });
 
 /** etcd opens no file for a listener without TLS, so those are left out. */
@@ -31,6 +37,9 @@ export async function readTls(name: string, peerUrl: string | undefined, source:
   const files = Object.fromEntries(await readFiles(flags, source));
   const keys = await readFiles(withKeys && hasPeerTls ? peerKeyFlags : [], source);
   const unread = flags.flatMap((flag) => (flag in files ? [] : settings[flag] || []));
+  const keyFlags = [...(hasClientTls ? ["key-file"] : []), ...(hasPeerTls ? peerKeyFlags : [])];
+  for (const path of new Set(keyFlags.flatMap((flag) => settings[flag] || [])))
+    if (!(await (source.canRead?.(path) ?? source.readFile(path)).catch(ifUnreadable))) unread.push(path);
   return {
     name,
     peerUrl,

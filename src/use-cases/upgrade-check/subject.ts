@@ -24,6 +24,8 @@ export interface TlsSource {
   readonly withKeys: boolean;
   /** @returns undefined or "" when there is no such file @throws QuorateError */
   readonly readFile: (path: string) => Promise<string | undefined>;
+  /** Tells whether a key is there, without fetching it. */
+  canRead?(path: string): Promise<boolean>;
 }
 
 export interface Subject {

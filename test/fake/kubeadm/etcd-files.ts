@@ -60,10 +60,12 @@ export function etcdFilesOn(machine: FakeMachine): Map<string, Uint8Array> {
 }
 
 /** The log arrives last, and makes the staged folder that of a member. */
-export function receiveFile({ files }: FakeMachine, action: Extract<HostAction, { do: "receive-file" }>): void {
+export function receiveFile({ files, member }: FakeMachine, action: Extract<HostAction, { do: "receive-file" }>): void {
   const { staged, name, source, owner, group } = action;
-  const [data, bytes] = [`${staged}/new`, readFileSync(source.file)];
-  files.makeFolder(posix.dirname(`${data}/${name}`), "0700", owner, group);
+  const bytes = readFileSync(source.file);
+  const wal = name.startsWith("member/") ? undefined : `${staged}/new`;
+  const data = wal === undefined ? `${staged}/new` : `${member.paths.data}.aside-staged/new`;
+  files.makeFolder(posix.dirname(`${staged}/new/${name}`), "0700", owner, group);
   const kept = `${data}/member/snap/received.snap`;
   if (name.endsWith(".snap")) files.write(kept, bytes, { mode: "0600", owner, group });
   if (!name.endsWith(".wal")) return;
@@ -71,7 +73,9 @@ export function receiveFile({ files }: FakeMachine, action: Extract<HostAction, 
   if (identity === undefined || snapshot === undefined) throw new Error(`etcd cannot start on ${data}`);
   const { members } = membershipIn(parseV2Store(snapshot.v2Store));
   const voters = members.map(({ id, name: member, peerUrls }) => ({ id, name: member, peerUrl: peerUrls[0] ?? "" }));
-  writeIdentity(files, { data, wal: undefined }, { ...identity, voters, history: `term ${snapshot.term}` }, action);
+  // A recovery keeps the cluster ID, and a restore has a new one.
+  const history = snapshot.term > 1n ? `term ${snapshot.term}` : undefined;
+  writeIdentity(files, { data, wal }, { ...identity, voters, history }, action);
 }
 
 export const salvage: NonNullable<World["salvage"]> = async ({ name, peer }, order) => {

@@ -1,10 +1,8 @@
 /** Control-plane nodes as `kubeadm init` and `kubeadm join` leave them, and what their administrators do to them. */
-import type { Member } from "../../../src/adapters/etcd/cluster.js";
 import { clusterIdOf, memberIdOf } from "../../../src/adapters/etcd/identity.js";
 import { QuorateError } from "../../../src/base/errors/errors.js";
 import { readSpec } from "../../../src/cluster-file/load.js";
 import type { Spec } from "../../../src/cluster-file/spec.js";
-import type { ScratchEtcd } from "../../../src/data/backup/store.js";
 import type { Report } from "../../../src/engine/apply/apply.js";
 import { adoptMembers } from "../../../src/use-cases/adopt/adopt.js";
 import { writeIdentity, placeOf } from "../fake-identity.js";
@@ -42,12 +40,7 @@ export class KubeadmWorld extends CountingWorld {
       return { ...api, hashKv: (...asked) => api.hashKv(...asked).then(() => emptyDatabase.hash) };
     };
     const backups = (): Promise<never> => Promise.reject(new QuorateError("E_VAULT", "the fake world has no vaults"));
-    const scratchEtcd = async (): Promise<ScratchEtcd> => {
-      const kv = { range: async () => ({ count: 0n }) };
-      const empty = { status: async () => ({ revision: 1n }), keys: async () => ({ kv }) };
-      return { member: empty as unknown as Member, stop: async () => undefined };
-    };
-    return { ...rest, salvage, backups, scratchEtcd, cluster: { ...cluster, member } };
+    return { ...rest, salvage, backups, cluster: { ...cluster, member } };
   }
 
   kubelet(name: string): FakeKubelet {

@@ -46,11 +46,17 @@ export function dial(
 
 const contexts = new WeakMap<TlsMaterial, ReturnType<typeof createSecureContext>>();
 
+/** Callers read their files again for each connection, and a wait for a member makes many. */
+let lastMaterial: TlsMaterial = {};
+
 /** Sockets with the same material share one context, because creating it takes milliseconds. */
 function contextOf(material: TlsMaterial = {}): ReturnType<typeof createSecureContext> {
   const { ca, cert, key } = material;
-  const context = contexts.get(material) ?? createSecureContext({ ca, cert, key, minVersion: "TLSv1.2" });
+  const isAsLast = ca === lastMaterial.ca && cert === lastMaterial.cert && key === lastMaterial.key;
+  const context =
+    contexts.get(isAsLast ? lastMaterial : material) ?? createSecureContext({ ca, cert, key, minVersion: "TLSv1.2" });
   contexts.set(material, context);
+  lastMaterial = material;
   return context;
 }
 

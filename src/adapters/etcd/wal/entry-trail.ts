@@ -1,5 +1,5 @@
 /** What is kept of a write-ahead log's entries, to compare it with another log and to name what only it has. */
-import { crc32c } from "./crc32c.js";
+import { crc32 } from "node:zlib";
 import type { LogEntry } from "./raft-log.js";
 
 export interface EntryTrail {
@@ -22,7 +22,7 @@ export function extendTrail(trail: EntryTrail, entry: LogEntry): void {
   const place = Number(entry.index - trail.first);
   if (place < 0 || place > trail.digests.length) Object.assign(trail, emptyTrail(), { first: entry.index });
   else trail.digests.length = place;
-  trail.digests.push(crc32c(entry.data, Number(BigInt.asUintN(32, entry.term))));
+  trail.digests.push(crc32(entry.data, Number(BigInt.asUintN(32, entry.term))));
 
   const { recent } = trail;
   while ((recent.at(-1)?.index ?? -1n) >= entry.index) trail.recentBytes -= recent.pop()?.data.length ?? 0;

@@ -27,12 +27,20 @@ export async function* framesIn(segment: AsyncIterable<Uint8Array>): AsyncGenera
   let held = 0;
   let needed = 8;
   let start = 0;
-  for await (const bytes of segment) {
+  /** Cuts each chunk where the frame that is held ends, so that only that frame is copied. */
+  async function* cutChunks(): AsyncGenerator<Uint8Array> {
+    for await (const chunk of segment) {
+      const lacking = held === 0 ? chunk.length : needed - held;
+      yield chunk.subarray(0, lacking);
+      if (lacking < chunk.length) yield chunk.subarray(lacking);
+    }
+  }
+  for await (const bytes of cutChunks()) {
     pieces.push(bytes);
     held += bytes.length;
     // Joining the pieces for each chunk would take quadratic time after a damaged length.
     if (held < needed) continue;
-    let rest = Buffer.concat(pieces);
+    let rest = held === bytes.length ? Buffer.from(bytes.buffer, bytes.byteOffset, held) : Buffer.concat(pieces);
     needed = 8;
     while (rest.length >= 8) {
       const { length, size } = frameSizes(rest, 0);

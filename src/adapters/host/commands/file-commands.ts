@@ -126,8 +126,12 @@ export const appendText = (path: string, text: string): Command => ({
 /** Records are never larger than this. */
 const mostBytes = 8 << 20;
 
-export const readFile = ({ path, answer }: Action<"read-file">): Command => ({
+export const readFile = ({ path, firstBytes, answer }: Action<"read-file">): Command => ({
   intent: `read ${path}`,
-  script: shellScript("host/scripts/read-file.sh", [quotePath(path), mostBytes]),
+  script: shellScript("host/scripts/read-file.sh", [
+    quotePath(path),
+    mostBytes,
+    ...(firstBytes === undefined ? [] : [firstBytes]),
+  ]),
   answer,
 });

@@ -1,8 +1,8 @@
 #!/bin/sh
 # Prints a file.
 #
-# Arguments: PATH MOST_BYTES
-# Output: its content; nothing when it does not exist
+# Arguments: PATH MOST_BYTES [FIRST_BYTES]
+# Output: its content, or its first bytes; nothing when it does not exist
 # Exit codes: 0 also when it does not exist; 1 it is too large;
 #   84 untrusted link; 85 no permission; otherwise that of what failed
 
@@ -15,4 +15,4 @@ most_bytes=$2
 [ -e "$path" ] || exit 0
 follow_to_file "$path"
 [ "$(wc -c <"$entered_file")" -le "$most_bytes" ] || fail "larger than $most_bytes bytes"
-cat -- "$entered_file"
+if [ $# -gt 2 ]; then head -c "$3" -- "$entered_file"; else cat -- "$entered_file"; fi

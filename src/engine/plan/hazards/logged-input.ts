@@ -6,7 +6,7 @@ import type { Plan, Problem } from "../plan.js";
 
 const sendsKeys = (step: Step): boolean => step.kind === "install-trust" && step.keysOn === "operator";
 
-const sendsData = (step: Step): boolean => step.kind === "stage-data";
+const sendsData = (step: Step): boolean => step.kind === "send-data";
 
 /** Warnings for the secrets that a plan sends to such hosts. */
 export function loggedInputHazards({ spec, observation }: HazardContext, { stages }: Plan): Problem[] {

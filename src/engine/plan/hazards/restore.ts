@@ -59,8 +59,7 @@ export const roomHazards: HazardCheck = ({ spec, request, observation }) => {
   if (snapshot === undefined) return [];
   return spec.members.flatMap(({ name, host, paths }): Problem[] => {
     const localMembers = host.kind === "local" ? spec.members.length : undefined;
-    // Data that is made on this machine arrives without the snapshot.
-    const needed = roomToRestore(snapshot.length, localMembers ?? (snapshot.made === undefined ? undefined : 1));
+    const needed = roomToRestore(snapshot.length, localMembers);
     const free = reachableHost(observation, name)?.disks[paths.data]?.freeBytes ?? needed;
     const [has, needs] = [free, needed].map((bytes) => Math.round(bytes / 2 ** 20));
     const message = `${paths.data} on ${name} has ${has} MiB free; the restore needs ${needs} MiB beside the old data`;

@@ -1,13 +1,12 @@
 /** A restore in the order that Kubernetes documents: all API servers stop, all members are restored, then all start. */
 import { factsAbout } from "../../observe/facts.js";
-import { stagedPath } from "../../observe/restore-record.js";
 import type { Step } from "../../steps/kinds.js";
-import { stateOwnerOf } from "../desired.js";
 import type { Rule } from "../request.js";
 import { isChecked, membersAt, restorationOf } from "../restoration.js";
 import { beginRestore, exchangeEverywhere, stopOld } from "../rules/restore-exchange.js";
 import { checkOpen, endRestore, noteChecked } from "../rules/restore-open.js";
 import { desiredNext } from "../goal-version.js";
+import { stageEverywhere } from "../rules/restore-stage.js";
 import { noteUndoing, returnEverywhere, stopRestored } from "../rules/restore-undo.js";
 import {
   awaitApiServers,
@@ -17,19 +16,6 @@ import {
   stopControlPlanes,
 } from "../kubeadm/control-plane.js";
 import { prepareNodes, registerNodes } from "../kubeadm/new-nodes.js";
-
-const sendEverywhere: Rule = (request, now) => {
-  const { record, snapshot, folders } = restorationOf(request);
-  const { user: owner, group } = request.spec.service;
-  const steps = membersAt(request, now, undefined).flatMap((member): Step[] => {
-    const files = snapshot?.made?.[member.name];
-    if (files === undefined || factsAbout(now, member).staged === record.token) return [];
-    const staged = (folders[member.name] ?? []).map((folder) => folder.staged);
-    const note = { path: stagedPath(member), mode: "0644", text: record.token, ...stateOwnerOf(request.spec) };
-    return [{ kind: "send-data", member: member.name, files, staged, note, owner, group }];
-  });
-  return { title: "put the restored data on every node, beside the old data", steps };
-};
 
 const stopEveryControlPlane: Rule = (request, now) =>
   membersAt(request, now, "begun").length === 0 ? undefined : stopControlPlanes(request.spec.members, now);
@@ -51,7 +37,7 @@ const startEveryControlPlane: Rule = (request, now) =>
 
 const untilChecked = [
   prepareNodes,
-  sendEverywhere,
+  stageEverywhere,
   beginRestore,
   stopEveryControlPlane,
   stopOld,

@@ -1,16 +1,13 @@
 /** The first part of a restore: every host gets the new data, while the old cluster is left alone. */
-import { join } from "node:path";
 import { memberNamed } from "../../../cluster-file/spec.js";
 import { factsAbout, type Facts } from "../../observe/facts.js";
-import { dataFolders, releasePath } from "../../observe/question.js";
+import { dataFolders } from "../../observe/question.js";
 import { stagedPath } from "../../observe/restore-record.js";
-import { lineOf } from "../../../base/versions/versions.js";
 import type { Step } from "../../steps/kinds.js";
 import type { PrepareHost } from "../../steps/prepare-host.js";
 import { stateOwnerOf } from "../desired.js";
 import type { PlanRequest, Rule } from "../request.js";
 import { membersAt, restorationOf } from "../restoration.js";
-import { bumpFlags } from "../revision-bump.js";
 import { prepare } from "./prepare.js";
 
 /** What `up` would install for new members: there is no upgrade path from the version that the old ones run. */
@@ -40,29 +37,14 @@ function sparingOldData(step: PrepareHost, { spec }: PlanRequest, now: Facts): S
 }
 
 export const stageEverywhere: Rule = (request, now) => {
-  const { spec, version } = request;
   const { record, snapshot, folders } = restorationOf(request);
-  if (snapshot === undefined) return undefined;
-  const { file, length, bump, raftSnapshot } = snapshot;
-  const steps = membersAt(request, now, undefined)
-    .filter(({ name }) => now.members[name]?.staged !== record.token)
-    .map((member): Step => {
-      const [data = "", wal] = folders[member.name]?.map(({ staged }) => staged) ?? [];
-      const flags = [
-        `--name=${member.name}`,
-        `--initial-advertise-peer-urls=${member.peer.url}`,
-        `--initial-cluster=${spec.members.map(({ name, peer }) => `${name}=${peer.url}`).join(",")}`,
-        `--initial-cluster-token=${record.token}`,
-        ...bumpFlags(bump),
-      ];
-      const tool = join(releasePath(member, version), lineOf(version) === "3.4" ? "etcdctl" : "etcdutl");
-      const { user: owner, group } = spec.service;
-      return {
-        ...{ kind: "stage-data", member: member.name },
-        unpack: { tool, flags, snapshot: { file, length }, data, wal, owner, group },
-        ...(raftSnapshot && { raftSnapshot }),
-        note: { path: stagedPath(member), mode: "0644", text: record.token, ...stateOwnerOf(spec) },
-      };
-    });
-  return { title: "restore the snapshot on every host, beside the old data", steps };
+  const { user: owner, group } = request.spec.service;
+  const steps = membersAt(request, now, undefined).flatMap((member): Step[] => {
+    const files = snapshot?.made[member.name];
+    if (files === undefined || factsAbout(now, member).staged === record.token) return [];
+    const staged = (folders[member.name] ?? []).map((folder) => folder.staged);
+    const note = { path: stagedPath(member), mode: "0644", text: record.token, ...stateOwnerOf(request.spec) };
+    return [{ kind: "send-data", member: member.name, files, staged, note, owner, group }];
+  });
+  return { title: "put the restored data on every host, beside the old data", steps };
 };
