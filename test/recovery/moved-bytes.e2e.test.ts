@@ -68,6 +68,7 @@ async function recoverCounting(cluster: HandCluster, hooks: { afterSurvey?(): un
     snapshot: undefined,
     replaysV2: false,
     removed: [],
+    setsBack: { exact: false },
   };
   const salvaged = await salvage(etcdFolder(version), host, member, order, { kept });
   onTestFinished(() => salvaged.remove());
@@ -94,6 +95,17 @@ test("a survivor's database crosses once, and only its changed blocks go back", 
   const cluster = await filled();
   const { fetched, sent } = await recoverCounting(cluster, {});
   expect([fetched, sent, await countIn(cluster)]).toEqual([expect.closeTo(1, 1), expect.closeTo(0, 1), 400]);
+});
+
+test("Patroni's old leader is left out without sending the database back", async () => {
+  const cluster = await filled();
+  const [, lease] = (await cluster.etcdctl("lease", "grant", "600")).stdout.split(" ");
+  await cluster.insist("put", "/service/pg/initialize", "7000000000000000001");
+  await cluster.insist("put", "/service/pg/config", '{"ttl":30,"loop_wait":10}');
+  await cluster.insist("put", "/service/pg/leader", "p1", `--lease=${lease}`);
+  const { sent } = await recoverCounting(cluster, {});
+  const { stdout } = await cluster.etcdctl("get", "/service/pg/leader");
+  expect([sent, stdout, await countIn(cluster)]).toEqual([expect.closeTo(0, 1), "", 402]);
 });
 
 test("a database that has changed since the survey is fetched again", async () => {

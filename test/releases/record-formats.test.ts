@@ -41,6 +41,7 @@ const records: Record<string, { read: () => unknown; write: () => Promise<unknow
     read: () => ledger().unexpectedMembers(),
     write: () => ledger().recordUnexpectedMembers([{ id: "1f" } as never]),
   },
+  "notes.json": { read: () => ledger().scriptNotes!(), write: () => ledger().recordScriptNotes!({ a: [] }) },
   "drills.json": { read: () => ledger().drills(), write: () => ledger().recordDrills([{ run: "r" } as never]) },
   "replacements.json": {
     read: () => readReplacements(folder),

@@ -34,12 +34,12 @@ export async function judgeNotes(site: Site, one: Traits): Promise<Complaint> {
   const hosted = hostedOf(one);
   const lacking = await untilNoted(site, one, hosted);
   if (lacking.length > 0) return `the note of ${lacking.join(", ")} is missing`;
-  if (!keepsId(one)) return undefined;
   for (const { name, id } of await memberList(site, hosted[0] ?? "")) {
-    if (notedIdOf(site, name) !== id) return `member_id of ${name} has ${notedIdOf(site, name)}, and not ${id}`;
+    if (keepsId(one) && notedIdOf(site, name) !== id)
+      return `member_id of ${name} has ${notedIdOf(site, name)}, and not ${id}`;
     // After `member update`, older versions list a learner as a voter. Only a real voter can lead.
     const leads =
-      one.script !== "updates" ||
+      !one.script.startsWith("updates") ||
       (await makeLeader(site, name).then(
         () => true,
         () => false,

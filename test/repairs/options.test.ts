@@ -34,9 +34,9 @@ test.each([
 });
 
 test("a case that passes when it is repeated has not passed at the first attempt", () => {
-  expect(summaryLines(results).slice(-3)).toEqual([
+  expect(summaryLines(results).slice(-5, -2)).toEqual([
     "cases: 3; repaired: 1; healed by themselves: 1",
-    "failed: 1; errors of the generator: 0",
+    "stopped by a script, as foreseen: 0; failed: 1; errors of the generator: 0",
     "passed at the first attempt: 1 of 3",
   ]);
 });

@@ -12,6 +12,8 @@ export const scripts = [
   "marker",
   /** It keeps `member_id`, and runs `member update` with it at each restart. */
   "updates",
+  /** It looks its ID up and must update its member, but only while two members are healthy. */
+  "updates-if-healthy",
   /** It removes its member and adds it again when there is no database. */
   "needs-database",
   /** It does so when the member list does not have its name, which nobody can foresee from its files. */
@@ -38,6 +40,9 @@ fi`,
   ctl member update "$id" --peer-urls="$url" || true
 else
   wait_for_id >"$data/member_id" &
+fi`,
+  "updates-if-healthy": `if [ -d "$data/member" ] && [ "$(ctl endpoint health 2>&1 | grep -c 'is healthy')" -ge 2 ]; then
+  ctl member update "$(id_by "$url")" --peer-urls="$url"
 fi`,
   "needs-database": '[ -f "$data/member/snap/db" ] || join_if_known',
   "asks-list": `if [ -d "$data/member" ] && list=$(ctl member list); then

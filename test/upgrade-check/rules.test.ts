@@ -122,6 +122,12 @@ test.each([
     "blocked",
     [],
   ],
+  [
+    "peers without a result are not ready",
+    { peerTrial: { kind: "undecided", reason: "late" } as const },
+    "not-fully-checked",
+    [],
+  ],
   ["without a namespace, a rule blocks", { faults: [fault], peerTrial: leftOut }, "blocked", []],
   ["without a namespace, the check says so", { peerTrial: leftOut }, "ready", ["certificates-untried"]],
   [

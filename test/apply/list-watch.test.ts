@@ -1,0 +1,52 @@
+import { expect, test } from "vitest";
+import { statusIn } from "../../src/adapters/etcd/member-state.js";
+import { StatusResponse } from "../../src/adapters/etcd/proto/rpc.js";
+import type { StartScript } from "../../src/cluster-file/start-script.js";
+import { ListWatch } from "../../src/engine/apply/list-watch.js";
+import type { ServingEndpoint } from "../../src/engine/observe/observation.js";
+
+const peerUrl = "http://b:2380";
+const a = { id: "1", name: "a", peerUrls: ["http://a:2380"], clientUrls: [], isLearner: false };
+const b = (id: string, isLearner: boolean) => ({ id, name: "", peerUrls: [peerUrl], clientUrls: [], isLearner });
+const script: StartScript = {
+  notes: [],
+  changes: [],
+  differsFromRestart: false,
+  joinsByItself: false,
+  updatesMember: "yes",
+  promotesMember: false,
+  needsDatabase: false,
+  unread: [],
+};
+
+function answer(members: (typeof a)[], { memberId = 1n, leader = 1n, version = "3.5.30" } = {}): ServingEndpoint {
+  const status = statusIn(StatusResponse.create({ header: { memberId, clusterId: 9n }, leader, version }), 1);
+  return { state: "serving", status, listing: { clusterId: "9", members }, alarms: [] };
+}
+
+function withLearner() {
+  const watch = new ListWatch("9", { b: script });
+  watch.see({ a: answer([a]) });
+  watch.expect({ kind: "add-member", member: "b", peerUrl });
+  watch.see({ a: answer([a, b("2", true)]) });
+  return watch;
+}
+
+test("a voter in place of the run's learner stops the run, also once it has cost the quorum", () => {
+  const watch = withLearner();
+  watch.see({ a: answer([a, b("3", false)], { leader: 0n }) });
+  expect(() => watch.demandUnchanged()).toThrow("has gained the voter 3 at http://b:2380");
+});
+
+test("a learner that an update has made look like a voter stops the run", () => {
+  const watch = withLearner();
+  watch.see({ a: answer([a, b("2", false)]) });
+  expect(() => watch.demandUnchanged()).toThrow("has not promoted it");
+});
+
+test("neither the run's own promotion nor the list of a removed member stops it", () => {
+  const watch = withLearner();
+  watch.expect({ kind: "promote-member", member: "b", peerUrl });
+  watch.see({ a: answer([a, b("2", false)]), old: answer([b("7", false)], { memberId: 7n, leader: 7n }) });
+  expect(() => watch.demandUnchanged()).not.toThrow();
+});
