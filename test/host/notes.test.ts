@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { foundMember } from "../../src/cluster-file/found-spec.js";
 import { questionAbout } from "../../src/engine/observe/question.js";
-import { notesToRecord } from "../../src/engine/observe/script-notes.js";
+import { knownNotes } from "../../src/engine/observe/script-notes.js";
 import { localTrial, type LocalTrial } from "./local-trial.js";
 
 let trial: LocalTrial;
@@ -26,7 +26,7 @@ test("the files that are empty or hold only an ID are recorded, and no other", a
   );
   const a = await trial.open().observe(questionAbout(member, { kind: "container", user: "0", group: "0" }));
   expect(JSON.stringify(a)).not.toContain("sesame");
-  expect(notesToRecord([member], { hosts: { a }, etcd: {} }, {})["a"]).toEqual([
+  expect(knownNotes([member], { hosts: { a }, etcd: {} }, {})["a"]).toEqual([
     { path: at("cluster"), holds: "cluster-id" },
     { path: at("data/.joined"), holds: "nothing" },
     { path: at("id"), holds: "member-id" },

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { foundMember } from "../../src/cluster-file/found-spec.js";
 import type { ScriptNote } from "../../src/cluster-file/start-script.js";
 import { foreseeScript } from "../../src/engine/observe/foresee-script.js";
-import { notesFor } from "../../src/engine/observe/script-notes.js";
+import { notesFor, notesToRecord } from "../../src/engine/observe/script-notes.js";
 import { podsLayout } from "../repairs/containers/manifests.js";
 import { plainTraits } from "../repairs/generate.js";
 import { scriptOf, type Script } from "../repairs/start-scripts.js";
@@ -59,4 +59,9 @@ test("a member without a record gets the notes that all the others have", () => 
 
 test("a record cannot name a file outside of the member's directories", () => {
   expect(notesFor(member, { "kv-0": [{ path: "/etc/nologin", holds: "nothing" }] })).toEqual([]);
+});
+
+test("of a member that is down, an empty file is recorded only if it was there before", () => {
+  const order: ScriptNote = { path: "/v/force-new-cluster", holds: "nothing" };
+  expect(notesToRecord({ a: [marker, order] }, { a: [marker] }, {})).toEqual({ a: [marker] });
 });

@@ -46,6 +46,7 @@ test.each([
   ["f() { return 1; }; if f; then one; else two; fi", ["two"]],
   ["unused() { one; }; exec two; three", ["two"]],
   ["etcd --name a & one; etcd --name b; two", ["etcd --name a", "one", "etcd --name b"]],
+  ["env A=1 docker run img etcd --name a; two", ["docker run img etcd --name a", "two"]],
   ["cat >notes <<END\none\nEND", ["cat"]],
   ["h=kv-12; one ${h##*[^0-9]} ${h%-*}", ["one 12 kv"]],
   ['a=(--x); a+=(--y); [[ $a == --x* ]] && one "${a[@]}"', ["one --x --y"]],

@@ -37,7 +37,7 @@ export function joinedNotes(...lists: readonly (readonly ScriptNote[])[]): Scrip
 }
 
 /** A member that serves has all the notes that it needs. Any other may have lost some, so its record stays. */
-export function notesToRecord(
+export function knownNotes(
   members: readonly MemberSpec[],
   observation: Pick<Observation, "hosts" | "etcd">,
   recorded: NotesByMember,
@@ -56,6 +56,16 @@ export function notesToRecord(
   return Object.fromEntries(
     Object.entries({ ...recorded, ...Object.fromEntries(entries) }).filter(([, notes]) => notes.length > 0),
   );
+}
+
+/** An empty file beside a member that is down may be an order for one start, which must not come back later. */
+export function notesToRecord(known: NotesByMember, recorded: NotesByMember, etcd: Observation["etcd"]): NotesByMember {
+  const entries = Object.entries(known).map(([name, notes]): [string, ScriptNote[]] => {
+    const isLasting = ({ holds, path }: ScriptNote): boolean =>
+      holds !== "nothing" || etcd[name]?.state === "serving" || (recorded[name] ?? []).some((one) => one.path === path);
+    return [name, notes.filter(isLasting)];
+  });
+  return Object.fromEntries(entries.filter(([, notes]) => notes.length > 0));
 }
 
 /** A member whose own notes were never seen gets those that all the others have, since they run the same script. */

@@ -5,14 +5,15 @@ import { wasFound } from "../../cluster-file/target.js";
 import { equal } from "../../engine/observe/facts.js";
 import { foreseeScript } from "../../engine/observe/foresee-script.js";
 import { reachableHost, type Observation } from "../../engine/observe/observation.js";
-import { notesFor, notesToRecord } from "../../engine/observe/script-notes.js";
+import { knownNotes, notesFor, notesToRecord } from "../../engine/observe/script-notes.js";
 import type { World } from "../../world/world.js";
 
 export async function withStartScripts(spec: Spec, { ledger }: World, observation: Observation): Promise<Spec> {
   if (!wasFound(spec)) return spec;
   const recorded = (await ledger.scriptNotes?.()) ?? {};
-  const known = notesToRecord(spec.members, observation, recorded);
-  if (!equal(known, recorded)) await ledger.recordScriptNotes?.(known);
+  const known = knownNotes(spec.members, observation, recorded);
+  const lasting = notesToRecord(known, recorded, observation.etcd);
+  if (!equal(lasting, recorded)) await ledger.recordScriptNotes?.(lasting);
   const placed = spec.workload?.members ?? spec.machines?.members ?? [];
   const entries = spec.members.flatMap((member): [string, StartScript][] => {
     const { name } = member;

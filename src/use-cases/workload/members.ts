@@ -76,7 +76,7 @@ function listenerOf(
   const listener = fitting ?? candidates[0] ?? named ?? usual;
   const { host: bound, port } = addressIn(listener);
   const isBound = listening.includes(listener) && !isAnyAddress(bound);
-  const isAlone = kind === "peer" && others.length === 0 && start.hasAllSettings;
+  const isAlone = kind === "peer" && others.length === 0 && (start.hasAllSettings || start.logsDefaultPeer === true);
   const first = named ?? (isAlone ? usual : `${new URL(listener).protocol}//${host}:${port}`);
   return { urls: [first, ...own.filter((url) => url !== first)], port, ...(isBound && { host: bound }) };
 }

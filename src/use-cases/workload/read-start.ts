@@ -4,6 +4,7 @@ import type { FoundContainer } from "../../adapters/host/host.js";
 import type { OwnersStart } from "../../cluster-file/start-script.js";
 import type { WorkloadMember } from "../../cluster-file/workload.js";
 import { digestLines } from "../../engine/diagnosis/evidence/log/digest/digest-lines.js";
+import { defaultPeerUrl } from "../../engine/members/bootstrapped.js";
 import { configurationFlags } from "../../engine/observe/configuration-file.js";
 import {
   commandLineFlags,
@@ -26,6 +27,8 @@ export interface ContainerStart {
   /** As in `WorkloadMember`. */
   readonly loggedVersion?: string | undefined;
   readonly settingSources?: WorkloadMember["settingSources"];
+  /** Its log shows that it advertises etcd's default peer URL. */
+  readonly logsDefaultPeer?: boolean;
   readonly ownersStart?: WorkloadMember["ownersStart"];
   /** It may have passwords. */
   readonly environment: Readonly<Record<string, string>>;
@@ -40,22 +43,46 @@ export async function readStart(found: FoundContainer): Promise<ContainerStart> 
   const [program = "etcd", ...args] = found.command[0]?.startsWith("-") ? ["etcd", ...found.command] : found.command;
   const isDirect = posix.basename(program) === "etcd" && (!isBitnami || found.command.length > 0);
   const start = isDirect ? undefined : await readOwnersStart(found, environment, isBitnami);
+  const traced = start && flagsBehindScript(start);
   const written =
-    start === undefined ? { ...environmentFlags(environment), ...commandLineFlags(args) } : flagsBehindScript(start);
+    traced === undefined ? { ...environmentFlags(environment), ...commandLineFlags(args) } : knownFlags(traced);
   const file = written["config-file"]?.value;
   const ofFile = file === undefined ? undefined : configurationFlags((await found.readFile(file)) ?? "");
   const hasAllSettings = isDirect && (file === undefined || ofFile !== undefined);
   const known = { ...(isBitnami && { "data-dir": "/bitnami/etcd/data" }), ...settingsOf(ofFile ?? written) };
   const lacksSettings = !hasAllSettings && essentials.some((flag) => !(flag in known));
+  const mayLackOthers = (start?.scripts.size ?? 0) > 0 || Object.keys(traced ?? {}).some((flag) => !(flag in written));
   const lacksVersion = versionOfImage(found.image) === undefined;
   const log =
-    lacksSettings || lacksVersion ? digestLines(await found.readLogStart(), { isLive: true, now: 0 }) : undefined;
-  const settings = { ...known, ...(lacksSettings && log?.settings) };
+    lacksSettings || mayLackOthers || lacksVersion
+      ? digestLines(await found.readLogStart(), { isLive: true, now: 0 })
+      : undefined;
+  const logged = withoutDefaults(log?.settings ?? {});
+  const settings = { ...(mayLackOthers && logged), ...known, ...(lacksSettings && logged) };
+  const logsDefaultPeer = log?.settings?.["initial-advertise-peer-urls"] === defaultPeerUrl;
   const loggedVersion = lacksVersion ? log?.version : undefined;
   const settingSources = sourcesOf(ofFile ?? written);
   const ownersStart = start && ((): OwnersStart => start);
-  return { found, settings, hasAllSettings, settingSources, isBitnami, loggedVersion, ownersStart, environment };
+  return {
+    found,
+    settings,
+    hasAllSettings,
+    settingSources,
+    isBitnami,
+    loggedVersion,
+    logsDefaultPeer,
+    ownersStart,
+    environment,
+  };
 }
+
+/** etcd logs its defaults too, and these say nothing about the members. */
+const withoutDefaults = (logged: Settings): Settings =>
+  Object.fromEntries(
+    Object.entries(logged).filter(
+      ([flag, value]) => !flag.startsWith("initial-") || !["", defaultPeerUrl].includes(value.replace(/^[^=]*=/, "")),
+    ),
+  );
 
 const sourcesOf = (flags: Flags): WorkloadMember["settingSources"] =>
   Object.fromEntries(
@@ -83,5 +110,5 @@ async function readOwnersStart(
 
 function flagsBehindScript({ commands: [command], scripts }: ScriptedStart): Flags {
   const start = startBehindScript(command, scripts);
-  return knownFlags(flagsInForce(start.arguments, start.environment, () => undefined));
+  return flagsInForce(start.arguments, start.environment, () => undefined);
 }

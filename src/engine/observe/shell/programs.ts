@@ -4,6 +4,9 @@ import { posix } from "node:path";
 /** These run the command that follows their own arguments. */
 const launcher = /^(?:env|tini|dumb-init|docker-init|gosu|su-exec|setpriv|sudo|nice|ionice|nohup|taskset|timeout)$/;
 
+/** The arguments of these may look like a program, as in `docker run IMAGE etcd`. */
+const otherProgram = /(?:^|\/)(?:docker|podman|etcdctl)$/;
+
 export const isShell = (word: string): boolean => /(?:^|\/)(?:ba|da|a)?sh$/.test(word);
 
 const isEtcd = (word: string): boolean => posix.basename(word) === "etcd";
@@ -19,7 +22,10 @@ export function withoutLaunchers(words: readonly string[]): readonly string[] {
   if (!launcher.test(posix.basename(words[0] ?? ""))) return words;
   const isProgram = (word: string, index: number): boolean =>
     !word.includes("=") &&
-    (isShell(word) || looksLikeScript(word) || (isEtcd(word) && (words[index + 1] ?? "-").startsWith("-")));
+    (isShell(word) ||
+      otherProgram.test(word) ||
+      looksLikeScript(word) ||
+      (isEtcd(word) && (words[index + 1] ?? "-").startsWith("-")));
   return words.slice(Math.max(0, words.findIndex(isProgram)));
 }
 
