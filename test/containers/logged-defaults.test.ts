@@ -1,4 +1,7 @@
 import { expect, test } from "vitest";
+import { specOfWorkload } from "../../src/cluster-file/workload-spec.js";
+import { joinsOnSnapshot } from "../../src/engine/steps/first-log.js";
+import { connectionOf } from "../../src/use-cases/workload/connection.js";
 import { readStart } from "../../src/use-cases/workload/read-start.js";
 import { pod } from "./found.js";
 
@@ -16,4 +19,15 @@ test("behind a script, the defaults that etcd logs are no settings", async () =>
   });
   const { settings } = await readStart({ ...pod("a", { command: ["/start.sh"] }), readLogStart: async () => [line] });
   expect(settings).toEqual({ name: "a", "data-dir": "/data" });
+});
+
+test("a member joins on a snapshot where a script hides what the others advertise", async () => {
+  const start = (name: string) =>
+    readStart({ ...pod(name, { command: ["/start.sh", "etcd", "--name", name, "--data-dir=/v"] }), volumes: ["/v"] });
+  const connection = await connectionOf(
+    { name: "etcd", starts: [await start("a"), await start("b")] },
+    {},
+    { HOME: "/h" },
+  );
+  expect(joinsOnSnapshot(specOfWorkload(connection, connection.workload, "/records"), () => undefined, "a")).toBe(true);
 });

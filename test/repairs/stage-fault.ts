@@ -1,16 +1,19 @@
 /** Stages the fault of a case, and waits until it shows. */
 import { setTimeout as pause } from "node:timers/promises";
-import { makeLeader, untilServing } from "../truth/catalogue/etcdctl.js";
+import { insist, makeLeader, untilServing } from "../truth/catalogue/etcdctl.js";
 import { quorumOf, survivorsOf, victimsOf, type RepairCase } from "./case.js";
 import { harmData } from "./harm-data.js";
 import { lastBootstrapOf } from "./settings.js";
 import type { Site } from "./site.js";
+import { joinsWhenEmpty } from "./start-scripts.js";
 
 /** etcd commits its database a tenth of a second after a write. */
 const commitMs = 500;
 const crashMs = 120_000;
 /** A member without data may also wait for its peers for ever. */
 const emptyStartMs = 12_000;
+/** A script that adds its member again may need several starts for that. */
+const scriptsJoinMs = 60_000;
 /** A leader without a quorum steps down within two election timeouts. */
 const stepDownMs = 2_500;
 
@@ -26,6 +29,8 @@ export async function stageFault(site: Site, one: RepairCase): Promise<void> {
   if (one.fault === "replaced") await site.replaceHosts(victims, (member) => lastBootstrapOf(one, member));
   const untilShown = one.fault === "database" || one.fault === "wal" ? untilCrashed : untilSettled;
   if (one.fault !== "gone") await Promise.all(victims.map((member) => untilShown(site, member)));
+  if (untilShown === untilSettled && one.fault !== "gone" && joinsWhenEmpty(one) && survivors.length >= quorumOf(one))
+    await insist(site, victims[0] ?? "", ["get", "/"], scriptsJoinMs).catch(() => undefined);
   if (survivors.length < quorumOf(one) || one.fault === "gone") await pause(stepDownMs);
 }
 

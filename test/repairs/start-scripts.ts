@@ -24,6 +24,9 @@ export type Script = (typeof scripts)[number];
 
 export const keepsId = ({ script }: Traits): boolean => script === "member-id" || script === "updates";
 
+export const joinsWhenEmpty = ({ script }: Traits): boolean =>
+  ["member-id", "marker", "needs-database"].includes(script);
+
 export const scriptPath = "/etc/etcd/start.sh";
 
 const bodies: Readonly<Record<Exclude<Script, "none" | "wrapper">, string>> = {

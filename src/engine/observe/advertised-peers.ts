@@ -18,7 +18,7 @@ export function hasUnadvertisedPeers(
   hostOf: (member: string) => HostObservation | undefined,
   joiner: string,
 ): boolean {
-  // In a workload, a script of the image may set the flag.
+  // For a workload, `misleadingContainers` decides.
   if (clusterTargetOf(spec).kind !== "machines") return false;
   const lacking = spec.members.filter((one) => advertisesLoopback(one, hostOf(one.name))).map(({ name }) => name);
   if (lacking.some((name) => name !== joiner)) return true;
@@ -26,11 +26,11 @@ export function hasUnadvertisedPeers(
   return lacking.length > 0 && !areAllRead;
 }
 
-/** The other members of a workload that advertise no URL, or a short name that only they may be able to resolve. */
+/** The other members of a workload whose advertised URL is unknown, or a short name that may not resolve. */
 export const misleadingContainers = ({ workload }: Spec, joiner: string): WorkloadMember[] =>
-  (workload?.members ?? []).filter(({ name, peer, settings, hasAllSettings }) => {
+  (workload?.members ?? []).filter(({ name, peer, settings }) => {
     const advertised = settings[advertisingFlag];
-    return name !== joiner && (advertised === undefined ? hasAllSettings : isQualifiedFormOf(peer.urls[0], advertised));
+    return name !== joiner && (advertised === undefined || isQualifiedFormOf(peer.urls[0], advertised));
   });
 
 function advertisesLoopback(member: MemberSpec, host: HostObservation | undefined): boolean {
