@@ -5,7 +5,11 @@ import { connectionOf } from "../../src/use-cases/workload/connection.js";
 import { readStart } from "../../src/use-cases/workload/read-start.js";
 import { pod } from "./found.js";
 
-test("behind a script, the defaults that etcd logs are no settings", async () => {
+test.each([
+  ["http://localhost:2380", ["/start.sh"], {}],
+  ["http://10.244.0.35:2380", ["sh", "-c", "exec etcd"], {}],
+  ["http://10.244.0.35:2380", ["/start.sh"], { "initial-advertise-peer-urls": "http://10.244.0.35:2380" }],
+])("the logged peer URL %s behind %j gives the settings %j", async (url, command, kept) => {
   const line = JSON.stringify({
     level: "info",
     ts: "2026-01-01T00:00:00.000Z",
@@ -14,11 +18,11 @@ test("behind a script, the defaults that etcd logs are no settings", async () =>
     "etcd-version": "3.5.30",
     name: "a",
     "data-dir": "/data",
-    "initial-advertise-peer-urls": ["http://localhost:2380"],
+    "initial-advertise-peer-urls": [url],
     "initial-cluster": "",
   });
-  const { settings } = await readStart({ ...pod("a", { command: ["/start.sh"] }), readLogStart: async () => [line] });
-  expect(settings).toEqual({ name: "a", "data-dir": "/data" });
+  const { settings } = await readStart({ ...pod("a", { command }), readLogStart: async () => [line] });
+  expect(settings).toEqual({ name: "a", "data-dir": "/data", ...kept });
 });
 
 test("a member joins on a snapshot where a script hides what the others advertise", async () => {

@@ -5,6 +5,7 @@ import type { OwnersStart } from "../../cluster-file/start-script.js";
 import type { WorkloadMember } from "../../cluster-file/workload.js";
 import { digestLines } from "../../engine/diagnosis/evidence/log/digest/digest-lines.js";
 import { defaultPeerUrl } from "../../engine/members/bootstrapped.js";
+import { advertisingFlag } from "../../engine/observe/advertised-peers.js";
 import { configurationFlags } from "../../engine/observe/configuration-file.js";
 import {
   commandLineFlags,
@@ -14,9 +15,12 @@ import {
   type Command,
   type Flags,
 } from "../../engine/observe/flags.js";
+import { startsEtcd } from "../../engine/observe/shell/programs.js";
+import { traceStart } from "../../engine/observe/shell/trace.js";
 import { settingsOf, type Settings } from "../doctor/hosts/settings.js";
 import { readScripts, startBehindScript } from "../../engine/observe/start-script.js";
 import { versionOfImage } from "../../base/versions/image.js";
+import { withoutLoggedDefaults } from "./logged-defaults.js";
 
 export interface ContainerStart {
   readonly found: FoundContainer;
@@ -57,7 +61,7 @@ export async function readStart(found: FoundContainer): Promise<ContainerStart> 
     lacksSettings || mayLackOthers || lacksVersion
       ? digestLines(await found.readLogStart(), { isLive: true, now: 0 })
       : undefined;
-  const logged = withoutDefaults(log?.settings ?? {});
+  const logged = withoutLoggedDefaults(log?.settings ?? {}, start !== undefined && leavesOutPeerUrl(start));
   const settings = { ...(mayLackOthers && logged), ...known, ...(lacksSettings && logged) };
   const logsDefaultPeer = log?.settings?.["initial-advertise-peer-urls"] === defaultPeerUrl;
   const loggedVersion = lacksVersion ? log?.version : undefined;
@@ -75,14 +79,6 @@ export async function readStart(found: FoundContainer): Promise<ContainerStart> 
     environment,
   };
 }
-
-/** etcd logs its defaults too, and these say nothing about the members. */
-const withoutDefaults = (logged: Settings): Settings =>
-  Object.fromEntries(
-    Object.entries(logged).filter(
-      ([flag, value]) => !flag.startsWith("initial-") || !["", defaultPeerUrl].includes(value.replace(/^[^=]*=/, "")),
-    ),
-  );
 
 const sourcesOf = (flags: Flags): WorkloadMember["settingSources"] =>
   Object.fromEntries(
@@ -111,4 +107,10 @@ async function readOwnersStart(
 function flagsBehindScript({ commands: [command], scripts }: ScriptedStart): Flags {
   const start = startBehindScript(command, scripts);
   return flagsInForce(start.arguments, start.environment, () => undefined);
+}
+
+/** Whether the script is seen to start etcd without that setting. */
+function leavesOutPeerUrl(start: ScriptedStart): boolean {
+  const { commands } = traceStart(start.commands[0], { scripts: start.scripts });
+  return commands.some((command) => startsEtcd(command.arguments)) && !(advertisingFlag in flagsBehindScript(start));
 }

@@ -152,9 +152,9 @@ export class PodsSite implements Site {
     ]);
   }
 
-  /** @returns the ID of the process on the member's volume, or "" if there is none */
+  /** @returns the IDs of etcd and of its start script on the member's volume, or "" if there are none */
   #freeze(member: string): Promise<string> {
-    return this.node.host.must(`for pid in $(pgrep -x etcd); do
+    return this.node.host.must(`for pid in $(pgrep -x 'etcd|sh'); do
       [ /proc/$pid/root${this.layout.dataDirectory} -ef ${volumeOf(this.namespace, member)} ] || continue
       if kill -STOP $pid; then printf '%s ' $pid; fi
     done`);
