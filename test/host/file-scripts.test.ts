@@ -1,6 +1,6 @@
 /** The programs that scripts start, and with which arguments. Shell functions stand in for those that need root. */
 import { spawnSync } from "node:child_process";
-import { mkdir, readdir, readFile, stat, writeFile } from "node:fs/promises";
+import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import type { Command } from "../../src/adapters/host/commands/command.js";

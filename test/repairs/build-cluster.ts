@@ -68,8 +68,13 @@ class Owner {
     await this.define(edited, () => ({ listed: site.members, state: "existing" }));
     await untilServing(site);
     await this.#remove(member, through);
-    await this.#add(member, through);
-    await harmData(site, one, "emptied", [member]);
+    if (one.script === "asks-list") {
+      // This script adds its member again by itself, as soon as it is restarted.
+      await site.whileDown([member], () => undefined);
+    } else {
+      await this.#add(member, through);
+      await harmData(site, one, "emptied", [member]);
+    }
     await untilServing(site);
     await untilNoted(site, one, [member]);
   }
