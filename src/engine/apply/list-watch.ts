@@ -1,5 +1,6 @@
 /** Notices when a start script or an operator changes the member list during a repair. */
 import type { ListedMember } from "../../adapters/etcd/cluster.js";
+import { adviceWord } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { updateSpoilsLearner } from "../../base/versions/learner-update.js";
 import type { Spec } from "../../cluster-file/spec.js";
@@ -58,7 +59,7 @@ export class ListWatch {
     const message = `${member} is listed as a voter, although this run has not promoted it: after a \`member update\` by its start script, etcd ${version} lists a learner so, and gives it no vote`;
     return new QuorateError("E_LIST_CHANGED", message, {
       where: member,
-      next: `run \`etcdctl member remove ${id}\`, empty its volume, and let its script add it; etcd 3.5.31 and 3.6.12 do not have this fault`,
+      next: `run \`etcdctl member remove ${adviceWord(id)}\`, empty its volume, and let its script add it; etcd 3.5.31 and 3.6.12 do not have this fault`,
     });
   }
 }

@@ -15,9 +15,14 @@ export const hasBootstrapped = (list: MemberList, all: readonly MemberList[]): b
 
 /** @returns the lists that show an earlier life of these members */
 export function witnessesAgainst(list: MemberList, all: readonly MemberList[]): MemberList[] {
-  if (!looksNew(list)) return [];
+  if (!beganWithoutData(list)) return [];
   const together = answeringWith(list, all);
-  return all.filter((other) => !together.includes(other) && showsEarlierLife(other, list, together));
+  const witnesses = all.filter((other) => !together.includes(other) && showsEarlierLife(other, list, together));
+  if (hasFirstMembers(list)) return witnesses;
+  // Start scripts add their members to the empty cluster. Then only another cluster's keys show what it is.
+  const isOfOtherCluster = ({ clusterId = list.clusterId }: MemberList): boolean => clusterId !== list.clusterId;
+  const isEmpty = list.clusterId !== undefined && together.every((one) => hasKeysIn(one) === false);
+  return witnesses.filter((other) => isEmpty && isOfOtherCluster(other) && hasKeysIn(other) === true);
 }
 
 /** The answers with the same leader, this one included. Members that have each bootstrapped alone may share all IDs. */
@@ -40,10 +45,12 @@ function shareUrl(one: MemberList, other: MemberList): boolean {
 const hasKeysIn = ({ revision, hasKeys }: MemberList): boolean | undefined =>
   hasKeys ?? (revision === undefined ? undefined : revision > 1);
 
-/** Its members have never changed, and neither a restore nor a recovery has made its data. */
-function looksNew({ source, clusterId, members, revision, index, term = 0, isRestored }: MemberList): boolean {
-  const ids = members.flatMap(({ id = "" }) => (/^[\da-f]{1,16}$/.test(id) ? id : []));
-  if ((source !== "answer" && source !== "data") || clusterId !== clusterIdOf(ids)) return false;
+const hasFirstMembers = ({ clusterId, members }: MemberList): boolean =>
+  clusterId === clusterIdOf(members.flatMap(({ id = "" }) => (/^[\da-f]{1,16}$/.test(id) ? id : [])));
+
+/** Neither a restore nor a recovery has made its data. */
+function beganWithoutData({ source, revision, index, term = 0, isRestored }: MemberList): boolean {
+  if (source !== "answer" && source !== "data") return false;
   const isBroughtIn =
     revision !== undefined &&
     index !== undefined &&

@@ -1,6 +1,5 @@
 /** Traces a member's start script on the files that a repair leaves, to see what it would do to the cluster. Pure. */
 import { posix } from "node:path";
-import type { BesideData } from "../../adapters/host/in-place.js";
 import type { MemberSpec } from "../../cluster-file/spec.js";
 import type { OwnersStart, ScriptNote, StartScript } from "../../cluster-file/start-script.js";
 import { logFolder } from "../../data/salvage/folders.js";
@@ -15,7 +14,8 @@ export interface ScriptedMember {
   /** undefined where etcd is started directly. An init container may still keep notes. */
   readonly start: OwnersStart | undefined;
   readonly notes: readonly ScriptNote[];
-  readonly names: BesideData["names"];
+  /** What lies beside its data now, by directory. */
+  readonly names: Readonly<Record<string, readonly string[]>>;
   readonly serves: boolean;
 }
 
