@@ -96,3 +96,15 @@ describe("no cluster has bootstrapped", () => {
     expect(hasBootstrapped(list, [list, other])).toBe(false);
   });
 });
+
+test("an empty cluster that scripts have grown gives way to the one member with the keys", () => {
+  const founder = entry("a", "http://new-a:2380");
+  const empty = { ...bootstrap(founder), members: [founder, entry("b", "http://new-b:2380")] };
+  const survivor = answer(grown, 15, 2, "none");
+  expect(chooseMemberList([answer(empty, 1), answer(empty, 1, 1), survivor])).toBe(survivor);
+});
+
+test("a cluster without keys that has lost a member is not taken for a new one", () => {
+  const shrunk = answer({ ...complete, members: [a, b] }, 1);
+  expect(hasBootstrapped(shrunk, [shrunk, { source: "record", members: [a, b, c] }])).toBe(false);
+});

@@ -25,7 +25,9 @@ export function lossTrials(planned: Planned, stored: readonly MemberList[]): Tri
   if (!servingIn(observation.etcd).some(({ name }) => names.includes(name))) return [];
   const left = { ...surveyed, observation: withholding(spec, observation, names) };
   async function planAgain(): Promise<undefined> {
-    const { problems } = planOf(left, { goal: plan.goal });
+    // `recover` rebuilds an emptied member in this way.
+    const replaceData = plan.goal === "rebuilt" ? names : [];
+    const { problems } = planOf(left, { goal: plan.goal, replaceData });
     const refusal = problems.find(({ severity }) => severity === "refuse");
     if (refusal === undefined) return undefined;
     throw new QuorateError(refusal.code, `after the loss of ${names.join(", ")}: ${refusal.message}`, {
