@@ -31,13 +31,12 @@ test("the data is staged while it is tried, and no member stops if it does not s
     await vi.waitUntil(() => stages.at(-1)?.startsWith("put the restored data"), { timeout: 120_000 });
     throw new QuorateError("E_SCRATCH_ETCD", "it does not start");
   });
-  const { report } = await (
-    await opened()
-  ).restore({
+  const restoring = (await opened()).restore({
     onEvent(event) {
       if (event.type === "run" && event.event.type === "stage-started") stages.push(event.event.title);
     },
   });
+  await expect(restoring).rejects.toMatchObject({ code: "E_SCRATCH_ETCD" });
   expect(stages.at(-1)).toMatch(/^put the restored data/);
-  expect([report?.failure?.code, await valueNow()]).toEqual(["E_SCRATCH_ETCD", "later"]);
+  expect(await valueNow()).toBe("later");
 });
