@@ -8,8 +8,8 @@ const unnamedSource = { address: "10.0.0.9", next: "name it" };
 
 // The database has 20 MiB, and a new log takes 128.
 it.each<[string, Partial<RestoreNeeds>, string[]]>([
-  ["just enough room", { freeBytes: 168 * mebibyte }, []],
-  ["too little room", { freeBytes: 167 * mebibyte }, ["restore-no-room"]],
+  ["just enough room", { freeBytes: 148 * mebibyte }, []],
+  ["too little room", { freeBytes: 147 * mebibyte }, ["restore-no-room"]],
   ["too little room for three local members", { freeBytes: 443 * mebibyte, localMembers: 3 }, ["restore-no-room"]],
   ["an unknown disk", {}, []],
   ["a source address that will not be named", { unnamedSource }, ["restore-source-address"]],

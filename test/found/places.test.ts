@@ -142,7 +142,15 @@ describe("the spec of one member of three", () => {
     const spec = await specOfOne();
     expect([clusterTargetOf(spec).kind, hasClusterFile(spec), spec.tls]).toEqual(["machines", false, undefined]);
     expect(spec.members.map((member) => placeOf(spec, member).kind)).toEqual(["owners-unit", "none", "none"]);
-    const { data: _data, dataEntries: _entries, wal: _wal, walDir: _walDir, ...written } = spec.members[0]!.paths;
+    const {
+      data: _data,
+      dataEntries: _entries,
+      noteDirectories,
+      wal: _wal,
+      walDir: _walDir,
+      ...written
+    } = spec.members[0]!.paths;
+    expect(noteDirectories).toEqual(["/var/lib/etcd/default/member", "/var/lib/etcd/default", "/var/lib/etcd"]);
     expect(Object.values(written).filter((path) => !JSON.stringify(path).startsWith('"/var/lib/quorate/'))).toEqual([]);
   });
 

@@ -15,14 +15,13 @@ export const hasBootstrapped = (list: MemberList, all: readonly MemberList[]): b
 
 /** @returns the lists that show an earlier life of these members */
 export function witnessesAgainst(list: MemberList, all: readonly MemberList[]): MemberList[] {
-  if (!beganWithoutData(list)) return [];
   const together = answeringWith(list, all);
+  const isEmpty = list.clusterId !== undefined && together.every((one) => hasKeysIn(one) === false);
+  if (!(hasFirstMembers(list) || isEmpty) || !beganWithoutData(list)) return [];
   const witnesses = all.filter((other) => !together.includes(other) && showsEarlierLife(other, list, together));
   if (hasFirstMembers(list)) return witnesses;
   // Start scripts add their members to the empty cluster. Then only another cluster's keys show what it is.
-  const isOfOtherCluster = ({ clusterId = list.clusterId }: MemberList): boolean => clusterId !== list.clusterId;
-  const isEmpty = list.clusterId !== undefined && together.every((one) => hasKeysIn(one) === false);
-  return witnesses.filter((other) => isEmpty && isOfOtherCluster(other) && hasKeysIn(other) === true);
+  return witnesses.filter((other) => (other.clusterId ?? list.clusterId) !== list.clusterId && hasKeysIn(other));
 }
 
 /** The answers with the same leader, this one included. Members that have each bootstrapped alone may share all IDs. */
