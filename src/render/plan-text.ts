@@ -2,8 +2,7 @@
 import { observedQuorum, formatQuorum } from "../engine/observe/quorum.js";
 import { goals } from "../engine/plan/goals/goals.js";
 import { isEmpty, refused, type Plan, type Stage } from "../engine/plan/plan.js";
-import { descriptionOf } from "../engine/steps/description.js";
-import type { Step } from "../engine/steps/kinds.js";
+import { kindOf, type Step } from "../engine/steps/kinds.js";
 import type { Risk } from "../engine/steps/step.js";
 import { unifiedDiff } from "./diff.js";
 import { memberDiffs, type MemberDiffs } from "./diff-text.js";
@@ -72,16 +71,16 @@ function stageLines(index: number, stage: Stage, layout: PlanLayout, diffs: Memb
 }
 
 export function signOf(step: Step): "+" | "~" | "-" | "!" {
-  const { risk, sign } = descriptionOf(step);
+  const { risk, sign } = kindOf(step);
   return sign?.(step) ?? (risk === "none" ? "+" : risk === "data" ? "!" : "~");
 }
 
 function stepLines(step: Step, layout: PlanLayout, diffs: MemberDiffs): string[] {
   const { style, width } = layout;
-  const { risk, title } = descriptionOf(step);
+  const { risk, title } = kindOf(step);
   const sign = signOf(step);
   const paint = sign === "+" ? style.green : style.yellow;
-  const final = descriptionOf(step).final?.(step);
+  const final = kindOf(step).final?.(step);
   return [
     ...spreadLines(`     ${paint(sign)} `, title(step), style.yellow(risks[risk]), width),
     ...(final === undefined ? [] : hanging("       ", style.dim(`lost for good: ${final}`), width)),
@@ -90,7 +89,7 @@ function stepLines(step: Step, layout: PlanLayout, diffs: MemberDiffs): string[]
 }
 
 function fileLines(step: Step, { style, width, textOf }: PlanLayout, diffs: MemberDiffs): string[] {
-  const { removes, writes } = descriptionOf(step);
+  const { removes, writes } = kindOf(step);
   const { member } = step;
   const removed = removes?.(step).flatMap((path) => hanging(fileIndent, style.dim(path), width)) ?? [];
   if (textOf === undefined) return removed;
@@ -101,7 +100,7 @@ function fileLines(step: Step, { style, width, textOf }: PlanLayout, diffs: Memb
 export function summary({ stages }: Plan): string {
   const steps = stages.flatMap((stage) => stage.steps);
   const counts = (["restart", "leadership", "pause", "membership", "data", "access"] as const).flatMap((risk) => {
-    const some = steps.filter((step) => descriptionOf(step).risk === risk).length;
+    const some = steps.filter((step) => kindOf(step).risk === risk).length;
     return some === 0 ? [] : [`${some} ${sums[risk][some === 1 ? 0 : 1]}`];
   });
   const members = new Set(steps.map(({ member }) => member)).size;

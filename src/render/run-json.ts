@@ -1,10 +1,9 @@
 /** A plan and the events of a run, as `--json` prints them: what each step does, and its released fields. */
 import type { RunEvent } from "../engine/apply/events.js";
-import { descriptionOf } from "../engine/steps/description.js";
 import { factsJson } from "../library/deprecated/facts.js";
 import { stepFieldsJson, type StepSurroundings } from "../library/deprecated/steps.js";
 import type { Plan } from "../engine/plan/plan.js";
-import type { Step } from "../engine/steps/kinds.js";
+import { kindOf, type Step } from "../engine/steps/kinds.js";
 
 /** @param surroundings without them, steps lack the URLs of their members */
 export const planJson = ({ before, after, stages, ...plan }: Plan, surroundings?: StepSurroundings): object => ({
@@ -22,7 +21,7 @@ export const planJson = ({ before, after, stages, ...plan }: Plan, surroundings?
 function stepJson(step: Step): object {
   const { kind, member } = step;
   try {
-    const { title, risk, writes, removes } = descriptionOf(step);
+    const { title, risk, writes, removes } = kindOf(step);
     const files = [...(writes?.(step) ?? []).map(({ path }) => path), ...(removes?.(step) ?? [])];
     return { kind, member, title: title(step), risk, files };
   } catch {

@@ -8,7 +8,7 @@ import type { FakeFiles } from "./fake-files.js";
 import { placeOf, readIdentity } from "./fake-identity.js";
 import { kubeadmActions } from "./fake-kubeadm.js";
 import type { FakeMachine } from "./fake-machine.js";
-import { exchangeData, returnData } from "./fake-restore.js";
+import { exchangeData, returnData, unpackSnapshot } from "./fake-restore.js";
 import { Killed } from "./killed.js";
 import { etcdFilesOn, receiveFile } from "./kubeadm/etcd-files.js";
 
@@ -107,6 +107,9 @@ const actions: { readonly [K in HostAction["do"]]: Perform<K> } = {
     machine.files.remove(place);
     if (place !== path) machine.files.makeFolder(place, "0755", "root", "root");
   },
+  "unpack-snapshot": unpackSnapshot,
+  // The fake etcd has no v2 store.
+  "replace-raft-snapshot": () => undefined,
   "exchange-data": exchangeData,
   "return-data": returnData,
   "put-note": () => undefined,
@@ -230,6 +233,10 @@ export function describeAction(action: HostAction): string {
     case "revive":
     case "stop":
       return `${action.do} ${action.unit}`;
+    case "replace-raft-snapshot":
+      return `add v2 keys in ${action.data}`;
+    case "unpack-snapshot":
+      return `restore a snapshot in ${action.data}`;
     case "receive-changes":
     case "receive-file":
       return `write ${action.name} in ${action.staged}`;

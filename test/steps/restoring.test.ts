@@ -74,8 +74,8 @@ it.each<[string, string, Answers, string | undefined]>([
 
 it("staging first removes what an earlier attempt has left, and reports no more than the snapshot's size", async () => {
   const act = (_host: string, _actions: unknown, sent: (bytes: number) => void) => sent(40);
-  const page = await performed(["", "send-data", { "host.act": act }]);
-  expect(page).toMatch(/act remove \S+restore.staged, remove \S+aside-staged, receive-file/);
+  const page = await performed(["", "stage-data", { "host.act": act }]);
+  expect(page).toMatch(/act remove \S+restore.staged, remove \S+aside-staged, unpack-snapshot/);
   expect(page).toContain("32 of 32");
 });
 

@@ -64,7 +64,7 @@ export interface Member {
   moveLeader(toMemberId: string, deadline: number): Promise<void>;
   /** Changes of the member list. Each is one raft entry, and rejects with etcd's own error when etcd refuses it. */
   addLearner(peerUrl: string, deadline: number): Promise<void>;
-  addVoter(peerUrl: string, deadline: number): Promise<void>;
+  addVoter?(peerUrl: string, deadline: number): Promise<void>;
   promoteMember(memberId: string, deadline: number): Promise<void>;
   removeMember(memberId: string, deadline: number): Promise<void>;
   updateMember(memberId: string, peerUrl: string, deadline: number): Promise<void>;

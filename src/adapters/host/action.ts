@@ -1,7 +1,7 @@
 import type { ExamineAction } from "./examine/examination.js";
 import type { FaultAction } from "./faults/actions.js";
 import type { KubeadmAction } from "./kubeadm/actions.js";
-import type { LockHolder, OwnedPath, Owner } from "./host.js";
+import type { LockHolder, OwnedPath, Owner, RaftSnapshotFile } from "./host.js";
 
 /** The way from a host to a port. What the host has no program to find out is undefined. */
 export interface Route {
@@ -100,6 +100,17 @@ export type HostAction =
     })
   /** Replace a file, atomically, by its first `offset` bytes followed by `bytes`. */
   | { readonly do: "replace-end"; readonly path: string; readonly offset: number; readonly bytes: Uint8Array }
+  /** Run `TOOL snapshot restore FLAGS` on a file of the operator's machine, into `new` in the folders `data` and `wal`. */
+  | (Owner & {
+      readonly do: "unpack-snapshot";
+      readonly tool: string;
+      readonly flags: readonly string[];
+      readonly snapshot: { readonly file: string; readonly length: number };
+      readonly data: string;
+      readonly wal: string | undefined;
+    })
+  /** Overwrite the Raft snapshot, which has the v2 store, in what was unpacked in `data`. */
+  | { readonly do: "replace-raft-snapshot"; readonly data: string; readonly content: RaftSnapshotFile }
   /** Move the content of `path` to `aside`, and what waits in `staged` to `path`. */
   | (Owner & DataDirectory & { readonly do: "exchange-data"; readonly staged: string; readonly aside: string })
   /** Fail where "exchange-data" or "move-aside" would. It uses files in `scratch`, and leaves none. */

@@ -1,4 +1,5 @@
 /** What a restore is to do: decided once, before it is planned. */
+import type { RaftSnapshotFile } from "../../adapters/host/host.js";
 import type { Reverting } from "../copies/reverting.js";
 import { fenced } from "../../cluster-file/fence.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
@@ -22,8 +23,10 @@ export interface Restoration {
         readonly length: number;
         /** @deprecated It is always "0", since the database has its new revision. */
         readonly bump: string;
+        /** @deprecated It is never set, since the files of `made` have the keys of the v2 API. */
+        readonly raftSnapshot?: RaftSnapshotFile | undefined;
         /** By member: the files of its new data. */
-        readonly made: Readonly<Record<string, readonly SalvagedFile[]>>;
+        readonly made?: Readonly<Record<string, readonly SalvagedFile[]>> | undefined;
       }
     | undefined;
   /** Some host records that the members may serve: clients may have written since, so no data is replaced. */

@@ -1,3 +1,4 @@
+import { invariant } from "../../base/errors/errors.js";
 import { withMember } from "../observe/facts.js";
 import { canAddVoter, quorum } from "../observe/quorum.js";
 import { callDeadline, changeCluster, entryAt, waitUntilListed } from "./ask-cluster.js";
@@ -39,7 +40,11 @@ export const addMember: StepKind<AddMember> = {
     await changeCluster(
       context,
       async () => (await entryAt(context, step.peerUrl)) !== undefined,
-      (leader) => leader[step.asVoter === true ? "addVoter" : "addLearner"](step.peerUrl, callDeadline),
+      (leader) => {
+        if (step.asVoter !== true) return leader.addLearner(step.peerUrl, callDeadline);
+        invariant(leader.addVoter !== undefined, "this world cannot add a voter");
+        return leader.addVoter(step.peerUrl, callDeadline);
+      },
     );
     await waitUntilListed(context, step.peerUrl);
   },

@@ -5,7 +5,7 @@ import { currentLink, releasePath, trustPaths, trustRoot } from "../../../src/en
 import { desiredOf, stateOwnerOf } from "../../../src/engine/plan/desired.js";
 import { everyone, type MemberSpec, type Spec } from "../../../src/cluster-file/spec.js";
 import { homeOf } from "../../../src/cluster-file/former-members.js";
-import { restoreRecordPath } from "../../../src/engine/observe/restore-record.js";
+import { restoreRecordPath, stagedPath } from "../../../src/engine/observe/restore-record.js";
 import { restoreFolders } from "../../../src/engine/observe/restore-folders.js";
 import { sampleRestore } from "../../fake/fake-restore.js";
 import { kinds, type Step } from "../../../src/engine/steps/kinds.js";
@@ -67,9 +67,9 @@ const makers: { readonly [K in Step["kind"]]: Make<K> } = {
   "start-control-plane": () => ({ awaitsApiServer: true }),
   "give-back": (_spec, { unit, paths }) => ({ unit, state: paths.state, starts: false }),
   "send-data": (spec, { paths }) => ({
-    files: [{ folder: "snap", name: "db", file: "/dev/null", length: 32, sha256: undefined }],
+    files: [],
     staged: [`${paths.data}.aside-staged`],
-    note: { path: `${paths.state}/restore.staged`, mode: "0644", text: "restore-1", ...stateOwnerOf(spec) },
+    note: { path: `${paths.state}/staged`, mode: "0644", text: "restore-1", ...stateOwnerOf(spec) },
     ...stateOwnerOf(spec),
   }),
   "prove-trust": () => ({ cas: "", shown: true, listeners: [] }),
@@ -140,6 +140,20 @@ const makers: { readonly [K in Step["kind"]]: Make<K> } = {
     return { version, etcdutl: `${releasePath(member, version)}/etcdutl`, data, wal: member.paths.walDir, state };
   },
   "forget-member": (_, member) => ({ home: homeOf(member) }),
+  "stage-data": (spec, member) => {
+    const [own, snapshot] = [stateOwnerOf(spec), { file: "/snapshot.db", length: 32 }];
+    return {
+      unpack: {
+        tool: "/etcdutl",
+        flags: [],
+        snapshot,
+        data: `${member.paths.data}.aside-staged`,
+        wal: undefined,
+        ...own,
+      },
+      note: { path: stagedPath(member), mode: "0644", text: sampleRestore(spec).token, ...own },
+    };
+  },
   "note-restore": (spec, member) => ({
     ...{ path: restoreRecordPath(member), record: { ...sampleRestore(spec), phase: "begun" }, remove: [] },
     ...stateOwnerOf(spec),

@@ -23,12 +23,12 @@ import { faultCommand } from "../faults/commands.js";
 import { kubeadmCommand } from "../kubeadm/commands.js";
 import { lease, readLease } from "./lease-command.js";
 import { receiveChanges, receiveFile } from "../receive-file.js";
-import { exchangeData, returnData, tryExchange } from "./restore-commands.js";
+import { exchangeData, returnData, tryExchange, unpackSnapshot } from "./restore-commands.js";
 import { holdPort, probeRoutes, releasePort, resolveNames } from "./route-commands.js";
 import { makeKey } from "./key-command.js";
 import { ownData } from "./owner-command.js";
 import { makeUser } from "./user-command.js";
-import { checkV2Store } from "./v2-commands.js";
+import { checkV2Store, replaceRaftSnapshot } from "./v2-commands.js";
 import { supervisorCommand, type SupervisedMember } from "./supervisor-commands.js";
 import { supervisorOf } from "../places/supervisors.js";
 import { invariant } from "../../../base/errors/errors.js";
@@ -116,6 +116,10 @@ function commandFor(
       return receiveChanges(action);
     case "replace-end":
       return replaceEnd(action);
+    case "unpack-snapshot":
+      return unpackSnapshot(action, isLocal);
+    case "replace-raft-snapshot":
+      return replaceRaftSnapshot(action);
     case "exchange-data":
       return exchangeData(action);
     case "try-exchange":

@@ -40,7 +40,7 @@ export const stageEverywhere: Rule = (request, now) => {
   const { record, snapshot, folders } = restorationOf(request);
   const { user: owner, group } = request.spec.service;
   const steps = membersAt(request, now, undefined).flatMap((member): Step[] => {
-    const files = snapshot?.made[member.name];
+    const files = snapshot?.made?.[member.name];
     if (files === undefined || factsAbout(now, member).staged === record.token) return [];
     const staged = (folders[member.name] ?? []).map((folder) => folder.staged);
     const note = { path: stagedPath(member), mode: "0644", text: record.token, ...stateOwnerOf(request.spec) };

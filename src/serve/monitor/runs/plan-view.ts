@@ -2,10 +2,9 @@
 import { catalogue } from "../../../base/errors/catalogue.js";
 import { formatQuorum, observedQuorum } from "../../../engine/observe/quorum.js";
 import { isEmpty, refused, type Plan } from "../../../engine/plan/plan.js";
-import { descriptionOf } from "../../../engine/steps/description.js";
 import { unifiedDiff } from "../../../render/diff.js";
 import { nothingToDo, signOf, summary } from "../../../render/plan-text.js";
-import type { Step } from "../../../engine/steps/kinds.js";
+import { kindOf, type Step } from "../../../engine/steps/kinds.js";
 import { textOn, type Hosts } from "../../../use-cases/change/observe-hosts.js";
 import { withoutLogins } from "../problems.js";
 import type { PlanView, StepView } from "../state.js";
@@ -24,7 +23,7 @@ export const planView = (plan: Plan, hosts?: Hosts): PlanView => ({
 });
 
 function stepView(step: Step, hosts: Hosts | undefined): StepView {
-  const { title, risk, final, removes, writes } = descriptionOf(step);
+  const { title, risk, final, removes, writes } = kindOf(step);
   const diffs = ((hosts && writes?.(step)) ?? []).map(({ path, text }) => ({
     path,
     lines: unifiedDiff(textOn(hosts?.[step.member], path), text).map((line) => line[0] + redacted(line.slice(1))),
