@@ -108,3 +108,26 @@ test("a cluster without keys that has lost a member is not taken for a new one",
   const shrunk = answer({ ...complete, members: [a, b] }, 1);
   expect(hasBootstrapped(shrunk, [shrunk, { source: "record", members: [a, b, c] }])).toBe(false);
 });
+
+describe("a cluster that scripts have grown, and that has taken writes", () => {
+  const founder = entry("a", "http://new-a:2380");
+  const anew = { ...bootstrap(founder), members: [founder, entry("b", "http://new-b:2380")] };
+  const answers = [answer(anew, 6), answer(anew, 6, 1)];
+
+  test.each([
+    ["that answers", answer(grown, 400, 2, "none")],
+    ["that is stopped", { ...data(grown), of: "c" }],
+  ])("gives way to a survivor %s", (_, survivor) => {
+    expect(chooseMemberList([...answers, survivor])).toBe(survivor);
+  });
+
+  test.each([
+    ["a backup of an earlier cluster", backup(grown)],
+    ["another cluster that serves", answer(grown, 400, 2, 2)],
+    ["a member of another cluster that has one of its names", answer(grown, 400, 1, "none")],
+    ["a member that has written more alone", { ...data(bootstrap(b)), revision: 900 }],
+    ["a disk with less data", { ...data(grown, 5), of: "c", revision: 3 }],
+  ])("does not give way to %s", (_, other) => {
+    expect(hasBootstrapped(answers[0]!, [...answers, other])).toBe(false);
+  });
+});

@@ -15,13 +15,23 @@ export const hasBootstrapped = (list: MemberList, all: readonly MemberList[]): b
 
 /** @returns the lists that show an earlier life of these members */
 export function witnessesAgainst(list: MemberList, all: readonly MemberList[]): MemberList[] {
+  const others = all.filter((other) => other !== list);
+  if (others.length === 0 || !beganWithoutData(list)) return [];
   const together = answeringWith(list, all);
-  const isEmpty = list.clusterId !== undefined && together.every((one) => hasKeysIn(one) === false);
-  if (!(hasFirstMembers(list) || isEmpty) || !beganWithoutData(list)) return [];
-  const witnesses = all.filter((other) => !together.includes(other) && showsEarlierLife(other, list, together));
-  if (hasFirstMembers(list)) return witnesses;
-  // Start scripts add their members to the empty cluster. Then only another cluster's keys show what it is.
-  return witnesses.filter((other) => (other.clusterId ?? list.clusterId) !== list.clusterId && hasKeysIn(other));
+  const witnesses = others.filter((other) => !together.includes(other) && showsEarlierLife(other, list, together));
+  return hasFirstMembers(list) ? witnesses : witnesses.filter((other) => wasReplacedBy(list, other, together));
+}
+
+/**
+ * Start scripts add their members to an empty cluster, and then its IDs no longer show its age. Only another cluster's
+ * keys do. Once clients have written to it, these must be on a member that was left without its quorum.
+ */
+function wasReplacedBy(grown: MemberList, other: MemberList, together: readonly MemberList[]): boolean {
+  if (grown.clusterId === undefined || (other.clusterId ?? grown.clusterId) === grown.clusterId) return false;
+  if (hasKeysIn(other) !== true) return false;
+  if (together.every((one) => hasKeysIn(one) === false)) return true;
+  const isSurvivor = (other.source === "answer" || other.source === "data") && other.leaderId === undefined;
+  return isSurvivor && other.members.length >= grown.members.length;
 }
 
 /** The answers with the same leader, this one included. Members that have each bootstrapped alone may share all IDs. */
@@ -65,7 +75,7 @@ function showsEarlierLife(other: MemberList, list: MemberList, together: readonl
   if (together.every((one) => hasKeysIn(one) === false))
     return hasKeysIn(other) ?? (isLarger && other.source === "record");
   // Clusters that are in use side by side may give their members the same names.
-  if (list.members.length > 1 && !shareUrl(list, other)) return false;
+  if (list.members.length > 1 && !shareUrl(list, other) && !fillsPlacesOf(other, list)) return false;
   if (other.revision === undefined || list.revision === undefined)
     return isLarger && hasKeysIn(other) === true && (other.index ?? 0) > (list.index ?? Infinity);
   // A follower may lag, but within one history nobody is ahead of the leader.
@@ -77,6 +87,14 @@ function showsEarlierLife(other: MemberList, list: MemberList, together: readonl
   // Members are read at different instants, so a small lead of one with the same cluster ID shows nothing.
   const margin = other.source === "backup" || other.clusterId !== list.clusterId ? 1 : 2;
   return (isApart || (hasLeader && !isLedBySuccessor)) && margin * reached < other.revision;
+}
+
+/** New hosts have taken the names of a survivor's peers, and not its own. */
+function fillsPlacesOf(survivor: MemberList, { members }: MemberList): boolean {
+  const own = survivor.members.find(({ id, name }) => name === survivor.of || (id ?? "") === survivor.memberId);
+  if (own === undefined || survivor.leaderId !== undefined) return false;
+  const peers = survivor.members.filter((entry) => entry !== own).map(({ name }) => name);
+  return members.every(({ name }) => peers.includes(name));
 }
 
 const isAtDefault = ({ members }: MemberList): boolean =>
