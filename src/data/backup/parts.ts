@@ -38,7 +38,10 @@ export async function writePart(
   return { part: { ...part, sha256: stored.digest() }, failures };
 }
 
-/** @param isThreadBusy with the digest of the content */
+/** A smaller part is hashed before a thread has started. */
+const worthThreadBytes = 32 << 20;
+
+/** @param isThreadBusy with other work on the same content */
 function digested(content: Chunks, isThreadBusy: boolean): { stream: Chunks; digest: () => string } {
   if (isThreadBusy) {
     let digest = "";
@@ -53,16 +56,15 @@ const damaged = ({ url }: Vault, { name }: Part, how: string): QuorateError =>
 
 /** The bytes as they are in the vault. @throws QuorateError E_VAULT; E_BACKUP_DAMAGED at the end */
 export async function* storedBytes(vault: Vault, part: Part, signal?: AbortSignal): AsyncGenerator<Uint8Array> {
-  const hash = createHash("sha256");
+  const { stream, digest } = digested(vault.read(part.name, signal), part.size > worthThreadBytes);
   let size = 0;
-  for await (const chunk of vault.read(part.name, signal)) {
+  for await (const chunk of stream) {
     size += chunk.length;
     if (size > part.size) throw damaged(vault, part, `it has more than ${part.size} bytes`);
-    hash.update(chunk);
     yield chunk;
   }
   if (size < part.size) throw damaged(vault, part, `it has ${size} of ${part.size} bytes`);
-  if (hash.digest("hex") !== part.sha256) throw damaged(vault, part, "its SHA-256 differs from the signed one");
+  if (digest() !== part.sha256) throw damaged(vault, part, "its SHA-256 differs from the signed one");
 }
 
 /** Compare a part with its digest. Needs no key. @throws QuorateError E_VAULT, E_BACKUP_DAMAGED */
