@@ -68,6 +68,8 @@ export function wouldLead(one: Copy, all: readonly Copy[]): boolean {
 interface Criterion {
   readonly of: (one: Copy, all: readonly Copy[]) => bigint;
   readonly why: (first: bigint, second: bigint) => string;
+  /** It does not mean that the first has more data. */
+  readonly isTieBreak?: true;
 }
 
 const saying =
@@ -81,6 +83,7 @@ const criteria: readonly Criterion[] = [
   {
     of: (one) => BigInt(one.log === undefined ? one.damage === undefined : isUsable(one)),
     why: () => "both have the same committed entries, and its files are sound",
+    isTieBreak: true,
   },
   { of: (one) => logOf(one).lastTerm, why: saying("its last entry has a later term") },
   { of: endOf, why: saying("the last terms are equal, and its last index is higher") },
@@ -103,7 +106,8 @@ export function explainOrder(first: Copy, second: Copy | undefined, all: readonl
   const criterion = deciding(first, second, all);
   if (criterion === undefined)
     return `${first.name} has the same log as ${second.name}, and comes first in the cluster file`;
-  return `${first.name} is ahead of ${second.name}: ${criterion.why(criterion.of(first, all), criterion.of(second, all))}`;
+  const order = criterion.isTieBreak === true ? "is preferred to" : "is ahead of";
+  return `${first.name} ${order} ${second.name}: ${criterion.why(criterion.of(first, all), criterion.of(second, all))}`;
 }
 
 /**

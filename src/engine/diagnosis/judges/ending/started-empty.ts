@@ -94,7 +94,7 @@ function neverWritten({ members }: ClusterEvidence): Found[] {
       symptom: "etcd has no keys",
       impact: "note",
       certainty: "possible",
-      what: "no key was ever written: the cluster is new, or has started on an empty directory",
+      what: "its data never had keys: the cluster is new, or has started on an empty directory",
       test: "see whether the volume of its data is mounted",
       evidence: ["the revision is 1"],
       remedies: [byHand`if it should have keys, stop the clients, and find its old data`],
