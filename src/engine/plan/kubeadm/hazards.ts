@@ -5,6 +5,7 @@ import type { NodeFact } from "../../../adapters/host/node.js";
 import { adviceWord, byHand, command, joined, quorate, withFile } from "../../../base/errors/advice.js";
 import { generally } from "../../../base/errors/instructions.js";
 import { tidy, type MemberSpec, type Spec } from "../../../cluster-file/spec.js";
+import { wasFound } from "../../../cluster-file/target.js";
 import { ways } from "../../../platforms/kubeadm/ways.js";
 import { adviceFor } from "../../../platforms/of-cluster.js";
 import { factsAbout } from "../../observe/facts.js";
@@ -176,18 +177,19 @@ export const replacedDataHazards: HazardCheck = (context) => {
   const founders = spec.members.filter((member) => {
     const endpoint = observation.etcd[member.name];
     const hasFirstIds = hasIdsOfSettings(spec, observation, member, "");
-    if (endpoint?.state === "serving")
-      return (
-        replacedData(spec, observation, member.name) !== undefined || (hasFirstIds && endpoint.status.revision <= 1n)
-      );
-    return isFounder(endpoint) || hasFirstIds || mayBeFoundedAnew(spec, observation, member);
+    if (endpoint?.state !== "serving")
+      return isFounder(endpoint) || hasFirstIds || mayBeFoundedAnew(spec, observation, member);
+    // New hosts without bootstrap settings each begin alone, and then no list has them all.
+    const isNew = hasFirstIds || (wasFound(spec) && endpoint.listing?.members.length === 1);
+    return (isNew && endpoint.status.revision <= 1n) || replacedData(spec, observation, member.name) !== undefined;
   });
   const allowed = [...moveAside, ...founders.map(({ name }) => name)];
   return otherDataHazards(context).flatMap((problem): Problem[] => {
     const name = problem.member ?? "";
     if (problem.code === "E_DATA_LOST") return [problem];
     if (allowed.includes(name)) return [];
-    const next = `check the node in the cluster file; to replace its data, add --move-aside ${adviceWord(name)}`;
+    const place = wasFound(spec) ? "that you have named the right host" : "the node in the cluster file";
+    const next = `check ${place}; to replace its data, add --move-aside ${adviceWord(name)}`;
     return [{ ...problem, code: "E_DATA_FOREIGN", next }];
   });
 };

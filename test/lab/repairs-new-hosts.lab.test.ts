@@ -1,0 +1,7 @@
+/** All hosts are replaced, and etcd has already started on the new ones. */
+import { fixedCases } from "../repairs/fixed-cases.js";
+
+fixedCases("units", {
+  "members that have each begun alone":
+    "bootstrap=stripped,victims=all,fault=replaced,listeners=http-port,names=short,version=3.7.3",
+});
