@@ -1,4 +1,5 @@
 /** All benches, in the order in which they run. */
+import { copy } from "./cases/copy.js";
 import type { Figure } from "./measure.js";
 import { backup } from "./cases/backup.js";
 import { defragment } from "./cases/defragment.js";
@@ -56,6 +57,7 @@ export const cases: readonly Case[] = [
   archiveMonth,
   defragment,
   backup,
+  copy,
   restore,
   large,
   upgradeCheck,

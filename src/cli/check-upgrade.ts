@@ -7,9 +7,11 @@ import { flagTarget } from "./connection/target.js";
 import { followJob } from "./follow-job.js";
 import type { SecretOptions } from "./secrets.js";
 import { exit, type Session } from "./session.js";
+import { storeOptionsOf } from "./vault-options.js";
 import { contextOf } from "./world.js";
 
 export interface CheckFlags extends SecretOptions {
+  readonly identity?: readonly string[];
   readonly to?: string;
   readonly dataDir?: readonly string[];
   readonly snapshot?: string;
@@ -39,5 +41,5 @@ function checkOf(session: Session, flags: CheckFlags): Promise<UpgradeCheck> {
   if (named !== undefined || (snapshot ?? dataDirs) === undefined)
     return checkUpgrade(contextOf(session, flags), options);
   const { cwd, env } = session.terminal;
-  return checkUpgradeOfFiles({ ...options, snapshot, skipHashCheck, cwd, env });
+  return checkUpgradeOfFiles({ ...options, snapshot, skipHashCheck, cwd, env, vaults: storeOptionsOf(session, flags) });
 }

@@ -25,7 +25,10 @@ export const declareJob = (command: Command): Command =>
     .addOption(new Option("--show", "only show the state of the units").conflicts(["remove", "dryRun"]))
     .addOption(new Option("--remove", "stop and remove the units").conflicts("dryRun"));
 
-export interface JobRequest extends Pick<Job, "name" | "description" | "file" | "everyMs" | "sandbox"> {
+export interface JobRequest extends Pick<
+  Job,
+  "name" | "description" | "file" | "everyMs" | "isOnTheClock" | "sandbox"
+> {
   /** The arguments of quorate. Paths in them must be absolute. */
   readonly args: readonly string[];
   /** The folder that it writes to. A system unit runs as its owner, or as the file's while it does not exist. */

@@ -3,6 +3,7 @@ import { resolve } from "node:path";
 import type { Command } from "commander";
 import type { StoreOptions } from "../data/backup/store.js";
 import { Secret } from "../adapters/pki/secret.js";
+import type { Reader } from "../library/files/snapshot-file.js";
 import { ask } from "./ask.js";
 import type { Session } from "./session.js";
 import { collect, underHeading } from "./verb.js";
@@ -75,3 +76,8 @@ export function storeOptionsOf(session: Session, options: VaultOptions): StoreOp
     passphraseFile: file(options.backupPassphraseFile ?? env["QUORATE_BACKUP_PASSPHRASE_FILE"]),
   };
 }
+
+export const readerOf = (session: Session, options: VaultOptions): Reader => ({
+  cwd: session.terminal.cwd,
+  options: { vaults: storeOptionsOf(session, options) },
+});

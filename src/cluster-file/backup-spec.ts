@@ -2,14 +2,21 @@
 import { join } from "node:path";
 import type { VaultSpec } from "./vault-url.js";
 
-export const keepRules = ["last", "hourly", "daily", "weekly", "monthly"] as const;
+export const keepRules = ["last", "hourly", "daily", "weekly", "monthly", "yearly"] as const;
 /** How many backups each rule keeps. */
 export type Keep = Readonly<Partial<Record<(typeof keepRules)[number], number>>>;
 
+/** Its own `keep` replaces that of all locations. */
+export type LocationSpec = VaultSpec & { readonly keep?: Keep | undefined };
+
 export interface BackupSpec {
-  readonly to: readonly VaultSpec[];
-  /** Absent: no schedule, so nothing is ever overdue. */
+  readonly to: readonly LocationSpec[];
+  /** Without this and `at` there is no schedule, so nothing is ever overdue. */
   readonly everyMs?: number | undefined;
+  /** A time of day or a cron expression, as written. */
+  readonly at?: string | undefined;
+  /** The time zone of `at` and of the periods of `keep`. Absent: UTC. */
+  readonly zone?: string | undefined;
   /** Whether each new backup is proven. */
   readonly verify: boolean;
   /** Age at which the proof of the newest backup is repeated. */
@@ -50,3 +57,10 @@ export function backupOf(spec: { readonly stateDir: string; readonly backup?: Ba
   const path = join(spec.stateDir, defaultVault);
   return spec.backup ?? { ...backupDefaults, to: [{ kind: "folder", url: path, path }] };
 }
+
+/** @returns undefined when every backup is kept in that location */
+export const keepIn = ({ to, keep }: BackupSpec, url: string): Keep | undefined =>
+  to.find((location) => location.url === url)?.keep ?? keep;
+
+export const hasRetention = ({ to, keep }: BackupSpec): boolean =>
+  keep !== undefined || to.some((location) => location.keep !== undefined);

@@ -2,6 +2,7 @@
 import * as z from "zod/mini";
 import type { Connection } from "./connection.js";
 import { optional, text } from "./shape/fields.js";
+import { isZone } from "./time-zone.js";
 import { mayEndInAfternoon, windowPattern, windowText } from "./window.js";
 
 export interface MaintenanceSpec {
@@ -41,11 +42,3 @@ export const resolveMaintenance = (written: z.output<typeof maintenanceShape>, h
 
 export const renews = ({ maintenance, heal }: Pick<Connection, "maintenance" | "heal">): boolean =>
   maintenance?.renew ?? heal?.mode === "on";
-
-function isZone(timeZone: string): boolean {
-  try {
-    return new Intl.DateTimeFormat("en-US", { timeZone }).resolvedOptions().timeZone !== "";
-  } catch {
-    return false;
-  }
-}

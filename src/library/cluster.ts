@@ -68,6 +68,12 @@ export interface Cluster {
   backups(): Promise<job.Backups>;
   /** Restore each copy of a backup into a throw-away etcd, and compare it with the manifest. */
   verify(options?: job.VerifyOptions): Promise<job.VerifyResult>;
+  /** Let retention keep a backup, and give it a label that names it. */
+  pin(options: job.PinOptions): Promise<job.Pinned>;
+  /** End a pin. The backup stays until retention runs. */
+  unpin(options: job.UnpinOptions): Promise<job.Pinned>;
+  /** Copy the backups that a location lacks. Damaged sources and failed locations are in `problems`. */
+  copyBackups(options?: job.CopyBackupsOptions): Promise<job.Copied>;
   /** Remove the backups that no rule of `backup.keep` keeps. */
   prune(options?: job.PruneOptions): Promise<Pruned>;
   /** Write the CAs and other files of kubeadm's control plane from a backup to a folder, in clear. */

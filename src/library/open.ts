@@ -8,8 +8,10 @@ import { archive } from "./backups/archive.js";
 import { archiveStatus } from "./backups/archive-status.js";
 import { backup } from "./backups/backup.js";
 import { backups } from "./backups/backups.js";
+import { copyBackups } from "./backups/copy.js";
 import { mergeArchive } from "./backups/merge-archive.js";
 import { controlPlaneFiles } from "./backups/control-plane-files.js";
+import { pin, unpin } from "./backups/pin.js";
 import { prune } from "./backups/prune.js";
 import { verify } from "./backups/verify.js";
 import { verifyArchive } from "./backups/verify-archive.js";
@@ -174,6 +176,9 @@ export function clusterOf(calls: Calls): Cluster {
     backup: bind("backup", backup),
     backups: bind("backups", backups),
     verify: bind("verify", verify),
+    pin: bind("pin", pin),
+    unpin: bind("unpin", unpin),
+    copyBackups: bind("copyBackups", copyBackups),
     prune: bind("prune", prune),
     controlPlaneFiles: bind("controlPlaneFiles", controlPlaneFiles),
     archive: bind("archive", archive),

@@ -184,3 +184,15 @@ test("names the writes that only the log has", async () => {
     'the log has 2 writes beyond the database (1 known to be committed), which a restore loses: "a", "b"',
   );
 });
+
+test("only the changes that follow a full snapshot of Gardener are named", async () => {
+  const given = testFolder();
+  const names = [
+    "Full-00000000-00000061-1798761600",
+    "Incr-00000050-00000061-1798761500",
+    "Incr-00000062-00000070-1798761900",
+  ];
+  for (const name of names) writeFileSync(join(given, name), snapshot);
+  const { notes } = await unpackSnapshot(join(given, names[0]!), testFolder());
+  expect(notes).toEqual([expect.stringContaining(`after revision 61 are in "${names[2]}" beside it`)]);
+});

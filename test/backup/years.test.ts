@@ -15,7 +15,7 @@ const settings = fc.record({
 
 /** How often each event happens. None of these loses data or sets a clock. */
 const ordinary = { backup: 12, together: 2, killed: 2, staging: 2, replace: 2, trust: 3, prune: 2, update: 1 };
-const troubled = { ...ordinary, jump: 2, empty: 2, restore: 1, recover: 1, accept: 1, release: 1 };
+const troubled = { ...ordinary, pin: 3, copy: 2, jump: 2, empty: 2, restore: 1, recover: 1, accept: 1, release: 1 };
 
 function eventsOf(weights: Readonly<Record<string, number>>) {
   const kinds = Object.entries(weights).map(([kind, weight]) => ({ weight, arbitrary: fc.constant(kind) }));
@@ -46,6 +46,8 @@ async function play(setting: Setting, events: Events): Promise<Model> {
       trust: () => model.trustAll(machine),
       prune: () => model.prune(model.storeOf(machine)),
       release: () => model.prune(model.storeOf(machine), true),
+      pin: () => model.togglePin(machine, choice),
+      copy: () => model.copy(machine, choice),
       update: () => model.update(),
       jump: () => (machine.skewMs = [0, 0, -400, -1, 1, 400][choice]! * dayMs),
       empty: () => model.empty(),

@@ -15,10 +15,14 @@ const proven = z.array(
 );
 const kind = z.enum(["backup", "unfinished"]);
 const decisions = z.array(z.strictObject({ vault: text, kind, name: text, bytes: number, keptFor: z.array(text) }));
+const pin = z.strictObject({ label: text.optional() }).optional();
+const place = z.strictObject({ name: text, vault: text });
+const copied = z.array(place.extend({ bytes: number, segments: number, hasData: flag, hasProof: flag, hasPin: flag }));
 const row = z.strictObject({
   ...{ name: text, cluster: text, clusterId: text, takenAt: text, ageMs: number, member: text, version: text },
   ...{ revision: text, bytes: number, databaseBytes: number, keys: number, encrypted: flag, signed: flag },
   ...{ provenAt: text.optional(), rtoMs: number.optional(), rpoMs: number.optional() },
+  pin,
   stale: text.optional(),
   breaksFrom: text.optional(),
   hasV2Keys: flag.optional(),
@@ -50,6 +54,7 @@ export const rehearsal = {
 
 export const backupAnswers = {
   take: {
+    copied: copied.optional(),
     backup: row.optional(),
     tookMs: number.optional(),
     proven,
@@ -61,11 +66,15 @@ export const backupAnswers = {
   },
   verify: { name: text, proven, problems },
   controlPlane: { backup: text, node: text, files: z.array(text), leftOut: z.array(text) },
+  pin: { name: text, pin, before: pin, vaults: z.array(text), problems },
+  copy: { copied, present: z.array(place), problems },
   prune: { dryRun: flag, decisions, problems },
   list: {
     vaults: z.array(text),
     backups: z.array(row),
     due: z.enum(["backup", "proof"]).optional(),
+    nextAt: text.optional(),
+    lacking: z.array(text).optional(),
     ...trouble,
     rehearsals: z.array(z.strictObject(rehearsal)).optional(),
     rehearsalsError: text.optional(),

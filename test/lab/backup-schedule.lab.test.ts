@@ -75,3 +75,12 @@ test("the archive runs as a service that survives a kill, and as a timer", async
   await archives("timer");
   expect(said(await quorate("archive schedule --remove", ""))).toContain("is not installed");
 });
+
+test("a timer takes backups at the times of `at`", async () => {
+  await host.must(`sed -i 's/every: 5s/at: "* * * * *"/' '${folder}/cluster.yaml'`);
+  await prints("is healthy", "up --yes");
+  await prints("quorate-backup-lab.timer is enabled and active", "backup schedule", "");
+  expect(await host.must("systemctl show -p TimersCalendar quorate-backup-lab.timer")).toContain("*:00/1:00 UTC");
+  await moreProvenBackups(2);
+  await prints("is not installed", "backup schedule --remove", "");
+});

@@ -19,6 +19,8 @@ export interface Job {
   readonly environmentFile: string;
   /** Time from the end of one run to the next. Absent: it runs all the time, and is restarted when it ends. */
   readonly everyMs?: number | undefined;
+  /** It starts when the clock shows a multiple of `everyMs`, which must be whole minutes. */
+  readonly isOnTheClock?: true;
   /** Further lines for a service that runs all the time. */
   readonly sandbox?: readonly string[] | undefined;
 }
@@ -47,7 +49,10 @@ export function unitsOf(job: Job): Record<string, string> {
     };
   }
   // These timers count elapsed time, so a jump of the clock does not hold them back.
-  const timer = ["", "[Timer]", "OnActiveSec=1s", `OnUnitInactiveSec=${Math.ceil(everyMs / 1000)}s`, "AccuracySec=1s"];
+  const repeat = job.isOnTheClock
+    ? `OnCalendar=*:0/${everyMs / 60_000} UTC`
+    : `OnUnitInactiveSec=${Math.ceil(everyMs / 1000)}s`;
+  const timer = ["", "[Timer]", "OnActiveSec=1s", repeat, "AccuracySec=1s"];
   return {
     [`${name}.service`]: text(...service, "Type=oneshot", "TimeoutStartSec=6h"),
     [`${name}.timer`]: text(...timer, ...install("timers")),

@@ -3,8 +3,13 @@ import { setMaxListeners } from "node:events";
 import { invariant, QuorateError } from "../../base/errors/errors.js";
 import { isObjectName, type Vault, type VaultAdapter, type VaultObject } from "./vault.js";
 
-/** @param timeoutMs time without progress of the vault; waiting for the caller does not count */
-export function guarded(vault: VaultAdapter, timeoutMs: number): Vault {
+/**
+ * @param timeoutMs time without progress of the vault; waiting for the caller does not count
+ * @param isName other tools give their objects names that quorate's never have
+ */
+export function guarded(vault: VaultAdapter, timeoutMs: number, isName = isObjectName): Vault {
+  const demandName = (name: string): void =>
+    invariant(isName(name.replace(/\/$/, "")), `not a name in a vault: ${name}`);
   const begin = (what: string, name: string, outer?: AbortSignal) => {
     demandName(name);
     const controller = new AbortController();
@@ -65,7 +70,7 @@ export function guarded(vault: VaultAdapter, timeoutMs: number): Vault {
   }
   async function* scan(folder: string, outer?: AbortSignal): AsyncGenerator<VaultObject[]> {
     for await (const page of stream("list", folder, (signal) => vault.scan(folder, signal), outer))
-      yield page.filter(({ name }) => name.startsWith(folder) && isObjectName(name));
+      yield page.filter(({ name }) => name.startsWith(folder) && isName(name));
   }
   return {
     url: vault.url,
@@ -115,8 +120,4 @@ export function guarded(vault: VaultAdapter, timeoutMs: number): Vault {
       call("clean", folder, (signal, progress) => vault.sweep(folder, ageMs, signal, progress), outer),
     close: () => vault.close(),
   };
-}
-
-function demandName(name: string): void {
-  invariant(isObjectName(name.replace(/\/$/, "")), `not a name in a vault: ${name}`);
 }

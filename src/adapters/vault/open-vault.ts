@@ -1,4 +1,4 @@
-import type { VaultSpec } from "../../cluster-file/vault-url.js";
+import type { S3VaultSpec, VaultSpec } from "../../cluster-file/vault-url.js";
 import { folderVault } from "./folder-vault.js";
 import { guarded } from "./guarded-vault.js";
 import type { Vault } from "./vault.js";
@@ -9,3 +9,10 @@ export async function openVault(spec: VaultSpec, timeoutMs: number): Promise<Vau
   if (spec.kind === "s3") return guarded((await import("./s3-vault.js")).s3Vault(spec), timeoutMs);
   return guarded(folderVault(spec.path), timeoutMs);
 }
+
+/** A bucket with the objects of other tools. Any key is a name, and `list` takes any prefix. */
+export const openBucket = async (
+  spec: S3VaultSpec,
+  timeoutMs: number,
+): Promise<Pick<Vault, "read" | "list" | "close">> =>
+  guarded((await import("./s3-vault.js")).s3Vault(spec), timeoutMs, () => true);

@@ -1,11 +1,10 @@
 /** `quorate backup schedule`. The timer only asks whether something is due, so missed and failed runs are caught up. */
+import { periodic } from "../../data/backup/schedule.js";
 import { demandSchedule } from "../../use-cases/backup/backup-round.js";
 import { runJobVerb, type JobOptions } from "../install-job.js";
 import type { Session } from "../session.js";
 import { keyArguments, type VaultOptions } from "../vault-options.js";
 import { scheduledFile } from "./scheduled-file.js";
-
-const longestPauseMs = 300_000;
 
 export async function run(
   session: Session,
@@ -13,13 +12,13 @@ export async function run(
   options: JobOptions & VaultOptions,
 ): Promise<number> {
   const { connection, file, records } = await scheduledFile(session, options);
-  const everyMs = options.show === true || options.remove === true ? Infinity : demandSchedule(connection);
+  const { tick } = options.show === true || options.remove === true ? periodic(Infinity) : demandSchedule(connection);
   const job = {
     name: `quorate-backup-${connection.name}`,
     description: `Backups of the etcd cluster ${connection.name}`,
     file,
     records,
-    everyMs: Math.min(everyMs / 10, longestPauseMs),
+    ...tick,
     args: ["backup", "--if-due", "--file", file, ...keyArguments(session, options)],
   };
   return runJobVerb(session, job, options);

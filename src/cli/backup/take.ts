@@ -2,6 +2,7 @@
 import { connectionFlags, specBehind, type Connection } from "../../cluster-file/connection.js";
 import { rowsOf } from "../../data/backup/rows.js";
 import { backup as takeBackup } from "../../library/backups/backup.js";
+import { copiedText, pinText } from "../../render/backup-policy-text.js";
 import {
   backupWarnings,
   provenLines,
@@ -25,6 +26,7 @@ interface Options extends VaultOptions, ConnectionFlags {
   readonly verify?: boolean;
   readonly allowStale?: boolean;
   readonly acceptBreak?: boolean;
+  readonly pin?: string;
 }
 
 export async function run(session: Session, _args: readonly string[], options: Options): Promise<number> {
@@ -71,7 +73,7 @@ export function keyAdvice(path: string, connection: Connection): string {
 
 function print(
   session: Session,
-  { taken, verified, pruned, problems }: Round,
+  { taken, verified, copied, pruned, problems }: Round,
   connection: Connection,
   now: number,
 ): void {
@@ -84,6 +86,7 @@ function print(
     backup,
     tookMs: taken?.tookMs,
     proven: verified?.proven ?? [],
+    copied,
     removed,
     problems,
     passedOver,
@@ -100,9 +103,11 @@ function print(
     if (hasControlPlane === true) done("with the files of the control plane");
     for (const { vault } of backup.copies)
       done(`stored in ${vault}: ${size(bytes)}, signed, ${encrypted ? "" : "not "}encrypted`);
+    if (backup.pin !== undefined) done(pinText(backup.pin));
   } else
     session.print(verified === undefined ? "No backup is due." : `No backup is due, but a proof of ${verified.name}:`);
   if (verified !== undefined) session.print(...provenLines(verified, layout, backup?.stale !== undefined));
+  for (const one of copied ?? []) done(copiedText(one));
   for (const { kind, name, vault } of removed) done(`removed ${kind} ${name} from ${vault}`);
   for (const { vault, message } of taken?.setBack ?? [])
     session.warn(...signedLines("!", `Before this backup, in ${vault}: ${message}`, layout));

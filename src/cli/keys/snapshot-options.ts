@@ -14,7 +14,10 @@ export interface SnapshotOptions extends HashOptions {
 }
 
 const snapshotOption = (): Option =>
-  new Option("--snapshot <file>", "read this snapshot, db or data directory, also in a gz, zip or tar");
+  new Option(
+    "--snapshot <file>",
+    "read this snapshot, db or data directory, also in a gz, zip, tar or age file, or at s3://",
+  );
 
 /** @param onlyLooks the verb is quick by default, since it passes no data on to a cluster */
 export function declareHashCheck(command: Command, { onlyLooks = false } = {}): Command {

@@ -7,7 +7,7 @@ import type { ReadKeysOptions } from "../../library/keys/read-keys.js";
 import type { ConnectionFlags } from "../connection/flags.js";
 import type { MomentOptions } from "../moment-options.js";
 import type { Session } from "../session.js";
-import type { VaultOptions } from "../vault-options.js";
+import { readerOf, type VaultOptions } from "../vault-options.js";
 import { printSnapshotNotes, type HashOptions, type SnapshotOptions } from "./snapshot-options.js";
 
 export interface ReadingOptions extends VaultOptions, ConnectionFlags, HashOptions {
@@ -55,7 +55,8 @@ export async function withKeys<T>(
     session.note(`Revision ${keys.revision} of ${keys.source}`);
     return work(keys);
   };
-  if (source.snapshot !== undefined) return readKeysOfFile(session.terminal.cwd, source.snapshot, reading, announced);
+  if (source.snapshot !== undefined)
+    return readKeysOfFile(readerOf(session, options), source.snapshot, reading, announced);
   const { withClusterKeys } = await import("./cluster-source.js");
   return withClusterKeys(session, options, reading, reading.living === true ? announced : work);
 }

@@ -9,7 +9,7 @@ import { declareObjects, declareShowSecrets } from "./object-options.js";
 import { declareHashCheck, declareSnapshot } from "./snapshot-options.js";
 
 function declareSource(command: Command): void {
-  command.option("--from <backup>", "a name, a number, proven, live (the running cluster), or latest (default)");
+  command.option("--from <backup>", "a name, number or label, proven, live (the running cluster), or latest (default)");
   declareSnapshot(command, { onlyLooks: true });
   declareVault(declareMoment(command));
   declareConnection(command);
@@ -18,7 +18,7 @@ function declareSource(command: Command): void {
 export const verify: Subcommand = {
   summary: "prove a backup in a throw-away etcd",
   declare(command) {
-    declareSnapshot(command.argument("[backup]", "a name, a number, proven, or latest (default)"));
+    declareSnapshot(command.argument("[backup]", "a name, number or label, proven, or latest (default)"));
     declareVault(command);
     declareConnection(command);
     examples(command, [

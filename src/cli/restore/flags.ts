@@ -65,7 +65,7 @@ export function declareJobs(command: Command): void {
 function declareSource(command: Command): void {
   const snapshot = new Option(
     "--snapshot <file>",
-    "restore this snapshot, db or data directory, also in a gz, zip or tar",
+    "restore this snapshot, db or data directory, also in a gz, zip, tar or age file, or at s3://",
   );
   command
     .addOption(snapshot.conflicts(["from", "vault", "time"]))

@@ -1,4 +1,4 @@
-/** `quorate backup`: take, prove, prune and schedule backups, and look into them. */
+/** `quorate backup`: take, prove, pin, copy, prune and schedule backups, and look into them. */
 import { declareConnection } from "../connection/flags.js";
 import { declareJob } from "../install-job.js";
 import { cat, diff, history, ls, verify } from "../keys/subcommands.js";
@@ -9,7 +9,8 @@ const take: Subcommand = {
   summary: "store in every location, test the restore, and prune",
   declare(command) {
     command
-      .option("--if-due", "do only what `backup.every` and `backup.verify-every` ask for now")
+      .option("--if-due", "do only what the schedule in the file asks for now")
+      .option("--pin <label>", "keep this backup until it is unpinned; the label names it")
       .option("--no-verify", "skip the test restore of the new backup")
       .option("--allow-stale", "without a quorum or a sound member: save a marked copy anyway")
       .option("--accept-break", "let this backup count, although it does not continue the last one");
@@ -18,6 +19,7 @@ const take: Subcommand = {
     examples(command, [
       ["quorate backup", "take is the default"],
       ["quorate backup --if-due", "for cron, CI and timers"],
+      ["quorate backup --pin before-migration", "retention keeps it"],
       ["quorate backup --endpoints 10.0.0.1:2379", "needs no cluster file"],
       ["quorate backup --allow-stale", "save what is left, before a repair"],
     ]);
@@ -58,11 +60,50 @@ const prune: Subcommand = {
   run: loading(() => import("../backup/prune.js")),
 };
 
+const anyBackup = "a name, number or label, proven, or latest";
+
+const pin: Subcommand = {
+  summary: "keep a backup whatever `backup.keep` says",
+  declare(command) {
+    declareVault(command.argument("<backup>", anyBackup).argument("[label]", "names the backup from now on"));
+    declareConnection(command);
+    examples(command, [["quorate backup pin 12 before-migration", "keep backup number 12"]]);
+  },
+  run: loading(async () => ({ run: (await import("../backup/pin.js")).runPin })),
+};
+
+const unpin: Subcommand = {
+  summary: "let `backup.keep` apply to a pinned backup again",
+  declare(command) {
+    declareVault(command.argument("<backup>", anyBackup));
+    declareConnection(command);
+    examples(command, [["quorate backup unpin before-migration", "removes nothing by itself"]]);
+  },
+  run: loading(async () => ({ run: (await import("../backup/pin.js")).runUnpin })),
+};
+
+const copy: Subcommand = {
+  summary: "copy the backups that another location lacks",
+  declare(command) {
+    command
+      .argument("[backup]", `${anyBackup}; default: all`)
+      .option("--to <url>", "a directory, ssh:// or s3:// URL; default: each location in the file");
+    declareVault(command);
+    declareConnection(command);
+    examples(command, [
+      ["quorate backup copy --to s3://offsite/etcd", "all that is missing there"],
+      ["quorate backup copy latest --to /mnt/usb", "one backup, with its archive"],
+    ]);
+    notes(command, "Exit codes: 0 done. 1 no backup has arrived. 3 a source is damaged, or a location has failed.");
+  },
+  run: loading(() => import("../backup/copy.js")),
+};
+
 const controlPlane: Subcommand = {
   summary: "write the CAs and other files of kubeadm's control plane",
   declare(command) {
     command
-      .argument("[backup]", "a name, a number, proven, or latest (default)")
+      .argument("[backup]", "a name, number or label, proven, or latest (default)")
       .requiredOption("--out <directory>", "where to write them, unencrypted; created with mode 0700");
     declareVault(command);
     examples(command, [["quorate backup control-plane --out saved", "to make nodes by hand"]]);
@@ -78,6 +119,19 @@ export const verb: VerbGroup = {
       ["quorate backup take --help", "the options of a subcommand"],
     ]);
   },
-  subcommands: { take, verify, schedule, prune, ls, cat, diff, history, "control-plane": controlPlane },
+  subcommands: {
+    take,
+    verify,
+    schedule,
+    prune,
+    pin,
+    unpin,
+    copy,
+    ls,
+    cat,
+    diff,
+    history,
+    "control-plane": controlPlane,
+  },
   byDefault: "take",
 };

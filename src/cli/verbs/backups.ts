@@ -1,5 +1,6 @@
 /** `quorate backups`: the catalogue. */
 import { backups as listBackups } from "../../library/backups/backups.js";
+import { pinLines, scheduleLines } from "../../render/backup-policy-text.js";
 import { backupsTable, listingHints, troubleLines } from "../../render/backup-text.js";
 import { lastRehearsalLines } from "../../render/last-rehearsals-text.js";
 import { declareConnection } from "../connection/flags.js";
@@ -31,9 +32,12 @@ export const verb: Verb = {
   async run(session, _args, options: VaultOptions) {
     const listed = await listBackups(contextOf(session, options));
     const { vaults, backups, due, overdue, problems, cluster, rehearsals, rehearsalsError } = listed;
-    session.answer({ vaults, backups, due, overdue, problems, rehearsals, rehearsalsError });
+    const { nextAt, lacking } = listed;
+    session.answer({ vaults, backups, due, nextAt, lacking, overdue, problems, rehearsals, rehearsalsError });
     session.print(
       ...backupsTable(backups, vaults, Date.now(), session.layout),
+      ...pinLines(backups, session.layout),
+      ...scheduleLines(listed, Date.now(), session.layout),
       ...lastRehearsalLines(listed, Date.now(), session.layout),
     );
     session.note(...troubleLines({ overdue, problems }, session.layout));

@@ -11,7 +11,7 @@ import { declareObjects, objectChoiceOf, type ObjectOptions } from "../keys/obje
 import { declareSnapshot, printSnapshotNotes } from "../keys/snapshot-options.js";
 import { isLiving, living, type SourceOptions } from "../keys/source.js";
 import { exit } from "../session.js";
-import { declareVault } from "../vault-options.js";
+import { declareVault, readerOf } from "../vault-options.js";
 import { examples, notes, numberOf, seconds, type Verb } from "../verb.js";
 
 interface DuFlags extends SourceOptions, ObjectOptions {
@@ -76,7 +76,7 @@ export const verb: Verb = {
     const usage =
       snapshot === undefined
         ? await (await import("../keys/cluster-source.js")).duOfCluster(session, options, choice)
-        : await duOfFile(session.terminal.cwd, snapshot, choice);
+        : await duOfFile(readerOf(session, options), snapshot, choice);
     session.answer(usageJson(usage));
     session.print(...usageLines(usage, session.layout));
     return exit.done;

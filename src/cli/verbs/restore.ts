@@ -20,7 +20,7 @@ import { examples, underHeading, type Verb } from "../verb.js";
 
 export const verb: Verb = {
   declare(command) {
-    command.argument("[backup]", "its name or number, or `latest`; by default the latest restore-tested one");
+    command.argument("[backup]", "its name, number or label, or `latest`; by default the latest restore-tested one");
     declareJobs(command);
     declareVault(command);
     const from = new Option(

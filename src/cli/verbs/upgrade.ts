@@ -24,6 +24,7 @@ function declareCheck(command: Command): void {
     .addOption(new Option("--check", "only say whether the upgrade will work, for any etcd").conflicts(changing))
     .option("--data-dir <directory>", "read this data of a member; repeatable", collect)
     .addOption(new Option("--snapshot <file>", "read a snapshot, and no cluster").conflicts("dataDir"))
+    .option("--identity <path>", "age identity file that decrypts the snapshot; repeatable", collect)
     .option("--skip-hash-check", "accept a snapshot without its digest");
 }
 

@@ -1,26 +1,26 @@
-import { backupOf, type BackupSpec } from "../backup-spec.js";
+import { backupOf, type BackupSpec, type Keep, type LocationSpec } from "../backup-spec.js";
 import { operatorPath, type FileContext } from "../file-context.js";
 import { parseDuration } from "../quantities.js";
 import type { ClusterFile } from "../shape/schema.js";
 import { parseVault } from "../vault-url.js";
 
+type Written = NonNullable<ClusterFile["backup"]>;
+
 /** Invalid vaults are left out; the rules report them. */
-export function resolveBackup(
-  written: NonNullable<ClusterFile["backup"]>,
-  stateDir: string,
-  context: FileContext,
-): BackupSpec {
+export function resolveBackup(written: Written, stateDir: string, context: FileContext): BackupSpec {
   const { to, keep, encrypt } = written;
   const usual = backupOf({ stateDir });
   const absolute = (path: string): string => operatorPath(context, path);
   return {
-    to: to?.map((text) => parseVault(text, absolute)).filter((vault) => typeof vault !== "string") ?? usual.to,
+    to: to?.flatMap((location) => resolveLocation(location, absolute)) ?? usual.to,
     everyMs: parseDuration(written.every ?? ""),
+    ...(written.at !== undefined && { at: written.at }),
+    ...(written.zone !== undefined && { zone: written.zone }),
     verify: written.verify !== "false",
     verifyEveryMs: parseDuration(written["verify-every"] ?? ""),
     ...(written["rehearse-every"] !== undefined && { rehearseEveryMs: parseDuration(written["rehearse-every"]) }),
     archive: written.archive === "true",
-    keep: keep && Object.fromEntries(Object.entries(keep).map(([rule, count]) => [rule, Number(count)])),
+    keep: keep && resolveKeep(keep),
     compress: written.compress !== "none",
     recipients: encrypt?.recipients ?? [],
     passphraseFile: encrypt?.["passphrase-file"] && absolute(encrypt["passphrase-file"]),
@@ -31,3 +31,15 @@ export function resolveBackup(
     timeoutMs: parseDuration(written.timeout ?? "") ?? usual.timeoutMs,
   };
 }
+
+function resolveLocation(
+  written: NonNullable<Written["to"]>[number],
+  absolute: (path: string) => string,
+): LocationSpec[] {
+  const { url, keep } = typeof written === "string" ? { url: written, keep: undefined } : written;
+  const vault = parseVault(url, absolute);
+  return typeof vault === "string" ? [] : [{ ...vault, ...(keep && { keep: resolveKeep(keep) }) }];
+}
+
+const resolveKeep = (written: NonNullable<Written["keep"]>): Keep =>
+  Object.fromEntries(Object.entries(written).map(([rule, count]) => [rule, Number(count)]));

@@ -1,4 +1,5 @@
 /** Values of `backup` are not quoted in problems: a misplaced one may be a secret. */
+import { faultOfTimes, timesForms } from "../backup-times.js";
 import { operatorPath } from "../file-context.js";
 import type { Problem, YamlPath } from "../problem.js";
 import { parseDuration } from "../quantities.js";
@@ -13,7 +14,7 @@ interface WithBackup extends Pick<Candidate, "context"> {
 
 export function backup({ file: { backup: written, hosts }, spec, context }: WithBackup): Problem[] {
   if (written === undefined || spec.backup === undefined) return [];
-  const { recipients, passphraseFile, caKey, controlPlane, keep, timeoutMs, rehearseEveryMs = Infinity } = spec.backup;
+  const { recipients, passphraseFile, caKey, controlPlane, timeoutMs, rehearseEveryMs = Infinity } = spec.backup;
   const problems: Problem[] = [];
   const report = (path: YamlPath, message: string, expected: string): void =>
     void problems.push({ code: "E_SPEC", path: ["backup", ...path], message, expected });
@@ -22,9 +23,15 @@ export function backup({ file: { backup: written, hosts }, spec, context }: With
     ...spec.members.flatMap(({ paths }) => [paths.data, paths.wal ?? paths.data, paths.state]),
   ];
   const seen = new Set<string>();
-  for (const [index, text] of (written.to ?? []).entries()) {
-    const vault = parseVault(text, (path) => operatorPath(context, path));
-    const at = ["to", index];
+  const demandRule = (path: YamlPath, keep: typeof written.keep): void => {
+    if (keep !== undefined && !Object.values(keep).some((count) => Number(count) > 0))
+      report([...path, "keep"], "no rule keeps a backup", "for example { last: 24, daily: 7 }");
+  };
+  for (const [index, location] of (written.to ?? []).entries()) {
+    const isText = typeof location === "string";
+    const vault = parseVault(isText ? location : location.url, (path) => operatorPath(context, path));
+    const at = isText ? ["to", index] : ["to", index, "url"];
+    if (!isText) demandRule(["to", index], location.keep);
     if (typeof vault === "string") report(at, `this is not a vault: ${vault}`, vaultForms);
     else if (seen.has(vault.url)) report(at, "this vault is listed twice", "different vaults");
     else if (destroyed.some((folder) => `${vault.path}/`.startsWith(`${folder}/`)))
@@ -36,8 +43,11 @@ export function backup({ file: { backup: written, hosts }, spec, context }: With
     if ((parseDuration(written[field] ?? "") ?? Infinity) < 1_000) report([field], "this is too short", "1s or more");
   if (rehearseEveryMs < 60_000) report(["rehearse-every"], "this is too short", "1m or more");
   if (timeoutMs > 86_400_000) report(["timeout"], "this is too long", "1d or less");
-  if (keep !== undefined && !Object.values(keep).some((count) => count > 0))
-    report(["keep"], "no rule keeps a backup", "for example { last: 24, daily: 7 }");
+  demandRule([], written.keep);
+  const fault = written.at === undefined ? undefined : faultOfTimes(written.at);
+  if (fault !== undefined) report(["at"], fault, timesForms);
+  else if (written.at !== undefined && written.every !== undefined)
+    report(["at"], "`at` and `every` are two schedules", "only one of them");
   if (written.encrypt !== undefined && recipients.length > 0 === (passphraseFile !== undefined))
     report(["encrypt"], "age encrypts either for recipients or with a passphrase", "`recipients` or `passphrase-file`");
   for (const [index, recipient] of recipients.entries())

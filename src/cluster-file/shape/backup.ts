@@ -1,18 +1,36 @@
 /** The shape of `backup` in the cluster file. */
 import * as z from "zod/mini";
-import { choice, listOf, optional, text } from "./fields.js";
+import { isZone } from "../time-zone.js";
+import { choice, listOf, one, optional, several, text } from "./fields.js";
 
 const perPeriod = (periods: string) =>
-  text("count", `Keep the newest backup of each of the last N ${periods} (UTC) that have one.`);
+  text("count", `Keep the newest backup of each of the last N ${periods} that have one.`);
+
+const keep = z.strictObject({
+  last: text("count", "Keep the newest N backups."),
+  hourly: perPeriod("hours"),
+  daily: perPeriod("days"),
+  weekly: perPeriod("weeks"),
+  monthly: perPeriod("months"),
+  yearly: perPeriod("years"),
+});
+
+const location = z.strictObject({
+  url: one("path", "The directory or URL of this location."),
+  keep: optional(keep, "Retention in this location, in place of `backup.keep`."),
+});
 
 export const backupShape = z.strictObject({
-  to: z.optional(
-    listOf(
-      "path",
-      "Vaults, each of which gets every backup: a directory, `ssh://USER@HOST/DIRECTORY` or `s3://BUCKET/PREFIX`. Default: `backups` in the state directory.",
-    ),
+  to: optional(
+    several(z.union([one("path", ""), location])),
+    "Backup locations, each of which gets every backup: a directory, `ssh://USER@HOST/DIRECTORY` or `s3://BUCKET/PREFIX`. Default: `backups` in the state directory.",
   ),
   every: text("duration", "Time between backups, for example `1h`. Default: no schedule."),
+  at: text("text", 'When backups are due, in place of `every`: `02:00`, or a cron expression such as `"0 2 * * *"`.'),
+  zone: optional(
+    z.string().check(z.refine(isZone, "a time zone, for example Asia/Tokyo")),
+    "Time zone of `at` and of the periods of `keep`, for example `Asia/Tokyo`. Default: UTC.",
+  ),
   verify: text("flag", "Prove each new backup in a throw-away etcd. Default: true."),
   "verify-every": text("duration", "Prove the newest backup again when its proof is this old. Default: never."),
   "rehearse-every": text(
@@ -20,16 +38,7 @@ export const backupShape = z.strictObject({
     "Time between two rehearsals of a restore by `quorate serve`, at least 1m. Default: none.",
   ),
   archive: text("flag", "Let `quorate serve` archive every change between backups. Default: false."),
-  keep: optional(
-    z.strictObject({
-      last: text("count", "Keep the newest N backups."),
-      hourly: perPeriod("hours"),
-      daily: perPeriod("days"),
-      weekly: perPeriod("weeks"),
-      monthly: perPeriod("months"),
-    }),
-    "Retention: after each backup, remove those that no rule keeps. Default: keep all.",
-  ),
+  keep: optional(keep, "Retention: with each backup, remove those that no rule and no pin keeps. Default: keep all."),
   compress: choice(["gzip", "none"], "Compression. Default: `gzip`."),
   encrypt: optional(
     z.strictObject({

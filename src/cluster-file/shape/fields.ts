@@ -45,14 +45,15 @@ export const listOf = (form: keyof typeof forms, description: string) =>
  * A list, for which one value may stand.
  * @param separator a single value with this in it may be meant as several, and is refused
  */
-export function several<T extends string>(
-  item: z.ZodMiniType<T, string>,
+export function several<T, Written = string>(
+  item: z.ZodMiniType<T, Written>,
   separator: RegExp = /[\s,]/,
-): z.ZodMiniType<T[], string | string[]> {
+): z.ZodMiniType<T[], Written | Written[]> {
   const toList = z.transform((written: T | T[], { issues }): T[] => {
     if (Array.isArray(written)) return written;
     const message = 'a list, since this could be one value or several: [a, b], or ["a, b"] for one';
-    if (separator.test(written)) issues.push({ code: "custom", input: written, message });
+    if (typeof written === "string" && separator.test(written))
+      issues.push({ code: "custom", input: written, message });
     return [written];
   });
   return z.pipe(z.union([z.array(item), item]), toList);

@@ -12,7 +12,7 @@ import { endTime } from "./read-segment.js";
 import { revisionAt } from "./revision-at.js";
 
 export interface Moment {
-  /** A backup's name or number, "latest" or "proven". By default the latest, or any that leads to the revision. */
+  /** A backup's name, number or label, "latest" or "proven". By default the latest, or any that leads to the revision. */
   readonly name?: string | undefined;
   /** "latest": the end of the archive. Without this and `time`, the backup's own revision. */
   readonly revision?: bigint | "latest" | undefined;

@@ -14,9 +14,9 @@ export interface ChainSize {
 }
 
 /** By the name of the backup. @throws QuorateError E_VAULT */
-export async function measureChains(vault: Vault): Promise<Map<string, ChainSize>> {
+export async function measureChains(vault: Vault, signal?: AbortSignal): Promise<Map<string, ChainSize>> {
   const chains = new Map<string, ChainSize>();
-  for await (const page of pagesOf(vault, archiveFolder))
+  for await (const page of pagesOf(vault, archiveFolder, signal))
     // A name may be a part of the text of its whole page, which would then stay in memory.
     for (const [backup, objects] of byBackup(page.map((object) => ({ ...object, name: copyOf(object.name) }))))
       for (const object of objects) {

@@ -1,14 +1,12 @@
 import { randomBytes } from "node:crypto";
 import type { Backup } from "../backup/backup.js";
 import { asFailure } from "../backup/failure.js";
-import { checkPart, writePart } from "../backup/parts.js";
+import { writePart } from "../backup/parts.js";
 import { writeSigned } from "../backup/signed.js";
 import type { Store } from "../backup/store.js";
 import { invariant, type QuorateError } from "../../base/errors/errors.js";
 import type { Vault } from "../../adapters/vault/vault.js";
-import { readChain } from "./chain.js";
-import type { Segment } from "./listing.js";
-import { readHeader, type Header } from "./read-segment.js";
+import type { Header } from "./read-segment.js";
 import { chainFolder, stemOf } from "./segment-name.js";
 import { encodeContent, fingerprintOf, type Content } from "./transactions.js";
 
@@ -33,28 +31,5 @@ export async function writeSegment(
   const seal = (vault: Vault) =>
     writeSigned(store, vault, `${stem}.jsonl`, header).catch((error) => failures.set(vault, asFailure(error)));
   await Promise.all(vaults.filter((vault) => !failures.has(vault)).map(seal));
-  return failures;
-}
-
-/** Copy to each vault of a backup the revisions that only others have. @returns the vaults that failed */
-export async function levelVaults(store: Store, backup: Backup): Promise<Map<Vault, QuorateError>> {
-  const failures = new Map<Vault, QuorateError>();
-  if (backup.copies.length < 2) return failures;
-  const { segments } = await readChain(backup);
-  const copy = async (segment: Segment, to: Vault): Promise<void> => {
-    const { part } = await readHeader(store, segment);
-    await checkPart(segment.vault, part);
-    for (const name of [part.name, segment.name]) await to.create(name, segment.vault.read(name));
-  };
-  for (const listing of segments.listings) {
-    const { vault } = listing;
-    // Each vault merges by itself, so the same revisions can have different names.
-    for (const segment of segments) {
-      if (listing.covers(segment)) continue;
-      const failure = await copy(segment, vault).catch(asFailure);
-      if (failure !== undefined) failures.set(vault, failure);
-      if (failure?.code === "E_VAULT") break;
-    }
-  }
   return failures;
 }

@@ -11,6 +11,21 @@ export interface Copy {
   readonly proof: Proof | undefined;
   /** Why this copy cannot be restored: a part is missing or cut, or its last proof failed. */
   readonly damage: string | undefined;
+  /** The last change of its pin that this vault has. */
+  readonly pinRecord?: PinRecord | undefined;
+}
+
+export interface Pin {
+  /** Absent: it has none, or no trusted key has signed the pin. */
+  readonly label?: string | undefined;
+}
+
+/** A signed document that sets or ends a pin. */
+export interface PinRecord extends Pin {
+  /** The name of its object. */
+  readonly name: string;
+  readonly number: number;
+  readonly isPinned: boolean;
 }
 
 export interface Backup {
@@ -23,6 +38,8 @@ export interface Backup {
   readonly copies: readonly Copy[];
   /** The newest proof of an undamaged copy; undefined: the backup is not proven. */
   readonly proof: Proof | undefined;
+  /** Present while retention must keep it. */
+  readonly pin?: Pin | undefined;
 }
 
 /** A backup that is not accepted, or that a vault should have and does not show. */
@@ -67,3 +84,9 @@ export const isAfterBreak = ({ manifest }: Pick<Backup, "manifest">): boolean =>
 /** Whether it counts as a backup of the cluster: it is not stale, and a copy without known damage exists. */
 export const isUsable = (backup: Backup): boolean =>
   !isStale(backup) && backup.copies.some(({ damage }) => damage === undefined);
+
+/** The copies without known damage, the restore-tested ones first. */
+export const soundCopies = ({ copies }: Pick<Backup, "copies">): Copy[] =>
+  copies
+    .filter(({ damage }) => damage === undefined)
+    .sort((a, b) => Number(b.proof !== undefined) - Number(a.proof !== undefined));

@@ -5,6 +5,7 @@ import { rivalsIn } from "./histories.js";
 import { highestFirst } from "./names.js";
 import { inOrder } from "./order.js";
 import { isOfPredecessor } from "./owner.js";
+import { withPin } from "./pins.js";
 import { readVault, type Entry } from "./read-vault.js";
 import type { Store } from "./store.js";
 
@@ -44,5 +45,5 @@ function gathered(shown: readonly Entry[]): Pick<Catalogue, "backups" | "refused
     const isNewer = signed && copy.damage === undefined && (copy.proof?.at ?? "") > (known.proof?.at ?? "");
     backups.set(name, { ...known, copies: [...known.copies, copy], proof: isNewer ? copy.proof : known.proof });
   }
-  return { backups: inOrder([...backups.values()]), refused: entries.filter((entry) => "code" in entry) };
+  return { backups: inOrder([...backups.values()].map(withPin)), refused: entries.filter((entry) => "code" in entry) };
 }

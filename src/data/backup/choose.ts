@@ -3,6 +3,7 @@ import { QuorateError } from "../../base/errors/errors.js";
 import { isStale, type Backup, type Catalogue, type Refused } from "./backup.js";
 import { errorOf, type VaultProblem } from "./failure.js";
 import { rivalsIn } from "./histories.js";
+import { isLabel } from "./label.js";
 import { highestFirst, minuteOf, numberOf } from "./names.js";
 import { inOrder } from "./order.js";
 import { ownAndEarlier, ownAndOthers } from "./owner.js";
@@ -11,12 +12,34 @@ import { ownAndEarlier, ownAndOthers } from "./owner.js";
  * "proven" and "latest" refuse when a newer backup may exist that cannot be read. Otherwise whoever can damage or cut
  * off a vault could choose an old state for the operator. They also refuse to choose between two histories, and to
  * take the backup of a cluster that is not known to be this one.
- * @param which "proven": the newest proven backup. "latest": the newest. Otherwise a name, or the number at its start,
- * which is the only way to choose a stale copy
+ * @param which "proven": the newest proven backup. "latest": the newest. Otherwise a name, the number at its start or
+ * a label, which are the only ways to choose a stale copy
  * @throws QuorateError E_BACKUP_ABSENT, E_BACKUP_BREAK, or why a backup or a vault in the catalogue could not be read
  */
 export function chooseBackup(catalogue: Catalogue, which = "proven"): Backup {
-  return which === "proven" || which === "latest" ? chooseNewest(catalogue, which) : chooseNamed(catalogue, which);
+  if (which === "proven" || which === "latest") return chooseNewest(catalogue, which);
+  return isLabel(which.normalize()) ? chooseLabelled(catalogue, which.normalize()) : chooseNamed(catalogue, which);
+}
+
+/** Clusters that share a vault may use the same labels, so another cluster's never counts. */
+function chooseLabelled(catalogue: Catalogue, label: string): Backup {
+  const fits = ({ pin }: Backup): boolean => pin?.label === label;
+  const { backups, refused, unreachable } = ownAndEarlier(catalogue);
+  const found = backups.filter(fits);
+  demandOne(
+    label,
+    found.map(({ name }) => name),
+  );
+  if (found[0] !== undefined) return found[0];
+  const [doubt] = [...unreachable, ...(backups.length === 0 ? refused : [])];
+  if (doubt !== undefined) throw errorOf(doubt);
+  const pinned = [...new Set([...backups, ...(catalogue.others?.backups.filter(fits) ?? [])])].flatMap((one) =>
+    one.pin === undefined ? [] : `${one.pin.label ?? "a pin without a trusted label"}: ${summaryOf(one)}`,
+  );
+  const unread = refused.length === 0 ? "" : " among those that this machine can read and trusts";
+  throw new QuorateError("E_BACKUP_ABSENT", `there is no backup ${label}${unread}`, {
+    found: pinned.slice(0, mostListed).join("; ") || undefined,
+  });
 }
 
 function chooseNamed(catalogue: Catalogue, which: string): Backup {

@@ -45,3 +45,6 @@ export async function abandoned({ records }: Store): Promise<string[]> {
   }
   return found;
 }
+
+/** `serve` sees the directory of the notes change, and reads the older backups again. Nothing depends on it. */
+export const noteChanged = (store: Store): Promise<void> => note(store, "changed", "").catch(() => undefined);

@@ -92,6 +92,19 @@ export async function forCluster(
   };
 }
 
+/** @returns the store itself if it has that vault, or else one with it, whose `close` closes only that vault */
+export async function withVault(
+  store: Store,
+  text: string,
+  cwd: string,
+): Promise<{ store: Store; targets: Store["vaults"] }> {
+  const spec = vaultAt(text, cwd);
+  const known = store.vaults.filter(({ url }) => url === spec.url);
+  if (known.length > 0) return { store, targets: known };
+  const { vaults, close } = await openVaults({ ...store.settings, to: [spec] });
+  return { store: { ...store, vaults: [...store.vaults, ...vaults], close }, targets: vaults };
+}
+
 async function openVaults(settings: BackupSpec): Promise<Pick<Store, "vaults" | "settings" | "close">> {
   const vaults = await Promise.all(settings.to.map((vault) => openVault(vault, settings.timeoutMs)));
   return { vaults, settings, close: async () => void (await Promise.allSettled(vaults.map((vault) => vault.close()))) };

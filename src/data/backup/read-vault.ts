@@ -16,6 +16,7 @@ import {
 } from "./names.js";
 import { lastStored } from "./notes.js";
 import { isOwn } from "./owner.js";
+import { readPinRecord } from "./pins.js";
 import { readClaimed, readSigned } from "./signed.js";
 import type { Store } from "./store.js";
 
@@ -112,12 +113,13 @@ async function readCopy(store: Store, vault: Vault, name: string, objects: Vault
       return [{ copy: { name, ...problemIn(vault, unsigned), ...(claim && { claim }) }, isOther }];
     }
     // With a cluster file, only the numbers of other clusters' backups matter.
-    const proof = isOther && store.connected === undefined ? undefined : await lastProof(store, vault, name, objects);
+    const isListed = !isOther || store.connected !== undefined;
+    const proof = isListed ? await lastProof(store, vault, name, objects) : undefined;
+    const pinRecord = isListed ? await readPinRecord(store, vault, objects) : undefined;
     const lost = partsOf(manifest).find((part) => objects.find((one) => one.name === part.name)?.size !== part.size);
     const damage = lost === undefined ? proof?.failure : `${lost.name} is missing or has the wrong size`;
-    return [
-      { copy: { name, manifest, signed: unsigned === undefined, signedBy, vault, objects, proof, damage }, isOther },
-    ];
+    const copy: Copy = { vault, objects, proof, damage, ...(pinRecord && { pinRecord }) };
+    return [{ copy: { name, manifest, signed: unsigned === undefined, signedBy, ...copy }, isOther }];
   } catch (error) {
     const problem = problemIn(vault, error);
     const left = problem.code === "E_VAULT" ? await vault.list(`${backupsFolder}${name}/`) : objects;

@@ -1,10 +1,14 @@
 /** Which backups of one vault are kept. It does not depend on the present time, so a wrong clock removes nothing. */
 import { keepRules, type Keep } from "../../cluster-file/backup-spec.js";
+import { offsetAt } from "../../cluster-file/time-zone.js";
 
 export interface RestorePoint {
   readonly name: string;
   /** ISO 8601, in UTC. */
   readonly takenAt: string;
+  /** The time zone in which its hour, day, week, month and year are counted. Default: UTC. */
+  readonly zone?: string | undefined;
+  readonly isPinned?: boolean;
   readonly state: "proven" | "unproven" | "damaged";
   /** A copy of `--allow-stale`. */
   readonly isStale?: boolean;
@@ -19,14 +23,23 @@ export interface RestorePoint {
 }
 
 const dayMs = 86_400_000;
+const hourMs = 3_600_000;
+
+/** @returns a date whose UTC fields are those of the zone's clocks */
+function onClock({ takenAt, zone = "UTC" }: RestorePoint): Date {
+  const at = Date.parse(takenAt);
+  return new Date(at + offsetAt(at, zone));
+}
 
 const periodOf: Readonly<Record<keyof Keep, (point: RestorePoint) => string | number>> = {
   last: ({ name }) => name,
-  hourly: ({ takenAt }) => takenAt.slice(0, 13),
-  daily: ({ takenAt }) => takenAt.slice(0, 10),
+  // By the instant at which it begins, since clocks show one hour twice when daylight saving time ends.
+  hourly: (point) => Date.parse(point.takenAt) - (onClock(point).getTime() % hourMs),
+  daily: (point) => onClock(point).toISOString().slice(0, 10),
   // Weeks begin on Monday, and the epoch was a Thursday.
-  weekly: ({ takenAt }) => Math.floor((Date.parse(takenAt) + 3 * dayMs) / (7 * dayMs)),
-  monthly: ({ takenAt }) => takenAt.slice(0, 7),
+  weekly: (point) => Math.floor((onClock(point).getTime() + 3 * dayMs) / (7 * dayMs)),
+  monthly: (point) => onClock(point).toISOString().slice(0, 7),
+  yearly: (point) => onClock(point).getUTCFullYear(),
 };
 
 /**
@@ -43,6 +56,7 @@ export function reasonsToKeep(
   const reasons = new Map(points.map(({ name }) => [name, keep === undefined ? ["no rules"] : []]));
   const add = (point: RestorePoint | undefined, reason: string): void =>
     void reasons.get(point?.name ?? "")?.push(reason);
+  for (const point of points.filter(({ isPinned }) => isPinned)) add(point, "pinned");
   // A stale copy may have writes that a recovery has lost since.
   const stale = points.filter(({ isStale, isAfterBreak }) => isStale === true && isAfterBreak !== true);
   for (const point of stale.slice(0, 3)) add(point, "stale copy");
@@ -81,8 +95,9 @@ function keptByRules(points: readonly RestorePoint[], keep: Keep | undefined): [
   for (const rule of keepRules) {
     const periods = new Set<string | number>();
     for (const point of points) {
+      if (periods.size >= (keep?.[rule] ?? 0)) break;
       const period = periodOf[rule](point);
-      if (periods.size >= (keep?.[rule] ?? 0) || periods.has(period)) continue;
+      if (periods.has(period)) continue;
       periods.add(period);
       kept.push([point, rule]);
     }

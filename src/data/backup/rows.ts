@@ -22,6 +22,8 @@ export interface BackupRow extends Pick<
   readonly neededToken?: string | undefined;
   readonly encrypted: boolean;
   readonly signed: boolean;
+  /** Present while it is pinned. */
+  readonly pin?: Backup["pin"];
   /** Present in a copy of `--allow-stale`: why it may not have the cluster's data. It never counts as proven. */
   readonly stale?: string | undefined;
   /** With `stale`: the backup that this one does not continue. */
@@ -61,6 +63,7 @@ export function rowsOf(backups: readonly Backup[], now: number): BackupRow[] {
       ...(backup.manifest.neededToken !== undefined && { neededToken: backup.manifest.neededToken }),
       encrypted: parts.snapshot.name.endsWith(".age"),
       signed,
+      ...(backup.pin && { pin: backup.pin }),
       ...(isStale(backup) && { stale: backup.manifest.stale }),
       ...(isAfterBreak(backup) && { breaksFrom: backup.manifest.lineage?.breaksFrom }),
       ...(backup.manifest.compared && { compared: backup.manifest.compared }),

@@ -13,6 +13,7 @@ import { milliseconds } from "../../base/time/monotonic.js";
 import { within } from "../../base/time/within.js";
 import { compareVersions } from "../../base/versions/versions.js";
 import { onFreePort } from "./free-port.js";
+import { demandScratchRoom, scratchWalBytes } from "./scratch-room.js";
 import { scratchTls } from "./scratch-tls.js";
 import type { ScratchEtcd } from "./store.js";
 import { tethered } from "./tethered.js";
@@ -52,6 +53,8 @@ export async function startScratchEtcd(
     const data = join(folder.path, "data");
     const isDirectory = (await stat(snapshot).catch(() => undefined))?.isDirectory() === true;
     invariant(isDirectory || tool !== undefined, "a snapshot comes with a program that restores it");
+    const database = await stat(isDirectory ? join(snapshot, "member", "snap", "db") : snapshot).catch(() => undefined);
+    await demandScratchRoom(folder.path, (database?.size ?? 0) + scratchWalBytes);
     const restore =
       isDirectory || tool === undefined
         ? undefined

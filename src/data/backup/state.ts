@@ -5,6 +5,7 @@ import { isAfterBreak, isUsable, type Backup, type Catalogue } from "./backup.js
 import type { VaultProblem } from "./failure.js";
 import { rivalProblems, rivalsIn } from "./histories.js";
 import { rowsOf, type BackupRow } from "./rows.js";
+import { periodic, scheduleOf, type Schedule } from "./schedule.js";
 
 export interface BackupState {
   /** The newest first. */
@@ -14,42 +15,48 @@ export interface BackupState {
   readonly proven: BackupRow | undefined;
   /** What the schedule asks for now. */
   readonly due: "backup" | "proof" | undefined;
+  /** When the schedule asks for the next backup, in ISO 8601; not in the future when one is due. */
+  readonly nextAt?: string | undefined;
+  /** The locations that can be read and lack the latest backup. The schedule copies it there. */
+  readonly lacking?: readonly string[] | undefined;
   /** One sentence for each thing that the schedule should have done by now. */
   readonly overdue: readonly string[];
   /** Vaults that cannot be read, and backups that are damaged, refused or missing, and a break in the history. */
   readonly problems: readonly VaultProblem[];
 }
 
-/** A little early, or an hourly cron job would find an hourly backup due only every second time. */
-const isDue = (ageMs: number, everyMs = Infinity): boolean =>
-  everyMs < Infinity && ageMs >= everyMs - Math.min(everyMs / 20, 300_000);
-/** Late enough that a timer had the time to start the work and to finish it. */
-const isOverdue = (ageMs: number, everyMs = Infinity): boolean => ageMs > everyMs + Math.min(everyMs / 2, 7_200_000);
 /** Clocks of different machines may differ by this much. */
 const skewMs = 300_000;
 
 /** @param now milliseconds since the epoch */
 export function stateOf(catalogue: Catalogue, settings: BackupSpec, now: number): BackupState {
-  const { everyMs, verifyEveryMs, verify } = settings;
+  const { verifyEveryMs, verify } = settings;
+  const schedule = scheduleOf(settings);
+  const ofProofs = verifyEveryMs === undefined ? undefined : periodic(verifyEveryMs);
   // A time in the future says nothing about an age, and must not hold back the schedule until then.
-  const age = (time = ""): number => (now - Date.parse(time) >= -skewMs ? now - Date.parse(time) : Infinity);
-  const ageOf = (backup: Backup | undefined): number => age(backup?.manifest.takenAt);
+  const past = (time = ""): number | undefined => (Date.parse(time) <= now + skewMs ? Date.parse(time) : undefined);
+  const timeOf = (backup: Backup | undefined): number | undefined => past(backup?.manifest.takenAt);
+  const isDue = (last: number | undefined, by: Schedule | undefined): boolean =>
+    by !== undefined && (last === undefined || now >= by.dueAfter(last));
+  const isOverdue = (last: number | undefined, by: Schedule | undefined): boolean =>
+    by !== undefined && (last === undefined || now > by.overdueAfter(last));
   const usable = catalogue.backups.filter(isUsable);
   const [latest, proven] = [usable[0], usable.find(({ proof }) => proof !== undefined)];
-  const period = `the last ${goDuration(everyMs ?? 0)}`;
   const overdue = settings.to.flatMap(({ url }) => {
     const newest = usable.find(({ copies }) => copies.some(({ vault, damage }) => vault.url === url && !damage));
-    if (catalogue.unreachable.some(({ vault }) => vault === url) || !isOverdue(ageOf(newest), everyMs)) return [];
-    if (newest === undefined || ageOf(newest) < Infinity) return [`${url} has no backup of ${period}`];
+    const last = timeOf(newest);
+    if (catalogue.unreachable.some(({ vault }) => vault === url) || !isOverdue(last, schedule)) return [];
+    if (newest === undefined || last !== undefined) return [`${url} has no backup ${schedule?.missed(last)}`];
     return [`the newest backup in ${url} is dated in the future, so its age is unknown`];
   });
   if (latest !== undefined && overdue.length === 0) {
-    if (verify && isOverdue(ageOf(proven), everyMs)) overdue.push(`no backup of ${period} is proven`);
-    else if (isOverdue(age(proven?.proof?.at), verifyEveryMs))
+    if (verify && isOverdue(timeOf(proven), schedule))
+      overdue.push(`no backup ${schedule?.missed(timeOf(proven))} is proven`);
+    else if (isOverdue(past(proven?.proof?.at), ofProofs))
       overdue.push(`no proof was made in the last ${goDuration(verifyEveryMs ?? 0)}`);
   }
-  const lacksProof = verify && everyMs !== undefined && latest !== proven;
-  const needsProof = latest !== undefined && (lacksProof || isDue(age(proven?.proof?.at), verifyEveryMs));
+  const lacksProof = verify && schedule !== undefined && latest !== proven;
+  const needsProof = latest !== undefined && (lacksProof || isDue(past(proven?.proof?.at), ofProofs));
   const backups = rowsOf(catalogue.backups, now);
   const rowOf = (backup: Backup | undefined) => backups.find(({ name }) => name === backup?.name);
   const damaged = backups.flatMap(({ name, copies }) =>
@@ -61,13 +68,18 @@ export function stateOf(catalogue: Catalogue, settings: BackupSpec, now: number)
   const refused = catalogue.refused.map(({ vault, code, message }) => ({ vault, code, message }));
   const broken = catalogue.backups.slice(0, latest && catalogue.backups.indexOf(latest)).find(isAfterBreak);
   const dueProof = needsProof ? "proof" : undefined;
+  // After a break, a timer must not store a copy each time that it asks.
+  const lastAt = timeOf(broken ?? latest);
   return {
     backups,
     latest: rowOf(latest),
     proven: rowOf(proven),
     overdue,
-    // After a break, a timer must not store a copy each time that it asks.
-    due: isDue(ageOf(broken ?? latest), everyMs) ? "backup" : dueProof,
+    due: isDue(lastAt, schedule) ? "backup" : dueProof,
+    ...(schedule && {
+      nextAt: new Date(lastAt === undefined ? now : schedule.nextAfter(lastAt)).toISOString(),
+      lacking: latest === undefined ? [] : locationsWithout(latest, catalogue, settings),
+    }),
     problems: [
       ...catalogue.unreachable,
       ...(broken === undefined ? [] : breakProblems(broken)),
@@ -76,6 +88,13 @@ export function stateOf(catalogue: Catalogue, settings: BackupSpec, now: number)
       ...damaged,
     ],
   };
+}
+
+/** A location that has lost backups may not be mounted. A copy would hide that, and fill the wrong disk. */
+function locationsWithout({ name, copies }: Backup, { unreachable, refused }: Catalogue, { to }: BackupSpec): string[] {
+  const troubled = [...unreachable, ...refused.filter((one) => one.name === name || one.code === "E_BACKUP_MISSING")];
+  const others = [...copies.map(({ vault }) => vault.url), ...troubled.map(({ vault }) => vault)];
+  return to.map(({ url }) => url).filter((url) => !others.includes(url));
 }
 
 /** @param backup one after a break */

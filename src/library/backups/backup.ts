@@ -6,7 +6,7 @@ import type { Context } from "../context.js";
 import { inTransfer, type JobOptions } from "../job.js";
 
 export interface BackupOptions extends JobOptions {
-  /** Do only what the schedule asks for now, which may be nothing, or a proof alone. */
+  /** Do only what the schedule asks for now, which may be nothing, a proof, or copies. */
   readonly ifDue?: boolean | undefined;
   /** Whether to prove the backup. Default: as the cluster file says. */
   readonly verify?: boolean | undefined;
@@ -14,16 +14,20 @@ export interface BackupOptions extends JobOptions {
   readonly allowStale?: boolean | undefined;
   /** Let the backup count, although the cluster's data does not continue the last backup. */
   readonly acceptBreak?: boolean | undefined;
+  /** Pin the backup under this label, which then names it. */
+  readonly pin?: string | undefined;
+  /** After the backup, give each location the older ones that its `keep` retains. Default: as `ifDue`. */
+  readonly fill?: boolean | undefined;
 }
 
 /** Store a backup in every vault, prove it, and prune. */
 export const backup = (context: Context, options: BackupOptions = {}): Promise<Round> =>
   context.inConnection(async (connection, world) => {
-    const { ifDue, verify, allowStale, acceptBreak } = options;
+    const { ifDue, verify, allowStale, acceptBreak, pin, fill } = options;
     const reportKey = await watchSigningKey(world, (path) => options.onEvent?.({ type: "signing-key-created", path }));
     try {
       return await inTransfer(options, (transfer) =>
-        backupRound(connection, world, { ...transfer, ifDue, verify, allowStale, acceptBreak }),
+        backupRound(connection, world, { ...transfer, ifDue, verify, allowStale, acceptBreak, pin, fill }),
       );
     } finally {
       reportKey();

@@ -8,6 +8,8 @@ import type { Context } from "../context.js";
 export interface Backups extends BackupState, LastRehearsals {
   /** The URLs of the vaults that were read. */
   readonly vaults: readonly string[];
+  /** `backup.zone`, if the file has one. */
+  readonly zone?: string | undefined;
   /** Without a cluster file: `cluster` in the rows of the cluster at the endpoints, if its ID is known. */
   readonly cluster?: string | undefined;
 }
@@ -16,10 +18,16 @@ export interface Backups extends BackupState, LastRehearsals {
 export const backups = (context: Context): Promise<Backups> =>
   context.inVaults(async (world, spec) => {
     const state = await backupState(world, { withOthers: true });
-    const { vaults, cluster, connected } = await world.backups();
+    const { vaults, cluster, connected, settings } = await world.backups();
     // Vaults that were named without a cluster belong to no records.
     const last = (spec ?? cluster ?? connected) === undefined ? {} : await rehearsalsToList(context);
-    return { ...state, vaults: vaults.map(({ url }) => url), ...(connected && { cluster }), ...last };
+    return {
+      ...state,
+      zone: settings.zone,
+      vaults: vaults.map(({ url }) => url),
+      ...(connected && { cluster }),
+      ...last,
+    };
   });
 
 async function rehearsalsToList(context: Context): Promise<LastRehearsals> {

@@ -11,7 +11,7 @@ import type { JobOptions } from "../job.js";
 export interface ControlPlaneFilesOptions extends JobOptions {
   /** The folder to write to. It is created with mode 0700. */
   readonly out: string;
-  /** A backup's name or number, "proven", or "latest", which is the default. */
+  /** A backup's name, number or label, "proven", or "latest", which is the default. */
   readonly backup?: string | undefined;
 }
 

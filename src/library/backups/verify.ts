@@ -7,7 +7,7 @@ import type { Context } from "../context.js";
 import { inTransfer, type JobOptions } from "../job.js";
 
 export interface VerifyOptions extends JobOptions {
-  /** A backup's name or number, "proven", or "latest", which is the default. */
+  /** A backup's name, number or label, "proven", or "latest", which is the default. */
   readonly backup?: string | undefined;
   /** Choose among the newest backups only, which is faster in a large vault. */
   readonly recent?: boolean | undefined;

@@ -15,7 +15,7 @@ export interface DuOptions extends UsageChoice, Omit<ReadingChoice, "revision" |
 /** Bytes, keys and revisions by prefix, and the largest and the most rewritten keys. */
 export async function du(context: Context, options: DuOptions = {}): Promise<Usage> {
   const { snapshot, backup, signal } = options;
-  if (snapshot !== undefined) return duOfFile(context.cwd, snapshot, options);
+  if (snapshot !== undefined) return duOfFile(context, snapshot, options);
   demandOneSource(options);
   if (backup === undefined)
     return readKeys(context, { ...options, living: true }, (keys) => usageOfKeys(keys, options, signal));

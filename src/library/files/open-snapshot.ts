@@ -13,7 +13,7 @@ import type { ReadingChoice } from "./snapshot-file.js";
 import { verifySnapshot } from "./verify-snapshot.js";
 
 export interface SnapshotOptions
-  extends Pick<ClusterOptions, "cwd" | "env">, Pick<ReadingChoice, "skipHashCheck" | "quick" | "onEvent"> {}
+  extends Pick<ClusterOptions, "cwd" | "env" | "vaults">, Pick<ReadingChoice, "skipHashCheck" | "quick" | "onEvent"> {}
 
 /** Each call opens and closes the file, and never changes it. Calls throw QuorateError, such as E_SNAPSHOT_FILE. */
 export interface Snapshot {
@@ -28,8 +28,8 @@ export interface Snapshot {
 }
 
 /** @param path of a snapshot, a database or a data folder, also in a gz, zip or tar; it is not read yet */
-export function openSnapshot(path: string, { cwd, env, ...reading }: SnapshotOptions = {}): Snapshot {
-  const context = fileContext("", { cwd, env, command: "library: openSnapshot" });
+export function openSnapshot(path: string, { cwd, env, vaults, ...reading }: SnapshotOptions = {}): Snapshot {
+  const context = fileContext("", { cwd, env, vaults, command: "library: openSnapshot" });
   const source = { ...reading, snapshot: path };
   return {
     du: (options) => du(context, { ...options, ...source }),

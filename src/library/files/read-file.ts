@@ -3,17 +3,17 @@ import type { KeySet } from "../../data/keys/key-set.js";
 import { storedKeys } from "../../data/keys/stored-keys.js";
 import { usageOfDatabase } from "../../data/keys/usage/measure.js";
 import type { Usage, UsageChoice } from "../../data/keys/usage/usage.js";
-import { withSnapshotFile, type ReadingChoice } from "./snapshot-file.js";
+import { withSnapshotFile, type Reader, type ReadingChoice } from "./snapshot-file.js";
 
-export const duOfFile = (cwd: string, path: string, options: ReadingChoice & UsageChoice): Promise<Usage> =>
-  withSnapshotFile(cwd, path, options, (database) => usageOfDatabase(database, options));
+export const duOfFile = (reader: Reader, path: string, options: ReadingChoice & UsageChoice): Promise<Usage> =>
+  withSnapshotFile(reader, path, options, (database) => usageOfDatabase(database, options));
 
 export function readKeysOfFile<T>(
-  cwd: string,
+  reader: Reader,
   path: string,
   options: ReadingChoice,
   work: (keys: KeySet) => Promise<T>,
 ): Promise<T> {
   const at = options.revision === "latest" ? undefined : options.revision;
-  return withSnapshotFile(cwd, path, options, (database) => work(storedKeys(database, at)));
+  return withSnapshotFile(reader, path, options, (database) => work(storedKeys(database, at)));
 }

@@ -23,12 +23,12 @@ export async function restoreToFolder(context: Context, options: RestoreToFolder
     });
   const plan = planFolders({ ...options, folder: resolve(context.cwd, options.folder) });
   if (snapshot !== undefined)
-    return withUnpacked(context.cwd, snapshot, options, (unpacked) =>
+    return withUnpacked(context, snapshot, options, (unpacked) =>
       inFileWork(options, (progress) => writeFolders(plan, { ...unpacked, others: [] }, Date.now(), progress)),
     );
   return context.inVaults((world) =>
     inWorkFolder(async (folder) => {
-      const source = sourceOf(world, context.cwd, options);
+      const source = sourceOf(world, context, options);
       const fetched = await inTransfer(options, (transfer) => source.fetch(folder, transfer));
       const now = world.clock.now();
       const written = await inFileWork(options, (progress) => writeFolders(plan, fetched, now, progress));

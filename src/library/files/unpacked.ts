@@ -1,22 +1,22 @@
-import { resolve } from "node:path";
 import { inWorkFolder } from "../../base/files/work-folder.js";
 import { explainedDamage } from "../../data/backup/unpack/explained.js";
+import { inputAt } from "../../data/backup/unpack/input.js";
 import { withoutHostAdvice } from "../../data/backup/unpack/log-beyond.js";
 import { unpackSnapshot, type UnpackedSnapshot } from "../../data/backup/unpack/unpack-snapshot.js";
 import { inFileWork } from "../job.js";
-import type { ReadingChoice } from "./snapshot-file.js";
+import type { Reader, ReadingChoice } from "./snapshot-file.js";
 
 /** Call `work` with a file that etcd's tools accept. @throws QuorateError E_SNAPSHOT_FILE; the errors of `work` */
 export const withUnpacked = <T>(
-  cwd: string,
+  { cwd, options: { vaults: keys } }: Reader,
   path: string,
   { skipHashCheck, onEvent }: Pick<ReadingChoice, "skipHashCheck" | "onEvent">,
   work: (snapshot: UnpackedSnapshot) => Promise<T>,
 ): Promise<T> =>
   inWorkFolder(async (folder) => {
-    const input = resolve(cwd, path);
+    const input = inputAt(cwd, path);
     const snapshot = await inFileWork({ onEvent }, (progress) =>
-      unpackSnapshot(input, folder, { skipHashCheck, progress }, "E_SNAPSHOT_FILE"),
+      unpackSnapshot(input, folder, { skipHashCheck, progress, keys }, "E_SNAPSHOT_FILE"),
     );
     onEvent?.({ type: "snapshot-notes", notes: withoutHostAdvice(snapshot.notes) });
     return work(snapshot).catch((error: unknown) => {

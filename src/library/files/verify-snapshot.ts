@@ -13,7 +13,7 @@ export interface VerifySnapshotOptions extends Pick<ReadingChoice, "skipHashChec
 
 /** Restore a file into a throw-away etcd, and compare the two. A cluster file only says where etcd is from. */
 export const verifySnapshot = (context: Context, options: VerifySnapshotOptions): Promise<VerifiedSnapshot> =>
-  withUnpacked(context.cwd, options.snapshot, options, (snapshot) =>
+  withUnpacked(context, options.snapshot, options, (snapshot) =>
     context.file !== "" && existsSync(resolve(context.cwd, context.file))
       ? context.inVaults((world) => proveSnapshot(world, snapshot))
       : proveSnapshot(openBackups({ env: context.options.env ?? process.env }), snapshot),

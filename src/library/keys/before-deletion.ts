@@ -44,7 +44,7 @@ export function withKeysBeforeDeletion<T>(
         place,
         backup,
         file: snapshot,
-        withFile: snapshot === undefined ? undefined : (read) => withSnapshotFile(context.cwd, snapshot, options, read),
+        withFile: snapshot === undefined ? undefined : (read) => withSnapshotFile(context, snapshot, options, read),
         withMembers: (read) => withMemberPlaces(context, read),
         onSaved: (path) => void onEvent?.({ type: "history-saved", path }),
       }),

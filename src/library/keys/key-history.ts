@@ -22,5 +22,5 @@ export async function readHistory<T>(
   demandOneSource(options);
   if (snapshot === undefined)
     return context.inVaults(async (world) => work(archivedHistory(await world.backups(), key, backup, { signal })));
-  return withSnapshotFile(context.cwd, snapshot, options, (database) => work(historyOfDatabase(database, key)));
+  return withSnapshotFile(context, snapshot, options, (database) => work(historyOfDatabase(database, key)));
 }

@@ -21,7 +21,7 @@ export async function readKeys<T>(
   work: (keys: KeySet) => Promise<T>,
 ): Promise<T> {
   const { backup, revision, time, snapshot } = options;
-  if (snapshot !== undefined) return readKeysOfFile(context.cwd, snapshot, options, work);
+  if (snapshot !== undefined) return readKeysOfFile(context, snapshot, options, work);
   demandOneSource(options);
   if (options.living !== true)
     return context.inVaults(async (world) =>

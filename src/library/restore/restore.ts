@@ -129,7 +129,7 @@ async function restoreIn(
       },
     );
   let chosen: PreparedRestore | undefined;
-  const { asked, fetch } = sourceOf(world, context.cwd, options);
+  const { asked, fetch } = sourceOf(world, context, options);
   const source: RestoreSource = {
     asked,
     fetch: (folder) => inTransfer(options, (transfer) => fetch(folder, transfer)),

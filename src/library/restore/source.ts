@@ -1,7 +1,7 @@
 /** The choice of what is restored. */
-import { resolve } from "node:path";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { Moment } from "../../data/archive/moment.js";
+import { inputAt } from "../../data/backup/unpack/input.js";
 import {
   backupSource,
   momentSource,
@@ -9,11 +9,12 @@ import {
   type RestoreSource,
 } from "../../use-cases/restore/restore-source.js";
 import type { BackupWorld } from "../../world/world.js";
+import type { Reader } from "../files/snapshot-file.js";
 import type { JobOptions } from "../job.js";
 
 /** A backup, or with `revision` or `time` a moment in its archive. */
 export interface BackupChoice extends Pick<Moment, "revision" | "time"> {
-  /** A backup's name or number, "latest" or "proven". */
+  /** A backup's name, number or label, "latest" or "proven". */
   readonly backup?: string | undefined;
 }
 
@@ -26,7 +27,7 @@ export interface SourceChoice extends BackupChoice {
 }
 
 /** @throws QuorateError E_USAGE for choices that exclude each other */
-export function sourceOf(world: BackupWorld, cwd: string, options: SourceChoice & JobOptions): RestoreSource {
+export function sourceOf(world: BackupWorld, reader: Reader, options: SourceChoice & JobOptions): RestoreSource {
   const { backup, revision, time, snapshot, skipHashCheck, onEvent } = options;
   const isMoment = (revision ?? time) !== undefined;
   if (revision !== undefined && time !== undefined)
@@ -34,8 +35,12 @@ export function sourceOf(world: BackupWorld, cwd: string, options: SourceChoice 
   if (snapshot !== undefined) {
     if (backup !== undefined || isMoment)
       throw new QuorateError("E_USAGE", "name either a backup or a file with --snapshot");
-    const path = resolve(cwd, snapshot);
-    return snapshotSource(path, { skipHashCheck }, (notes) => void onEvent?.({ type: "snapshot-notes", notes }));
+    const path = inputAt(reader.cwd, snapshot);
+    return snapshotSource(
+      path,
+      { skipHashCheck, keys: reader.options.vaults },
+      (notes) => void onEvent?.({ type: "snapshot-notes", notes }),
+    );
   }
   if (skipHashCheck === true) throw new QuorateError("E_USAGE", "--skip-hash-check is only for --snapshot");
   if (!isMoment) return backupSource(world, backup);

@@ -28,7 +28,8 @@ export interface CheckUpgradeOptions extends JobOptions {
   readonly dataDirs?: readonly string[] | undefined;
 }
 
-export interface CheckUpgradeOfFilesOptions extends CheckUpgradeOptions, Pick<ClusterOptions, "cwd" | "env"> {
+export interface CheckUpgradeOfFilesOptions
+  extends CheckUpgradeOptions, Pick<ClusterOptions, "cwd" | "env" | "vaults"> {
   /** A snapshot or a database, also in a gz, zip or tar. */
   readonly snapshot?: string | undefined;
   readonly skipHashCheck?: boolean | undefined;
@@ -65,7 +66,7 @@ export async function checkUpgradeOfFiles(options: CheckUpgradeOfFilesOptions): 
   const check = (subjects: readonly Subject[]): Promise<UpgradeCheck> =>
     inTransferPhase(options, () => checkMembers({ ...onlyFiles, subjects }, checking));
   if (snapshot === undefined) return check((await directoriesOf(cwd, options)).map(stopped));
-  return withUnpacked(cwd, snapshot, options, async ({ file }) => {
+  return withUnpacked({ cwd, options }, snapshot, options, async ({ file }) => {
     const bytes = (await stat(file)).size - digestBytes;
     async function save(to: string): Promise<void> {
       await copyFile(file, to, constants.COPYFILE_FICLONE);

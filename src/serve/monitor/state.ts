@@ -7,6 +7,7 @@ import type { DrilledMember, DrillPromise } from "../../adapters/records/drill-r
 import type { Diagnosis } from "../../engine/diagnosis/diagnosis.js";
 import type { Finding } from "../../engine/diagnosis/finding.js";
 import type { DrillCharts } from "../../render/chart-data.js";
+import type { BackupMark, LocationTimeline } from "../../use-cases/backup/timeline-types.js";
 import type { ApiState } from "../../use-cases/watch/api-state.js";
 import type { HealingState, Incident } from "./incident-state.js";
 import type { RehearsalsState } from "./rehearsal-state.js";
@@ -124,6 +125,7 @@ export interface BackupsState {
   readonly latestProven?: BackupRow | undefined;
   /** The newest backups, newest first. */
   readonly list: readonly BackupRow[];
+  readonly timelines?: readonly LocationTimeline[] | undefined;
   readonly vaults: readonly { readonly name: string; readonly error?: string | undefined }[];
 }
 
@@ -133,6 +135,7 @@ export interface BackupRow {
   readonly bytes: number;
   readonly revision: string;
   readonly vaults: readonly string[];
+  readonly pin?: BackupMark["pin"];
   readonly proof: "proven" | "failed" | "none" | "stale copy";
   readonly provenAt?: number | undefined;
   /** How long the restore of the proof took. */
@@ -165,11 +168,13 @@ export interface DrillState {
 }
 
 /** A backup includes its proof and retention. */
-export type Job = "backup" | "proof" | "drill" | "renewal" | "rehearsal";
+export type Job = "backup" | "proof" | "copy" | "drill" | "renewal" | "rehearsal";
 
 export interface ScheduleState {
   readonly job: Job;
   readonly everyMs: number;
+  /** `backup.at` and its zone. `everyMs` is then the shortest time between two backups. */
+  readonly at?: string | undefined;
   /** The maintenance window that it waits for, as in the cluster file. */
   readonly window?: string | undefined;
   /** In the past when it is due. */

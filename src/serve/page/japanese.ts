@@ -2,11 +2,13 @@
 import { incidentWords } from "./japanese-incidents.js";
 import { drillWords } from "./japanese-drills.js";
 import { rehearsalWords } from "./japanese-rehearsals.js";
+import { timelineWords } from "./japanese-timeline.js";
 
 export const japanese = {
   ...incidentWords,
   ...drillWords,
   ...rehearsalWords,
+  ...timelineWords,
 
   // Signing in, and the frame
   "Sign in": "サインイン",

@@ -1,6 +1,7 @@
 /** Archives every change between backups. It only reads from the cluster, so it needs neither a plan nor the lock. */
 import { catchUp, farBehind } from "../../data/archive/catch-up.js";
 import { firstChain, readChain } from "../../data/archive/chain.js";
+import { levelVaults } from "../../data/archive/copy-chain.js";
 import type { ArchiveEvent } from "../../data/archive/events.js";
 import { follow, type Writer } from "../../data/archive/follow.js";
 import { Lag } from "../../data/archive/lag.js";
@@ -13,7 +14,6 @@ import {
   positionIn,
   type Position,
 } from "../../data/archive/position.js";
-import { levelVaults } from "../../data/archive/write-segment.js";
 import type { Backup } from "../../data/backup/backup.js";
 import { readCatalogue } from "../../data/backup/catalogue.js";
 import { controlPlaneFailure } from "../../data/backup/control-plane-part.js";

@@ -1,63 +1,127 @@
-/** What `quorate backup` does, by hand or from a timer: backup, proof and retention. */
+/** What `quorate backup` does, by hand or from a timer: backup, proof, copies and retention. */
+import type { Vault } from "../../adapters/vault/vault.js";
+import { hasRetention } from "../../cluster-file/backup-spec.js";
 import { isAfterBreak } from "../../data/backup/backup.js";
 import { readCatalogue } from "../../data/backup/catalogue.js";
 import { chooseBackup } from "../../data/backup/choose.js";
 import type { VaultProblem } from "../../data/backup/failure.js";
+import type { Transfer } from "../../data/backup/fetch.js";
+import { scheduleOf, type Schedule } from "../../data/backup/schedule.js";
 import { breakProblems, stateOf } from "../../data/backup/state.js";
 import type { Connection } from "../../cluster-file/connection.js";
 import { QuorateError } from "../../base/errors/errors.js";
-import type { Pruned } from "./prune-backups.js";
+import type { Store } from "../../data/backup/store.js";
+import type { Copied } from "./copy-backups.js";
+import type { Decision, Pruned } from "./prune-backups.js";
 import { takeBackup, type Taken, type TakeOptions } from "./take-backup.js";
 import { verifyBackup, type Verified } from "./verify-backup.js";
 
 export interface Round {
   readonly taken?: Taken;
   readonly verified?: Verified | undefined;
+  /** What a schedule has copied to locations that lacked it. */
+  readonly copied?: Copied["copied"] | undefined;
   readonly pruned?: Pruned | undefined;
   /** Everything that went wrong in single vaults. */
   readonly problems: readonly VaultProblem[];
 }
 
-/**
- * Retention runs only after a backup was stored, and not after one that does not continue the last.
- * @param options ifDue: do only what the schedule asks for now, which may be nothing, or a proof alone
- * @throws like `takeBackup`; QuorateError E_USAGE for `ifDue` without a schedule
- */
-export async function backupRound(
-  connection: Connection,
-  world: Parameters<typeof takeBackup>[1],
-  options: TakeOptions & { readonly ifDue?: boolean | undefined } = {},
-): Promise<Round> {
-  const store = await world.backups();
-  const everyMs = options.ifDue === true ? demandSchedule(connection) : 0;
-  let allowLone = true;
-  // Without the cluster's ID, it is unknown which backups count. Taking one reports why.
-  if (options.ifDue === true && store.connected?.failure === undefined) {
-    const catalogue = await readCatalogue(store, { recent: true });
-    const { due, latest, problems, backups } = stateOf(catalogue, store.settings, world.clock.now());
-    // A stale copy leaves the backup due, and a timer asks every few minutes.
-    allowLone = !backups.some(({ stale, ageMs }) => stale !== undefined && ageMs < everyMs);
-    if (due === undefined || (due === "proof" && options.verify === false)) return { problems };
-    if (due === "proof") {
-      const verified = await verifyBackup(world, chooseBackup(catalogue, latest?.name), options);
-      // Without an identity, this machine can prove only a backup that it has just taken.
-      if (!verified.problems.some(({ code }) => code === "E_BACKUP_KEY"))
-        return { verified, problems: [...catalogue.unreachable, ...verified.problems] };
-    }
-  }
-  const taken = await takeBackup(connection, world, { allowLone, ...options });
-  const { verified, failed } = taken;
-  const broken = isAfterBreak(taken.backup) ? breakProblems(taken.backup) : [];
-  const prunes = store.settings.keep !== undefined && broken.length === 0;
-  const pruned = prunes ? await (await import("./prune-backups.js")).pruneBackups(world) : undefined;
-  const later =
-    pruned?.problems.filter(({ vault }) => !failed.some((one) => one.vault === vault)) ?? taken.breaks ?? [];
-  return { taken, verified, pruned, problems: [...broken, ...failed, ...(verified?.problems ?? []), ...later] };
+export interface RoundOptions extends Omit<TakeOptions, "makeRoom"> {
+  /** Do only what the schedule asks for now, which may be nothing, a proof, or copies. */
+  readonly ifDue?: boolean | undefined;
+  /** After the backup, give each location the older ones that its `keep` retains. Default: as `ifDue`. */
+  readonly fill?: boolean | undefined;
 }
 
-/** @returns milliseconds between backups @throws QuorateError E_USAGE when no file has a schedule */
-export function demandSchedule({ backup, file }: Connection): number {
-  if (backup?.everyMs !== undefined) return backup.everyMs;
+type Needs = Parameters<typeof takeBackup>[1];
+
+/**
+ * Retention runs only with a backup, and not with one that does not continue the last.
+ * @throws like `takeBackup`; QuorateError E_USAGE for `ifDue` without a schedule, or with `pin`
+ */
+export async function backupRound(connection: Connection, world: Needs, options: RoundOptions = {}): Promise<Round> {
+  if (options.ifDue !== true) return takeAndTidy(connection, world, { allowLone: true, ...options });
+  if (options.pin !== undefined)
+    throw new QuorateError("E_USAGE", "--if-due may take no backup, so there may be none to pin", {
+      next: "leave out --if-due",
+    });
+  const store = await world.backups();
+  const schedule = demandSchedule(connection);
+  // Without the cluster's ID, it is unknown which backups count. Taking one reports why.
+  if (store.connected?.failure !== undefined) return takeAndTidy(connection, world, options);
+  const catalogue = await readCatalogue(store, { recent: true });
+  const now = world.clock.now();
+  const { due, latest, problems, backups, lacking = [] } = stateOf(catalogue, store.settings, now);
+  async function withCopies(round: Round): Promise<Round> {
+    const filled = await fill(store, catalogue.unreachable, lacking, options);
+    return filled ? { ...round, copied: filled.copied, problems: [...round.problems, ...filled.problems] } : round;
+  }
+  if (due === undefined || (due === "proof" && options.verify === false)) return withCopies({ problems });
+  if (due === "proof") {
+    const verified = await verifyBackup(world, chooseBackup(catalogue, latest?.name), options);
+    // Without an identity, this machine can prove only a backup that it has just taken.
+    if (!verified.problems.some(({ code }) => code === "E_BACKUP_KEY"))
+      return withCopies({ verified, problems: [...catalogue.unreachable, ...verified.problems] });
+  }
+  // A stale copy leaves the backup due, and a timer asks every few minutes.
+  const allowLone = !backups.some(
+    ({ stale, takenAt }) => stale !== undefined && now < schedule.nextAfter(Date.parse(takenAt)),
+  );
+  return takeAndTidy(connection, world, { allowLone, ...options, fill: options.fill ?? true }).catch(
+    async (error: unknown) => {
+      // While the cluster is down, its last backup matters most.
+      if (options.signal?.aborted !== true) await fill(store, catalogue.unreachable, lacking, options);
+      throw error;
+    },
+  );
+}
+
+/** Copies come before retention, which may remove from one location what another is to keep. */
+async function takeAndTidy(connection: Connection, world: Needs, options: RoundOptions): Promise<Round> {
+  const store = await world.backups();
+  const retention = hasRetention(store.settings) ? await import("./prune-backups.js") : undefined;
+  const removedAhead: Decision[] = [];
+  async function makeRoom(vaults: readonly Vault[]): Promise<void> {
+    removedAhead.push(...((await retention?.pruneAhead({ ...store, vaults }, options.fill === true)) ?? []));
+  }
+  const taken = await takeBackup(connection, world, { ...options, makeRoom });
+  const { verified, failed, setBack } = taken;
+  const everywhere = options.fill === true ? store.vaults.map(({ url }) => url) : [];
+  const filled = await fill(store, [...failed, ...setBack], everywhere, options);
+  const broken = isAfterBreak(taken.backup) ? breakProblems(taken.backup) : [];
+  const after = broken.length === 0 ? await retention?.pruneBackups(world) : undefined;
+  const pruned = after && { ...after, decisions: [...after.decisions, ...removedAhead] };
+  const later =
+    pruned?.problems.filter(({ vault }) => !failed.some((one) => one.vault === vault)) ?? taken.breaks ?? [];
+  const problems = [...broken, ...failed, ...(verified?.problems ?? []), ...(filled?.problems ?? []), ...later];
+  return { taken, verified, ...(filled && { copied: filled.copied }), pruned, problems };
+}
+
+/** Only the copies that the schedule asks for now. */
+export async function copyRound(world: Pick<Needs, "backups" | "clock">, transfer: Transfer): Promise<Round> {
+  const store = await world.backups();
+  const catalogue = await readCatalogue(store, { recent: true });
+  const { lacking = [] } = stateOf(catalogue, store.settings, world.clock.now());
+  return (await fill(store, catalogue.unreachable, lacking, transfer)) ?? { problems: [] };
+}
+
+/** @param leftOut these locations are neither read nor written @param urls of those to fill */
+async function fill(
+  store: Store,
+  leftOut: readonly VaultProblem[],
+  urls: readonly string[],
+  transfer: Transfer,
+): Promise<Copied | undefined> {
+  const vaults = store.vaults.filter(({ url }) => !leftOut.some(({ vault }) => vault === url));
+  const targets = vaults.filter(({ url }) => urls.includes(url));
+  if (vaults.length < 2 || targets.length === 0) return undefined;
+  return (await import("./copy-backups.js")).fillLocations({ ...store, vaults }, targets, transfer);
+}
+
+/** @throws QuorateError E_USAGE when no file has a schedule */
+export function demandSchedule({ backup, file }: Connection): Schedule {
+  const schedule = scheduleOf(backup);
+  if (schedule !== undefined) return schedule;
   if (file === undefined)
     throw new QuorateError("E_USAGE", "without a file, nothing says how often a backup is due", {
       next: "write one with `quorate init --endpoints`, and add `backup: { every: 1h }` to it",

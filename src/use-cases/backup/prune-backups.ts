@@ -1,13 +1,13 @@
 /** Applies the retention rules to each vault by itself, so that no vault relies on what another one holds. */
+import { keepIn } from "../../cluster-file/backup-spec.js";
 import { measureChains, objectsToAsk, removeChain, type ChainSize } from "../../data/archive/remove-chain.js";
 import { readCatalogue } from "../../data/backup/catalogue.js";
 import type { Catalogue } from "../../data/backup/backup.js";
 import { problemIn, type VaultProblem } from "../../data/backup/failure.js";
 import { rivalProblems, rivalsIn } from "../../data/backup/histories.js";
 import { archiveFolder, backupsFolder, byBackup, manifestOf } from "../../data/backup/names.js";
-import { inOrder } from "../../data/backup/order.js";
 import { demandKnownCluster } from "../../data/backup/owner.js";
-import { restorePointsIn } from "../../data/backup/restore-points.js";
+import { restorePointsIn, retainedIn, underRetention } from "../../data/backup/restore-points.js";
 import { reasonsToKeep } from "../../data/backup/retention.js";
 import type { Store } from "../../data/backup/store.js";
 import { concurrencyOf, removeInBatches } from "../../adapters/vault/in-bulk.js";
@@ -46,13 +46,41 @@ export interface PruneChoices {
 export async function pruneBackups(world: Pick<World, "backups">, choices: PruneChoices = {}): Promise<Pruned> {
   const store = await world.backups();
   demandKnownCluster(store);
-  const { backups, refused, unreachable } = await readCatalogue(store);
-  // What nobody has signed must not change the order.
-  const trusted = backups.filter(({ signed, manifest }) => signed && manifest.cluster === store.cluster);
-  const own = { backups: inOrder(trusted), refused };
+  return pruneIn(store, await readCatalogue(store), store.vaults, choices);
+}
+
+/**
+ * Before a backup, which may need the room. Unless `keep` has changed, the last backup has left nothing to remove.
+ * @param isFilling copies follow the backup, so a vault waits for them if another is to get what it would lose
+ * @returns what was removed
+ */
+export async function pruneAhead(store: Store, isFilling: boolean): Promise<readonly Decision[]> {
+  const { vaults, settings } = store;
+  const catalogue = await readCatalogue(store);
+  const own = underRetention(catalogue, store);
+  const missingIn = (to: Vault): string[] =>
+    retainedIn(to, own, settings).flatMap(({ name, copies }) => (copies.some(({ vault }) => vault === to) ? [] : name));
+  const awaited = new Set(isFilling ? vaults.flatMap(missingIn) : []);
+  function canGiveRoom(vault: Vault): boolean {
+    const reasons = reasonsToKeep(restorePointsIn(vault, own, settings.zone), keepIn(settings, vault.url));
+    const surplus = [...reasons].filter(([, keptFor]) => keptFor.length === 0);
+    return surplus.length > 0 && !surplus.some(([name]) => awaited.has(name));
+  }
+  const { decisions } = await pruneIn(store, catalogue, vaults.filter(canGiveRoom), {});
+  return decisions.filter(({ keptFor }) => keptFor.length === 0);
+}
+
+async function pruneIn(
+  store: Store,
+  catalogue: Catalogue,
+  vaults: readonly Vault[],
+  choices: PruneChoices,
+): Promise<Pruned> {
+  const { unreachable } = catalogue;
+  const own = underRetention(catalogue, store);
   const decisions: Decision[] = [];
   const problems = [...unreachable, ...rivalProblems(rivalsIn(own))];
-  for (const vault of store.vaults.filter(({ url }) => !unreachable.some((one) => one.vault === url))) {
+  for (const vault of vaults.filter(({ url }) => !unreachable.some((one) => one.vault === url))) {
     try {
       for await (const decision of pruneVault(store, vault, own, choices)) decisions.push(decision);
     } catch (error) {
@@ -75,8 +103,8 @@ async function* pruneVault(
     const bytes = objects.reduce((sum, { size }) => sum + size, chain?.bytes ?? 0);
     return { vault: vault.url, kind, name, bytes, keptFor };
   }
-  const points = restorePointsIn(vault, own);
-  const reasons = reasonsToKeep(points, store.settings.keep, oldHistory);
+  const points = restorePointsIn(vault, own, store.settings.zone);
+  const reasons = reasonsToKeep(points, keepIn(store.settings, vault.url), oldHistory);
   const chains = await measureChains(vault);
   reasons.get(points.find(({ name }) => chains.has(name))?.name ?? "")?.push("start of the archive");
   for (const { name, objects } of points)

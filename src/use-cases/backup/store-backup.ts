@@ -1,4 +1,5 @@
 /** Chooses the source of a backup, and starts again from another member when it fails or turns out to be unfit. */
+import type { Vault } from "../../adapters/vault/vault.js";
 import type { Backup } from "../../data/backup/backup.js";
 import { collectContext } from "../../data/backup/context.js";
 import type { ControlPlaneReading } from "../../data/backup/control-plane-part.js";
@@ -39,6 +40,7 @@ export interface BackupJob {
   /** As in `TakeOptions`. */
   readonly allowLone?: boolean | undefined;
   readonly acceptBreak?: boolean | undefined;
+  readonly makeRoom?: ((reachable: readonly Vault[]) => Promise<void>) | undefined;
 }
 
 export interface Stored {
@@ -177,12 +179,13 @@ function takeNext(sources: readonly Source[], findings: Findings): Source | unde
   return source;
 }
 
-function copy(
-  { connection, world, destination, caKeys, transfer }: BackupJob,
+async function copy(
+  { connection, world, destination, caKeys, transfer, makeRoom }: BackupJob,
   from: Pick<NewBackup, "source" | "early" | "confirm" | "stale" | "lineage">,
   answering: readonly Source[],
 ): Promise<Backup> {
   demandSameCluster(destination.store, from.source.status.clusterId);
+  if (from.lineage?.breaksFrom === undefined) await makeRoom?.(destination.reachable);
   const now = world.clock.now();
   const isStale = from.stale !== undefined;
   return storeAttempt(destination, now, (name) => {

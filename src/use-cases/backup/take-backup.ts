@@ -1,9 +1,12 @@
 /** Takes a backup. It changes nothing in the cluster, so it needs neither a plan nor the lock. */
 import type { Backup, UnknownKey } from "../../data/backup/backup.js";
+import { readCatalogue } from "../../data/backup/catalogue.js";
 import { collectCaKeys } from "../../data/backup/context.js";
 import { prepareDestination } from "../../data/backup/destination.js";
 import { problemIn, type VaultProblem } from "../../data/backup/failure.js";
 import type { Transfer } from "../../data/backup/fetch.js";
+import { demandLabel } from "../../data/backup/label.js";
+import { writePin } from "../../data/backup/pins.js";
 import type { PassedOver } from "../../data/backup/source.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { specBehind, type Connection } from "../../cluster-file/connection.js";
@@ -12,7 +15,8 @@ import type { BackupWorld, ConnectionWorld } from "../../world/world.js";
 import { explainSilence } from "../inspect/explain-no-quorum.js";
 import { demandClient } from "../inspect/health.js";
 import type { Records } from "./backup-lineage.js";
-import { storeBackup } from "./store-backup.js";
+import { demandFreeLabel } from "./pin-backup.js";
+import { storeBackup, type BackupJob } from "./store-backup.js";
 import { verifyBackup, type Verified } from "./verify-backup.js";
 
 export interface TakeOptions extends Transfer {
@@ -27,6 +31,10 @@ export interface TakeOptions extends Transfer {
    * taken. By default it is stored, and its manifest has `stale`.
    */
   readonly acceptBreak?: boolean | undefined;
+  /** Pin the backup under this label. */
+  readonly pin?: string | undefined;
+  /** Called before each attempt writes to these vaults, unless the cluster does not continue its last backup. */
+  readonly makeRoom?: BackupJob["makeRoom"];
 }
 
 export interface Taken {
@@ -34,7 +42,7 @@ export interface Taken {
   readonly backup: Backup;
   /** Without the proof. */
   readonly tookMs: number;
-  /** Vaults that did not get the backup. */
+  /** Vaults that did not get the backup, or its pin. */
   readonly failed: readonly VaultProblem[];
   /** Vaults that did not show their last backup. The new backup hides this from later commands. */
   readonly setBack: readonly VaultProblem[];
@@ -58,26 +66,29 @@ type Needs = Pick<ConnectionWorld, "cluster" | "authority" | "openNode"> & Backu
  */
 export async function takeBackup(connection: Connection, world: Needs, options: TakeOptions = {}): Promise<Taken> {
   const begun = world.clock.elapsed();
+  const label = options.pin === undefined ? undefined : demandLabel(options.pin);
   await demandClient(connection, world);
   const store = await world.backups();
   if (store.connected?.failure !== undefined) throw await explainUnknown(store.connected.failure, connection, world);
+  if (label !== undefined) demandFreeLabel(await readCatalogue(store), label);
   const caKeys = store.settings.caKey ? await collectCaKeys(connection) : undefined;
   const destination = await prepareDestination(store, options.acceptBreak);
   const everyone = await withEveryMember(connection, world);
-  const { allowLone, acceptBreak } = options;
-  const job = { connection: everyone, world, destination, caKeys, transfer: options, allowLone, acceptBreak };
+  const { allowLone, acceptBreak, makeRoom } = options;
+  const job = { connection: everyone, world, destination, caKeys, transfer: options, allowLone, acceptBreak, makeRoom };
   const { backup, passedOver, unseen } = await storeBackup(job, options.allowStale === true).catch(
     async (error: unknown) => {
       throw await explainSilence(withAdviceFor(connection, error), connection, world);
     },
   );
   const failed = [...destination.failures].map(([vault, error]) => problemIn(vault, error));
+  const pinned = label === undefined ? undefined : await writePin(store, backup, { label }, world.clock.now());
   const tookMs = Math.round(world.clock.elapsed() - begun);
   const verified = (options.verify ?? store.settings.verify) ? await verifyBackup(world, backup, options) : undefined;
   return {
-    backup: withProofs(backup, verified),
+    backup: withProofs(pinned?.vaults.length ? { ...backup, pin: { label } } : backup, verified),
     tookMs,
-    failed,
+    failed: [...failed, ...(pinned?.problems ?? [])],
     setBack: destination.setBack,
     unknownKeys: destination.unknownKeys,
     breaks: backup.manifest.lineage?.after === destination.last?.name ? [] : destination.breaks,

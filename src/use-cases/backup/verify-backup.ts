@@ -1,5 +1,5 @@
 /** Proves a backup: reads every copy back from its vault, and restores it into a throw-away etcd. */
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import type { Backup, Copy } from "../../data/backup/backup.js";
 import { fetchControlPlane } from "../../data/backup/control-plane-part.js";
 import { problemIn, stopIfAborted, type VaultProblem } from "../../data/backup/failure.js";
@@ -9,6 +9,7 @@ import { folderOf, partsOf, proofNumbers, proofOf } from "../../data/backup/name
 import { signingFor } from "../../data/backup/owner.js";
 import { checkPart } from "../../data/backup/parts.js";
 import { compareWithManifest } from "../../data/backup/proof.js";
+import { demandScratchRoom, scratchWalBytes } from "../../data/backup/scratch-room.js";
 import { writeSigned } from "../../data/backup/signed.js";
 import { compareV2Keys, fetchV2Keys } from "../../data/backup/v2-part.js";
 import { QuorateError } from "../../base/errors/errors.js";
@@ -56,6 +57,8 @@ export async function verifyBackup(world: BackupWorld, backup: Backup, transfer:
     const lost = partsOf(manifest).find((part) => !objects.some((object) => object.name === part.name));
     if (lost !== undefined) throw new QuorateError("E_BACKUP_DAMAGED", `${lost.name} is missing`);
     if (manifest.parts.caKeys !== undefined) await checkPart(copy.vault, manifest.parts.caKeys);
+    const { plainSize } = manifest.parts.snapshot;
+    await demandScratchRoom(dirname(file), restoring === undefined ? 2 * plainSize + scratchWalBytes : plainSize);
     const begun = clock.elapsed();
     await readContext(store, only);
     await fetchControlPlane(store, only);

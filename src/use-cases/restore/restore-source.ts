@@ -48,17 +48,22 @@ export interface FetchedSnapshot {
 
 /**
  * A snapshot, a copied database, a data folder, or a gz, zip or tar of these.
- * @param file absolute path
+ * @param file absolute path, or s3:// URL
  * @param listen called with what the operator has to know, such as writes that only the folder's log has
  */
 export const snapshotSource = (
   file: string,
-  options: Pick<UnpackOptions, "skipHashCheck"> = {},
+  options: Pick<UnpackOptions, "skipHashCheck" | "keys"> = {},
   listen?: (notes: readonly string[]) => void,
 ): RestoreSource => ({
   asked: file,
-  async fetch(folder) {
-    const { notes, ...snapshot } = await unpackSnapshot(file, folder, { skipHashCheck: options.skipHashCheck });
+  async fetch(folder, transfer) {
+    const { skipHashCheck, keys } = options;
+    const { notes, ...snapshot } = await unpackSnapshot(file, folder, {
+      skipHashCheck,
+      keys,
+      progress: transfer?.progress,
+    });
     listen?.(notes);
     return { ...snapshot, isTemporary: isUnpacked(snapshot.file, file, folder), others: [] };
   },

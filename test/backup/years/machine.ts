@@ -1,5 +1,6 @@
 /** A machine that takes backups: with today's code, or as the releases did that knew nothing of unknown keys. */
 import { generateKeyPairSync, type KeyObject } from "node:crypto";
+import { sha256Of } from "../../../src/base/files/digest.js";
 import { backupDefaults, type Keep } from "../../../src/cluster-file/backup-spec.js";
 import { prepareDestination, storeAttempt, type Destination } from "../../../src/data/backup/destination.js";
 import type { Manifest } from "../../../src/data/backup/manifest.js";
@@ -50,7 +51,7 @@ export class Machine {
     const now = trueTime + this.skewMs;
     const judged = await lineageOfBackup({ ...destination, records: {}, source: sourceOf(data), acceptBreak });
     return storeAttempt(destination, now, async (name) => {
-      const part = { name: `${folderOf(name)}snapshot.db`, sha256: "0".repeat(64), size: 0, plainSize: 0 };
+      const part = { name: `${folderOf(name)}snapshot.db`, sha256: sha256Of(""), size: 0, plainSize: 0 };
       await store.vaults[0]!.create(part.name, []);
       const revision = `${data.revision}`;
       const manifest: Manifest = {

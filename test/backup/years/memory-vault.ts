@@ -7,6 +7,8 @@ export class Location {
   readonly objects = new Map<string, Buffer>();
   manifestsRead = 0;
 
+  constructor(readonly url = "/location") {}
+
   /** The backups that have a manifest. */
   names(): string[] {
     return [...this.objects.keys()].flatMap((name) => /^backups\/(.+)\/manifest\.jsonl$/.exec(name)?.[1] ?? []);
@@ -21,7 +23,7 @@ export class Location {
     };
     const count = (name: string) => void (this.manifestsRead += Number(name.endsWith("manifest.jsonl")));
     return {
-      url: "/location",
+      url: this.url,
       async create(name, content) {
         const chunks = [];
         for await (const chunk of content) chunks.push(chunk);

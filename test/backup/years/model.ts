@@ -1,11 +1,15 @@
 /** Two clusters and their machines on one location. It knows the true order and data of every backup by itself. */
 import { expect } from "vitest";
+import type { Vault } from "../../../src/adapters/vault/vault.js";
 import type { Keep } from "../../../src/cluster-file/backup-spec.js";
 import { QuorateError } from "../../../src/base/errors/errors.js";
 import { readCatalogue } from "../../../src/data/backup/catalogue.js";
 import { chooseBackup } from "../../../src/data/backup/choose.js";
 import type { Store } from "../../../src/data/backup/store.js";
+import { fillLocations } from "../../../src/use-cases/backup/copy-backups.js";
+import { changePin } from "../../../src/use-cases/backup/pin-backup.js";
 import { pruneBackups } from "../../../src/use-cases/backup/prune-backups.js";
+import { clock } from "../../../src/world/real-clock.js";
 import { Machine } from "./machine.js";
 import { Killed, Location } from "./memory-vault.js";
 import { emptied, recovered, restored, written, type Data } from "./model-etcd.js";
@@ -31,6 +35,9 @@ export interface Stored {
 
 export class Model {
   readonly location = new Location();
+  readonly offsite = new Location("/offsite");
+  /** The names of the backups that are pinned. */
+  readonly pinned = new Set<string>();
   /** The oldest first, in the order of their snapshots. */
   readonly stored: Stored[] = [];
   readonly machines: Machine[] = [];
@@ -118,6 +125,42 @@ export class Model {
     }
   }
 
+  /** Pins one of the backups that the machine trusts, or ends the pin of one. */
+  async togglePin(machine: Machine, choice: number): Promise<void> {
+    const store = this.storeOf(machine);
+    const { backups } = await readCatalogue(store);
+    const name = backups[choice % backups.length]?.name;
+    if (name === undefined) return;
+    const label = this.pinned.delete(name) ? undefined : `before-${name}`;
+    const world = { backups: async () => store, clock: { ...clock, now: () => this.now + machine.skewMs } };
+    await changePin(world, name, label === undefined ? undefined : { label });
+    if (label === undefined) return;
+    this.pinned.add(name);
+    expect(chooseBackup(await readCatalogue(store), label).name).toBe(name);
+  }
+
+  /** Fills the second location, which is away at all other times. @param changes after so many, a first attempt is killed */
+  async copy(machine: Machine, changes: number): Promise<void> {
+    const own = this.storeOf(machine);
+    const { url } = this.offsite;
+    const settings = {
+      ...own.settings,
+      to: [{ kind: "folder", url, path: url, keep: { last: 1, monthly: 6 } }],
+    } as const;
+    const storeWith = (to: Vault): Store => ({ ...own, settings, vaults: [...own.vaults, to] });
+    const fill = (to: Vault) => fillLocations(storeWith(to), [to]);
+    await fill(this.offsite.open(changes)).catch(unlessKilled);
+    for (const name of this.offsite.names())
+      expect(this.offsite.objects.has(`backups/${name}/snapshot.db`), "a copy lacks its data").toBe(true);
+    expect((await fill(this.offsite.open())).problems).toEqual([]);
+    await this.prune(storeWith(this.offsite.open()));
+    const trusted = (await readCatalogue(own)).backups.map(({ name }) => name);
+    for (const name of trusted.filter((one) => this.pinned.has(one))) expect(this.offsite.names()).toContain(name);
+    await fill(this.offsite.open());
+    await this.prune(storeWith(this.offsite.open()));
+    expect((await fill(this.offsite.open())).copied, "copies and retention undo each other").toEqual([]);
+  }
+
   /** Judges what retention has removed, also when it was killed. */
   async prune(store: Store, oldHistory = false): Promise<void> {
     const before = this.present();
@@ -126,6 +169,7 @@ export class Model {
     const counted = before.filter(({ cluster, isMarked }) => cluster === store.cluster && !isMarked);
     for (const gone of before.filter((one) => !left.includes(one))) {
       expect(gone.cluster, "a backup of another cluster was removed").toBe(store.cluster);
+      expect(this.pinned, "a pinned backup was removed").not.toContain(gone.name);
       if (gone.isMarked || left.some((one) => !one.isMarked && one.data === gone.data)) continue;
       expect(gone.name, "the newest backup was removed").not.toBe(counted.at(-1)?.name);
       const lastOfLife = counted.findLast(({ data }) => data.life === gone.data.life);

@@ -1,13 +1,13 @@
 /** Unpacks an archive into a work folder. Files get numbers for names, so no entry can lead out of the folder. */
 import { createReadStream } from "node:fs";
-import { statfs } from "node:fs/promises";
 import { join } from "node:path";
 import { pipeline, type Readable } from "node:stream";
 import { createGunzip } from "node:zlib";
 import { writeStream } from "../../../base/files/write-stream.js";
+import { roomIn } from "../scratch-room.js";
 import { visitTar, visitZip, type ArchiveEntry } from "./archive-entries.js";
 import { formOf, peek } from "./form.js";
-import { hasEtcdName, Unusable, type FoundFile } from "./found-file.js";
+import { hasEtcdName, readHead, Unusable, type FoundFile } from "./found-file.js";
 import { Inflation } from "./inflation.js";
 
 export interface UnpackLimits {
@@ -55,6 +55,19 @@ export class Extraction {
       throw asUnusable(error, archive);
     }
     return found;
+  }
+
+  /** Stores what is downloaded or decrypted. @throws Unusable */
+  async save(
+    { name, at, size }: Pick<FoundFile, "name" | "at"> & { readonly size: number },
+    content: AsyncIterable<Uint8Array>,
+  ): Promise<FoundFile> {
+    this.#demandWithin(size);
+    if (size > (await roomIn(this.#folder))) throw new Unusable(`needs more room than ${this.#folder} has`, moreRoom);
+    this.#entries += 1;
+    const path = join(this.#folder, String(this.#entries));
+    await writeStream(path, withinRoom(content, this.#folder));
+    return { name, path, form: formOf(await readHead(path)), at, isCopy: true };
   }
 
   async #visitStream(
@@ -123,13 +136,12 @@ export class Extraction {
   }
 }
 
-/** Bytes that stay free, since members of this machine may use the same disk. */
-const reserve = 256 * 2 ** 20;
-
 /** @throws Unusable before the content fills the folder's disk */
-export async function* withinRoom(content: AsyncIterable<Buffer>, folder: string): AsyncGenerator<Buffer> {
-  const { bavail, bsize } = await statfs(folder);
-  let room = bavail * bsize - Math.min(reserve, (bavail * bsize) / 10);
+export async function* withinRoom<Chunk extends Uint8Array>(
+  content: AsyncIterable<Chunk>,
+  folder: string,
+): AsyncGenerator<Chunk> {
+  let room = await roomIn(folder);
   for await (const chunk of content) {
     room -= chunk.length;
     if (room < 0) throw new Unusable(`needs more room than ${folder} has`, moreRoom);

@@ -1,10 +1,14 @@
 /** Finds the database or the member's data in a file, a folder or an archive. */
-import { stat } from "node:fs/promises";
-import { basename } from "node:path";
+import { readdir, stat } from "node:fs/promises";
+import { basename, dirname } from "node:path";
+import type { Transfer } from "../fetch.js";
+import type { StoreOptions } from "../store.js";
 import { filesOfFolder, memberDataIn, type MemberData } from "./data-folder.js";
 import type { Extraction } from "./extract.js";
-import { describeOther, formOf } from "./form.js";
+import { describeOther, formOf, isEncrypted } from "./form.js";
 import { listed, readHead, Unusable, type FoundFile } from "./found-file.js";
+import { isUrl } from "./input.js";
+import { laterChangesNotes } from "./later-changes.js";
 
 export interface Content {
   readonly content: FoundFile | MemberData;
@@ -12,8 +16,18 @@ export interface Content {
   readonly notes: readonly string[];
 }
 
-/** @throws Unusable; errors of the file system */
-export async function findContent(input: string, extraction: Extraction): Promise<Content> {
+export interface InputAccess {
+  /** For a file that is encrypted with age. */
+  readonly keys?: Pick<StoreOptions, "identities" | "passphraseFile" | "passphrase"> | undefined;
+  readonly progress?: Transfer["progress"];
+}
+
+/** @throws Unusable; QuorateError E_VAULT, E_BACKUP_KEY; errors of the file system */
+export async function findContent(input: string, extraction: Extraction, access: InputAccess = {}): Promise<Content> {
+  if (isUrl(input)) {
+    const { file, notes } = await (await import("./download.js")).download(input, extraction, access.progress);
+    return findInFile(file, notes, extraction, access);
+  }
   const found = await stat(input);
   if (found.isDirectory()) {
     const content = memberDataIn(await filesOfFolder(input));
@@ -24,11 +38,26 @@ export async function findContent(input: string, extraction: Extraction): Promis
     throw new Unusable("is neither a regular file nor a directory", "save its content to a file first");
   const head = await readHead(input);
   const file = { name: basename(input), path: input, form: formOf(head), at: found.mtimeMs, isCopy: false };
-  if (file.form === "database") return { content: file, isPacked: false, notes: [] };
-  if (file.form !== "other") return findInArchive(file, extraction);
+  return findInFile(file, await laterChangesNotes(file.name, () => readdir(dirname(input))), extraction, access);
+}
+
+async function findInFile(
+  given: FoundFile,
+  notes: readonly string[],
+  extraction: Extraction,
+  { keys }: InputAccess,
+): Promise<Content> {
+  const isSealed = isEncrypted(await readHead(given.path));
+  const file = isSealed ? await (await import("./decrypt.js")).decrypt(given, extraction, keys) : given;
+  if (file.form === "database") return { content: file, isPacked: isSealed, notes };
+  if (file.form !== "other") {
+    const found = await findInArchive(file, extraction);
+    return { ...found, notes: [...notes, ...found.notes] };
+  }
+  const head = await readHead(file.path);
   const other = describeOther(head);
   if (other !== undefined) throw new Unusable(`${other}, which quorate does not read`, "unpack it first");
-  throw new Unusable(found.size === 0 ? "is empty" : "is no snapshot, etcd database, gz, zip or tar");
+  throw new Unusable(head.length === 0 ? "is empty" : "is no snapshot, etcd database, gz, zip or tar");
 }
 
 async function findInArchive(archive: FoundFile, extraction: Extraction): Promise<Content> {

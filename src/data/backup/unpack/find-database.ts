@@ -1,17 +1,17 @@
 /** Chooses the database in the input, and checks it as far as the caller asks. Nothing is written but unpacked files. */
 import { stat } from "node:fs/promises";
-import { basename, join } from "node:path";
+import { join } from "node:path";
 import { DamagedDatabase } from "../../../adapters/etcd/database/bolt-meta.js";
 import { digestBytes, endsWithDigest } from "../../../base/files/snapshot-digest.js";
-import type { Transfer } from "../fetch.js";
 import { chooseDatabase, describeDamage, type ChosenDatabase, type Mend } from "./choose-database.js";
 import type { MemberData } from "./data-folder.js";
 import { checkDatabase, type CheckedDatabase } from "./database-file.js";
 import { Extraction, unpackLimits, type UnpackLimits } from "./extract.js";
-import { findContent } from "./find-content.js";
+import { findContent, type InputAccess } from "./find-content.js";
 import { Unusable, type FoundFile } from "./found-file.js";
+import { nameOfInput } from "./input.js";
 
-export interface Demands {
+export interface Demands extends InputAccess {
   /** digest: only a file with etcd's digest. copy: also a database that never had one. any: also a wrong digest. */
   readonly accepts: "digest" | "copy" | "any";
   /** The digest of a longer file is not computed, and its pages are left to the caller. No limit by default. */
@@ -19,7 +19,6 @@ export interface Demands {
   /** For a data directory whose database has lost pages. Its result is used only with `accepts: "any"`. */
   readonly mend?: Mend | undefined;
   readonly limits?: UnpackLimits | undefined;
-  readonly progress?: Transfer["progress"];
 }
 
 export interface FoundDatabase {
@@ -33,8 +32,9 @@ export interface FoundDatabase {
 
 /** @param folder an empty work folder @throws Unusable; errors of the file system */
 export async function findDatabase(input: string, folder: string, demands: Demands): Promise<FoundDatabase> {
-  const { content, isPacked, notes } = await findContent(input, new Extraction(folder, demands.limits ?? unpackLimits));
-  const titled = (kind: string): string => `the ${kind} ${isPacked ? "in " : ""}${basename(input)}`;
+  const extraction = new Extraction(folder, demands.limits ?? unpackLimits);
+  const { content, isPacked, notes } = await findContent(input, extraction, demands);
+  const titled = (kind: string): string => `the ${kind} ${isPacked ? "in " : ""}${nameOfInput(input)}`;
   const isFile = "path" in content;
   const single = isFile ? content : onlyDatabase(content);
   if (single !== undefined) {

@@ -19,8 +19,10 @@ const otherForms: Readonly<Record<string, string>> = {
   fd377a585a00: "is compressed with xz",
   "425a68": "is compressed with bzip2",
   "377abcaf271c": "is a 7z archive",
-  "6167652d656e6372797074696f6e": "is encrypted with age",
+  "2d2d2d2d2d424547494e20414745": "is encrypted with age in its armored form",
 };
+
+export const isEncrypted = (head: Buffer): boolean => head.toString("latin1", 0, 14) === "age-encryption";
 
 /** What a file of another form is, such as "is compressed with xz"; undefined when that is not known. */
 export const describeOther = (head: Buffer): string | undefined =>

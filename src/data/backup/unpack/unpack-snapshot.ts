@@ -3,14 +3,14 @@ import { mkdtemp, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { makeSnapshot } from "./database-file.js";
 import type { UnpackLimits } from "./extract.js";
-import { findDatabase, type Demands } from "./find-database.js";
+import type { InputAccess } from "./find-content.js";
+import { findDatabase } from "./find-database.js";
 import { explained, type InputErrorCode } from "./explained.js";
 
-export interface UnpackOptions {
+export interface UnpackOptions extends InputAccess {
   /** Accept a database whose pages are in order, although etcd's digest is missing or wrong. */
   readonly skipHashCheck?: boolean | undefined;
   readonly limits?: UnpackLimits;
-  readonly progress?: Demands["progress"];
 }
 
 export interface UnpackedSnapshot {
@@ -25,7 +25,7 @@ export interface UnpackedSnapshot {
 }
 
 /**
- * @param input absolute path of a snapshot, a copy of `member/snap/db`, a data folder, or a gz, zip or tar of these
+ * @param input path or URL of a snapshot, a copy of `member/snap/db`, a data folder, or a gz, zip or tar of these
  * @param folder a private work folder, which the caller removes
  * @param code of the errors
  * @throws QuorateError with that code
@@ -51,8 +51,8 @@ export async function unpackSnapshot(
 
 async function snapshotOf(input: string, folder: string, options: UnpackOptions): Promise<UnpackedSnapshot> {
   const accepts = options.skipHashCheck === true ? "any" : "digest";
-  const { limits, progress } = options;
-  const { file, title, notes, checked } = await findDatabase(input, folder, { accepts, limits, progress });
+  const { limits, progress, keys } = options;
+  const { file, title, notes, checked } = await findDatabase(input, folder, { accepts, limits, progress, keys });
   const path = checked === undefined ? file.path : await makeSnapshot(checked, folder, join(folder, "snapshot.db"));
   return { file: path, title, at: file.at, notes };
 }

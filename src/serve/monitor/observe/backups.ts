@@ -1,12 +1,17 @@
 /** The backups in the vaults. */
 import { existsSync } from "node:fs";
+import { readCatalogue } from "../../../data/backup/catalogue.js";
+import { rowsOf, type BackupRow as CatalogueRow } from "../../../data/backup/rows.js";
+import { scheduleOf } from "../../../data/backup/schedule.js";
+import type { BackupState } from "../../../data/backup/state.js";
+import type { Store } from "../../../data/backup/store.js";
 import { inWords } from "../../../engine/diagnosis/advice/advice.js";
 import { adviseOnBackups } from "../../../engine/diagnosis/advice/checks/backups.js";
-import type { BackupRow as CatalogueRow } from "../../../data/backup/rows.js";
 import { backupOf, type BackupSpec } from "../../../cluster-file/backup-spec.js";
 import { specBehind, type Connection } from "../../../cluster-file/connection.js";
 import { siteOfCluster } from "../../../platforms/of-cluster.js";
 import { backupState } from "../../../use-cases/backup/backup-state.js";
+import { timelinesOf, withLatestSpans } from "../../../use-cases/backup/timeline.js";
 import type { BackupWorld } from "../../../world/world.js";
 import type { AdviceState, BackupRow, BackupsState } from "../state.js";
 import { signsOf, vaultSigns, type BackupSigns } from "./backup-signs.js";
@@ -16,6 +21,7 @@ export interface VaultsState {
   /** What `quorate advise` says about these backups. */
   readonly advice?: readonly AdviceState[];
   readonly due?: "backup" | "proof" | undefined;
+  readonly lacking?: BackupState["lacking"];
   /** When `state.list` was read. */
   readonly listedAt?: number | undefined;
   /** When they change, the vaults are read again. */
@@ -39,19 +45,26 @@ export async function observeVaults(
   world: BackupWorld,
   before: VaultsState = {},
 ): Promise<VaultsState> {
-  const { everyMs, to } = await backupSettings(connection, world);
+  const settings = await backupSettings(connection, world);
+  const { to } = settings;
   const ofVaults = vaultSigns(to, before.state?.latest);
   const isUsed =
     connection.backup !== undefined || to.some((vault) => vault.kind === "folder" && existsSync(vault.path));
   if (!isUsed) return { signs: ofVaults };
-  const { records } = await world.backups();
+  const store = await world.backups();
+  const { records } = store;
   const signs = { ...ofVaults, ...signsOf(records === undefined ? [] : [records]) };
-  const { backups, latest, proven, due, overdue, problems } = await backupState(world, { recent: true });
+  const { backups, latest, proven, due, lacking, overdue, problems } = await backupState(world, { recent: true });
   const known = before.state?.list ?? [];
   const isSame = JSON.stringify(backups.slice(0, 1).map(rowOf)) === JSON.stringify(known.slice(0, 1));
-  const keeps = isSame && Date.now() - (before.listedAt ?? 0) < listAgainMs;
+  const hasNews = records !== undefined && signs[records] !== before.signs?.[records];
+  const vaults = to.map(({ url }) => ({ name: url, error: problems.find(({ vault }) => vault === url)?.message }));
+  const isQuiet = isSame && !hasNews && JSON.stringify(vaults) === JSON.stringify(before.state?.vaults);
+  const keeps = isQuiet && Date.now() - (before.listedAt ?? 0) < listAgainMs;
+  const listed = keeps ? await extended(store, before.state, latest) : await listAll(store);
   return {
     due,
+    lacking,
     signs,
     listedAt: keeps ? before.listedAt : Date.now(),
     advice:
@@ -60,20 +73,35 @@ export async function observeVaults(
         : adviseOnBackups({ overdue, problems }).map((draft) => inWords(draft, siteOfCluster(connection))),
     error: problems.find(({ code }) => !code.startsWith("E_BACKUP_"))?.message,
     state: {
-      ...{
-        everyMs,
-        overdue: overdue.length > 0,
-        latest: latest && rowOf(latest),
-        latestProven: proven && rowOf(proven),
-      },
-      list: keeps ? known : (await backupState(world)).backups.slice(0, mostListed).map(rowOf),
-      vaults: to.map(({ url }) => ({ name: url, error: problems.find(({ vault }) => vault === url)?.message })),
+      everyMs: scheduleOf(settings)?.everyMs,
+      overdue: overdue.length > 0,
+      latest: latest && rowOf(latest),
+      latestProven: proven && rowOf(proven),
+      ...listed,
+      vaults,
     },
   };
 }
 
-const rowOf = ({ name, takenAt, bytes, revision, copies, provenAt, rtoMs, stale }: CatalogueRow): BackupRow => ({
+type Listed = Pick<BackupsState, "list" | "timelines">;
+
+async function listAll(store: Store): Promise<Listed> {
+  const catalogue = await readCatalogue(store);
+  const list = rowsOf(catalogue.backups.slice(0, mostListed), Date.now()).map(rowOf);
+  return { list, timelines: await timelinesOf(store, catalogue) };
+}
+
+async function extended(store: Store, known: Listed | undefined, latest: CatalogueRow | undefined): Promise<Listed> {
+  const { list = [], timelines = [] } = known ?? {};
+  const hasArchive = latest?.rpoMs !== undefined && latest.rpoMs < latest.ageMs;
+  const { backups = [] } = hasArchive ? await readCatalogue(store, { recent: true }) : {};
+  const backup = backups.find(({ name }) => name === latest?.name);
+  return { list, timelines: backup === undefined ? timelines : await withLatestSpans(store, timelines, backup) };
+}
+
+const rowOf = ({ name, takenAt, bytes, revision, copies, provenAt, rtoMs, stale, pin }: CatalogueRow): BackupRow => ({
   ...{ name, at: Date.parse(takenAt), bytes, revision, rtoMs, vaults: copies.map(({ vault }) => vault) },
+  pin,
   proof:
     provenAt !== undefined
       ? "proven"

@@ -1,16 +1,19 @@
-/** The tasks of `quorate backup`: a backup with its proof and retention, or a proof alone. */
+/** The tasks of `quorate backup`: a backup with its proof and retention, a proof alone, or the copies that are due. */
 import { QuorateError } from "../../../base/errors/errors.js";
 import { sha256Of } from "../../../base/files/digest.js";
-import type { BackupSpec } from "../../../cluster-file/backup-spec.js";
+import { hasRetention, type BackupSpec } from "../../../cluster-file/backup-spec.js";
 import { controlPlaneFailure } from "../../../data/backup/control-plane-part.js";
 import { errorOf } from "../../../data/backup/failure.js";
+import { scheduleOf } from "../../../data/backup/schedule.js";
+import type { BackupState } from "../../../data/backup/state.js";
 import { backup as takeBackup } from "../../../library/backups/backup.js";
 import { verify } from "../../../library/backups/verify.js";
 import type { Context } from "../../../library/context.js";
 import type { JobOptions } from "../../../library/job.js";
+import { copiedText } from "../../../render/backup-policy-text.js";
 import { backupWarnings, unknownKeyWarning } from "../../../render/backup-text.js";
 import { elapsed } from "../../../render/duration.js";
-import type { Round } from "../../../use-cases/backup/backup-round.js";
+import { copyRound, type Round } from "../../../use-cases/backup/backup-round.js";
 import { backupState } from "../../../use-cases/backup/backup-state.js";
 import { backupSettings } from "../observe/backups.js";
 import { contextIn } from "../open-cluster.js";
@@ -18,10 +21,12 @@ import type { PlanView, StepView } from "../state.js";
 import { journalled } from "./journalled.js";
 import type { Task } from "./task.js";
 
-function taskOf(job: (context: Context, options: JobOptions) => Promise<Round>, onlyIfDue?: "backup" | "proof"): Task {
+type Due = (state: BackupState) => boolean;
+
+function taskOf(job: (context: Context, options: JobOptions) => Promise<Round>, isDue?: Due): Task {
   const plan: Task["plan"] = async ({ connection, world }) => {
     // A timer or an operator may have done it since the vaults were last read.
-    const isDone = onlyIfDue !== undefined && (await backupState(world, { recent: true })).due !== onlyIfDue;
+    const isDone = isDue !== undefined && !isDue(await backupState(world, { recent: true }));
     const settings = await backupSettings(connection, world);
     const view = planOf(connection.name, settings);
     return {
@@ -52,30 +57,43 @@ function failureOf({ problems: [problem], taken }: Round): QuorateError | undefi
 
 export const backup = taskOf(takeBackup);
 export const provenBackup = taskOf((context, options) => takeBackup(context, { ...options, verify: true }));
-export const dueBackup = taskOf(takeBackup, "backup");
-export const dueProof = taskOf(async (context, options) => {
-  const connection = await context.readConnection();
-  if (connection.backup?.everyMs !== undefined) return takeBackup(context, { ...options, ifDue: true });
-  const { verified } = await verify(context, { ...options, recent: true });
-  return { verified, problems: verified.problems };
-}, "proof");
+export const dueBackup = taskOf(
+  (context, options) => takeBackup(context, { ...options, fill: true }),
+  ({ due }) => due === "backup",
+);
+export const dueCopies = taskOf(
+  (context, { signal }) => context.inVaults((world) => copyRound(world, { signal })),
+  ({ lacking = [] }) => lacking.length > 0,
+);
+export const dueProof = taskOf(
+  async (context, options) => {
+    const connection = await context.readConnection();
+    if (scheduleOf(connection.backup) !== undefined) return takeBackup(context, { ...options, ifDue: true });
+    const { verified } = await verify(context, { ...options, recent: true });
+    return { verified, problems: verified.problems };
+  },
+  ({ due }) => due === "proof",
+);
 
-function planOf(member: string, { to, verify, keep }: BackupSpec): PlanView {
+function planOf(member: string, settings: BackupSpec): PlanView {
+  const { to, verify } = settings;
   const step = (title: string): StepView => ({ member, title, sign: "+", risk: "none", removes: [], diffs: [] });
   const steps = to.map(({ url }) => step(`save a snapshot to ${url}`));
   if (verify) steps.push(step("restore it into a throw-away etcd on this machine"));
-  if (keep) steps.push({ ...step("remove the backups that no rule of backup.keep keeps"), sign: "-", risk: "data" });
+  if (hasRetention(settings))
+    steps.push({ ...step("remove the backups that no rule of backup.keep keeps"), sign: "-", risk: "data" });
   const quorum = "the quorum is not affected";
   const stages = [{ title: "take a backup", quorum, steps }];
   return { summary: "The cluster is only read.", refused: false, quorum, stages, problems: [] };
 }
 
-const linesOf = ({ taken, verified, pruned, problems }: Round): string[] =>
+const linesOf = ({ taken, verified, copied, pruned, problems }: Round): string[] =>
   [
     taken?.backup.copies.map(({ vault }) => `saved ${taken.backup.name} to ${vault.url}`),
     taken && backupWarnings(taken.backup, taken.passedOver ?? []),
     taken?.unknownKeys?.map((unknown) => unknownKeyWarning(unknown, true)),
     verified?.proven.map(({ vault, rtoMs }) => `proven: ${verified.name} of ${vault} restores in ${elapsed(rtoMs)}`),
+    copied?.map(copiedText),
     pruned?.decisions.flatMap((one) =>
       one.keptFor.length > 0 ? [] : `removed ${one.kind} ${one.name} from ${one.vault}`,
     ),

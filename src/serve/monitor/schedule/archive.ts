@@ -2,6 +2,7 @@
 import { QuorateError } from "../../../base/errors/errors.js";
 import type { Connection } from "../../../cluster-file/connection.js";
 import type { ArchiveEvent } from "../../../data/archive/events.js";
+import { scheduleOf } from "../../../data/backup/schedule.js";
 import { archive } from "../../../library/backups/archive.js";
 import { contextIn, openCluster } from "../open-cluster.js";
 import { messageOf } from "../problems.js";
@@ -37,7 +38,7 @@ export class Archiver {
     if (connection === undefined) this.#lag = this.#error = undefined;
     if (connection === undefined || this.#writer !== undefined || signal.aborted) return;
     // The writer would take a first backup at the same time as the schedule.
-    if (connection.backup?.everyMs !== undefined && backups.value?.state?.latest === undefined) return;
+    if (scheduleOf(connection.backup) !== undefined && backups.value?.state?.latest === undefined) return;
     const stop = new AbortController();
     const written = this.#write(connection, stop.signal).catch((error: unknown) => this.#fail(error));
     this.#writer = { connection, stop, ended: written.finally(() => (this.#writer = undefined)) };

@@ -1,8 +1,10 @@
 /** The jobs that a cluster file can schedule, in the order in which they run when several are due. */
+import type { BackupSpec } from "../../../cluster-file/backup-spec.js";
 import { specBehind, type Connection } from "../../../cluster-file/connection.js";
 import { renews } from "../../../cluster-file/maintenance.js";
+import { scheduleOf } from "../../../data/backup/schedule.js";
 import { issuerOf, platformKeeps } from "../../../platforms/of-cluster.js";
-import { dueBackup, dueProof } from "../runs/backup-tasks.js";
+import { dueBackup, dueCopies, dueProof } from "../runs/backup-tasks.js";
 import { renewal, scheduledDrill } from "../runs/goal-tasks.js";
 import { rehearsalCommand, rehearsalTask } from "../runs/rehearsal-task.js";
 import type { Task } from "../runs/task.js";
@@ -18,6 +20,10 @@ export interface JobKind {
   readonly inWindow?: true;
   /** undefined: the file does not schedule it. */
   everyMs(connection: Connection): number | undefined;
+  /** The policy whose times of backups are also this job's. */
+  follows?(connection: Connection): BackupSpec | undefined;
+  /** It is observed to have nothing to do, so its last failure no longer matters. */
+  isNeedless?(watched: Watched): boolean;
   /** When anybody last did it, as observed: 0 for never, undefined when it has to wait for an observation. */
   doneAt(watched: Watched): number | undefined;
   /** It stays due, and does not start now. */
@@ -65,15 +71,26 @@ export const jobs: readonly JobKind[] = [
     job: "backup",
     command: "quorate backup",
     task: () => dueBackup,
-    everyMs: ({ backup }) => backup?.everyMs,
+    everyMs: ({ backup }) => scheduleOf(backup)?.everyMs,
+    follows: ({ backup }) => backup,
     doneAt: ({ backups }) => backups.value && (backups.value.state?.latest?.at ?? 0),
   },
   {
     job: "proof",
     command: "quorate backup verify",
     task: () => dueProof,
-    everyMs: ({ backup }) => backup?.verifyEveryMs ?? (backup?.verify === true ? backup.everyMs : undefined),
+    everyMs: ({ backup }) =>
+      backup?.verifyEveryMs ?? (backup?.verify === true ? scheduleOf(backup)?.everyMs : undefined),
+    follows: ({ backup }) => (backup?.verifyEveryMs === undefined ? backup : undefined),
     doneAt: ({ backups: { value } }) => (value?.due === "proof" ? 0 : value?.state?.latestProven?.provenAt),
+  },
+  {
+    job: "copy",
+    command: "quorate backup copy",
+    task: () => dueCopies,
+    everyMs: ({ backup }) => ((backup?.to.length ?? 0) > 1 ? scheduleOf(backup)?.tick.everyMs : undefined),
+    doneAt: ({ backups }) => ((backups.value?.lacking?.length ?? 0) > 0 ? 0 : undefined),
+    isNeedless: ({ backups: { value } }) => value?.lacking?.length === 0 && value.error === undefined,
   },
   {
     job: "renewal",

@@ -1,10 +1,10 @@
 /** When the maintenance window is open. */
 import type { MaintenanceSpec } from "../../../cluster-file/maintenance.js";
+import { offsetAt } from "../../../cluster-file/time-zone.js";
 import { parseWindow } from "../../../cluster-file/window.js";
 
 const minuteMs = 60_000;
 const dayMs = 24 * 60 * minuteMs;
-const formats = new Map<string, Intl.DateTimeFormat>();
 
 /** Milliseconds; `closes` is not part of it. */
 interface Span {
@@ -62,11 +62,4 @@ function clockChange(zone: string, from: number, to: number): ClockChange {
     else late = middle;
   }
   return { at: late * minuteMs, before, after };
-}
-
-function offsetAt(at: number, timeZone: string): number {
-  const format = formats.get(timeZone) ?? new Intl.DateTimeFormat("en-US", { timeZone, timeZoneName: "longOffset" });
-  formats.set(timeZone, format);
-  const [, sign, hours = "0", minutes = "0"] = /GMT([+-])(\d\d):(\d\d)/.exec(format.format(at)) ?? [];
-  return (sign === "-" ? -1 : 1) * (Number(hours) * 60 + Number(minutes)) * minuteMs;
 }

@@ -3,12 +3,14 @@ import { Freshness } from "../parts/freshness.js";
 import { Card, Facts, Table, when } from "../parts/layout.js";
 import { Rehearsals } from "../parts/rehearsals.js";
 import { Notice, Status } from "../parts/status.js";
+import { Timeline } from "../parts/timeline.js";
 import { t } from "../words.js";
 import type { ViewProps } from "./view.js";
 
 export const Backups = ({ cluster, live, cluster: { backups, archive } }: ViewProps) => (
   <>
     <Rehearsals cluster={cluster} live={live} />
+    <Timeline lanes={backups?.timelines ?? []} />
     <Card title="Backups">
       <Freshness cluster={cluster} source="backups" />
       {backups?.overdue && (
@@ -19,10 +21,20 @@ export const Backups = ({ cluster, live, cluster: { backups, archive } }: ViewPr
         />
       )}
       {backups?.vaults.map(({ name, error }) => error && <Notice is="unreachable" message={`${name}: ${error}`} />)}
+      {cluster.schedules.map(({ job, nextAt }) => job === "backup" && <Facts of={{ "Next backup": when(nextAt) }} />)}
       <Table
         rows={backups?.list}
         columns={{
-          Name: ({ name }) => name,
+          Name: ({ name, pin }) => (
+            <>
+              {name}{" "}
+              {pin && (
+                <b>
+                  <i class="reach-pin" /> {pin.label ?? t("pinned")}
+                </b>
+              )}
+            </>
+          ),
           Time: ({ at }) => when(at),
           Size: (backup) => bytes(backup.bytes),
           Revision: ({ revision }) => revision,

@@ -21,7 +21,7 @@ export const Settings = ({ cluster, cluster: { schedules, settings, observed, du
         rows={schedules}
         columns={{
           Name: ({ job }) => t(job),
-          Interval: ({ everyMs }) => duration(everyMs),
+          Interval: ({ at, everyMs }) => (at === undefined ? duration(everyMs) : <code>{at}</code>),
           "Maintenance window": ({ window }) => window ?? "–",
           Due: ({ running, nextAt }) => (running ? <Status is="running" /> : when(nextAt)),
           Result: ({ last }) =>

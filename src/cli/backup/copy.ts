@@ -1,0 +1,29 @@
+/** `quorate backup copy`. */
+import { size } from "../../base/files/size-text.js";
+import { copyBackups } from "../../library/backups/copy.js";
+import { copiedText } from "../../render/backup-policy-text.js";
+import { signedLines, vaultProblemLines } from "../../render/backup-text.js";
+import { count } from "../../render/plan-text.js";
+import { followJob } from "../follow-job.js";
+import { exit, type Session } from "../session.js";
+import type { VaultOptions } from "../vault-options.js";
+import { contextOf } from "../world.js";
+
+export async function run(
+  session: Session,
+  [backup]: readonly string[],
+  options: VaultOptions & { readonly to?: string },
+): Promise<number> {
+  const { layout } = session;
+  const result = await copyBackups(contextOf(session, options), { ...followJob(session), backup, to: options.to });
+  const { copied, present, problems } = result;
+  session.answer(result);
+  for (const one of copied) session.print(...signedLines(layout.style.green("✓"), copiedText(one), layout));
+  const bytes = copied.reduce((sum, one) => sum + one.bytes, 0);
+  const summary =
+    copied.length === 0 ? "Nothing was copied" : `Copied and checked ${count(copied.length, "backup")}, ${size(bytes)}`;
+  session.print(present.length === 0 ? `${summary}.` : `${summary}. Already there: ${present.length}.`);
+  session.note(...vaultProblemLines(problems, layout));
+  if (problems.length === 0) return exit.done;
+  return copied.length + present.length === 0 ? exit.trouble : exit.degraded;
+}

@@ -1,0 +1,68 @@
+/** Gives a vault what it lacks of one backup. The manifest comes last, so a killed copy is no backup, and is continued. */
+import type { Vault } from "../../adapters/vault/vault.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import type { Backup, Copy } from "./backup.js";
+import { copyDocument, copyPart, type Way } from "./copy-objects.js";
+import { asFailure } from "./failure.js";
+import type { Transfer } from "./fetch.js";
+import { folderOf, manifestOf, partsOf, proofNumbers, proofOf } from "./names.js";
+import { checkPart } from "./parts.js";
+import { lastPinRecord } from "./pins.js";
+
+/** What has arrived. */
+export interface Arrived {
+  /** The backup was missing there, or had damaged parts. */
+  readonly hasData: boolean;
+  readonly bytes: number;
+  /** The result of a test restore. */
+  readonly hasProof: boolean;
+  /** A pin, or its end. */
+  readonly hasPin: boolean;
+}
+
+/** @param source a sound one of the backup's copies @throws like `copyPart` */
+export async function copyBackup(backup: Backup, source: Copy, to: Vault, transfer: Transfer): Promise<Arrived> {
+  const way = { ...transfer, from: source.vault, to };
+  const there = backup.copies.find(({ vault }) => vault === to);
+  const [lastProof] = source.proof === undefined ? [] : proofNumbers(source.objects);
+  const hasProof = lastProof !== undefined && proofNumbers(there?.objects ?? []).length === 0;
+  // A result holds for this copy only if it has the same bytes.
+  const bytes = there === undefined || there.damage !== undefined || hasProof ? await copyParts(way, backup) : 0;
+  if (hasProof) await copyDocument(way, proofOf(backup.name, lastProof));
+  const hasPin = await copyPin(way, backup, there);
+  if (there === undefined) await copyDocument(way, manifestOf(backup.name));
+  return { hasData: there === undefined || bytes > 0, bytes, hasProof, hasPin };
+}
+
+/** @returns the bytes that had to be copied */
+async function copyParts(way: Way, { name, manifest }: Backup): Promise<number> {
+  const { from, to, signal } = way;
+  const folder = folderOf(name);
+  const listed = await to.list(folder, signal);
+  let bytes = 0;
+  for (const part of partsOf(manifest)) {
+    if (!part.name.startsWith(folder))
+      throw new QuorateError("E_BACKUP_DAMAGED", `${part.name} is no part of ${name}`, { where: from.url });
+    if (listed.some((object) => object.name === part.name)) {
+      const failure = await checkPart(to, part, signal).catch(asFailure);
+      if (failure === undefined) continue;
+      if (failure.code !== "E_BACKUP_DAMAGED") throw failure;
+      // Even a damaged object gives way only to one that is known to be whole.
+      await checkPart(from, part, signal);
+      await to.remove(part.name, signal);
+    }
+    // The upload of a killed copy may take the room that this one needs.
+    if (bytes === 0) await to.sweep(folder, 0, signal);
+    await copyPart(way, part);
+    bytes += part.size;
+  }
+  return bytes;
+}
+
+async function copyPin(way: Way, { copies }: Backup, there: Copy | undefined): Promise<boolean> {
+  const record = lastPinRecord(copies);
+  const holder = copies.find(({ pinRecord }) => pinRecord === record);
+  if (record === undefined || holder === undefined || there?.pinRecord?.name === record.name) return false;
+  await copyDocument({ ...way, from: holder.vault }, record.name);
+  return true;
+}

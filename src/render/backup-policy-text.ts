@@ -1,0 +1,39 @@
+/** Pins, copies and the next backup, for people. */
+import { size } from "../base/files/size-text.js";
+import { timeInZone } from "../cluster-file/time-zone.js";
+import type { Pin } from "../data/backup/backup.js";
+import type { BackupRow } from "../data/backup/rows.js";
+import type { BackupState } from "../data/backup/state.js";
+import type { CopiedBackup } from "../use-cases/backup/copy-backups.js";
+import { shortSpan, signedLines } from "./backup-text.js";
+import type { TextLayout } from "./error-text.js";
+import { count } from "./plan-text.js";
+import { hanging } from "./wrap.js";
+
+export const pinText = ({ label }: Pin): string => (label === undefined ? "pinned" : `pinned as ${label}`);
+
+export const pinLines = (rows: readonly BackupRow[], { width }: TextLayout): string[] =>
+  rows.flatMap(({ name, pin }) => (pin === undefined ? [] : hanging(`${name} `, `is ${pinText(pin)}`, width)));
+
+export function scheduleLines(
+  { nextAt, lacking = [], zone }: Pick<BackupState, "nextAt" | "lacking"> & { readonly zone?: string | undefined },
+  now: number,
+  layout: TextLayout,
+): string[] {
+  if (nextAt === undefined) return [];
+  const at = Date.parse(nextAt);
+  return [
+    `Next backup: due ${at <= now ? "now" : `at ${timeInZone(at, zone)}, in ${shortSpan(at - now)}`}`,
+    ...lacking.flatMap((url) => signedLines("!", `${url} lacks the latest backup, so a copy is due.`, layout)),
+  ];
+}
+
+export function copiedText({ name, vault, bytes, hasData, hasProof, hasPin, segments }: CopiedBackup): string {
+  const parts = [
+    ...(hasData ? ["data"] : []),
+    ...(hasProof ? ["test result"] : []),
+    ...(hasPin ? ["pin record"] : []),
+    ...(segments > 0 ? [count(segments, "archive segment")] : []),
+  ];
+  return `copied ${name} to ${vault}: ${parts.join(", ")}${bytes > 0 ? ` (${size(bytes)})` : ""}`;
+}

@@ -1,0 +1,134 @@
+/** Every backup location on one time axis. Shapes differ, so that no meaning rests on a colour alone. */
+import { useState } from "preact/hooks";
+import type { BackupsState } from "../../monitor/state.js";
+import { date, dayMs, duration, now } from "../format.js";
+import { language, t, type Word } from "../words.js";
+import { Card, when } from "./layout.js";
+
+type Lane = NonNullable<BackupsState["timelines"]>[number];
+type Mark = Lane["marks"][number];
+type Kind = Mark["state"] | "pin" | "break" | "span";
+
+interface Axis {
+  readonly from: number;
+  readonly to: number;
+}
+
+const words: Readonly<Record<Kind, Word>> = {
+  tested: "restore-tested",
+  untested: "not restore-tested",
+  stale: "stale copy",
+  damaged: "damaged copy",
+  pin: "pinned",
+  break: "break in the history",
+  span: "point-in-time restore",
+};
+
+const ranges = [dayMs, 7 * dayMs, 30 * dayMs];
+const shortestMs = 300_000;
+
+const shareOf = (at: number, { from, to }: Axis): number => (100 * Math.max(0, at - from)) / (to - from);
+
+const kindsOf = ({ state, pin, isAfterBreak }: Mark): Kind[] => [
+  ...(isAfterBreak ? (["break"] as const) : []),
+  ...(pin ? (["pin"] as const) : []),
+  state,
+];
+
+export function Timeline({ lanes }: { lanes: readonly Lane[] }) {
+  const [rangeMs, setRange] = useState(Infinity);
+  const times = lanes.flatMap(({ marks }) => marks.map(({ at }) => at));
+  if (times.length === 0) return null;
+  const to = Math.max(now(), ...times, ...lanes.flatMap(({ spans = [] }) => spans.map((span) => span.to)));
+  const wholeMs = Math.max(shortestMs, to - Math.min(...times));
+  const axis = { from: to - Math.min(rangeMs, wholeMs), to };
+  const shorter = ranges.filter((ms) => ms < wholeMs);
+  const used = new Set(
+    lanes.flatMap(({ marks, spans }) => [...marks.flatMap(kindsOf), ...(spans?.length ? ["span"] : [])]),
+  );
+  return (
+    <Card title="What each location can restore">
+      {shorter.length > 0 && (
+        <div class="reach-ranges" role="group" aria-label={t("Time range")}>
+          {[...shorter, Infinity].map((ms) => (
+            <button type="button" aria-pressed={ms === rangeMs} onClick={() => setRange(ms)}>
+              {ms === Infinity ? t("All") : duration(ms)}
+            </button>
+          ))}
+        </div>
+      )}
+      {lanes.map((lane) => (
+        <Location lane={lane} axis={axis} />
+      ))}
+      <Ticks {...axis} />
+      <ul class="reach-notes dim">
+        {Object.entries(words).map(
+          ([kind, word]) =>
+            used.has(kind) && (
+              <li>
+                <i class={`reach-${kind}`} /> {t(word)}
+              </li>
+            ),
+        )}
+      </ul>
+    </Card>
+  );
+}
+
+function Location({ lane: { location, backups, marks, spans }, axis }: { lane: Lane; axis: Axis }) {
+  const summary = backups === undefined ? t("This location cannot be read.") : t("Backups: {0}", backups);
+  const shown = marks.filter(({ at }) => at >= axis.from).toReversed();
+  const left = (at: number): string => `${shareOf(at, axis)}%`;
+  return (
+    <div class="reach">
+      <p>
+        <code>{location}</code> <span class="dim">{summary}</span>{" "}
+        {backups !== undefined && spans === undefined && <span class="dim">{t("Its archive could not be read.")}</span>}
+      </p>
+      <ul class="reach-notes">
+        {marks.map(
+          ({ name, at, pin }) =>
+            pin && (
+              <li>
+                <i class="reach-pin" /> {pin.label ?? name} <span class="dim">{when(at)}</span>
+              </li>
+            ),
+        )}
+      </ul>
+      <div class="reach-track" role="img" aria-label={summary}>
+        {spans
+          ?.filter(({ to }) => to >= axis.from)
+          .map(({ from, to }) => (
+            <i
+              class="reach-span"
+              title={`${date(from)} – ${date(to)}`}
+              style={{ left: left(from), width: `${shareOf(to, axis) - shareOf(from, axis)}%` }}
+            />
+          ))}
+        {shown.flatMap((mark) =>
+          kindsOf(mark).map((kind) => (
+            <i
+              class={`reach-${kind}`}
+              title={`${mark.name}, ${date(mark.at)}: ${t(words[kind])}`}
+              style={{ left: left(mark.at) }}
+            />
+          )),
+        )}
+      </div>
+    </div>
+  );
+}
+
+function Ticks({ from, to }: Axis) {
+  const format: Intl.DateTimeFormatOptions =
+    to - from > 8 * dayMs
+      ? { dateStyle: "medium" }
+      : { month: "short", day: "numeric", hour: "2-digit", minute: "2-digit", hourCycle: "h23" };
+  return (
+    <div class="reach-ticks dim">
+      {[0, 0.25, 0.5, 0.75, 1].map((share) => (
+        <span>{new Date(from + share * (to - from)).toLocaleString(language(), format)}</span>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,168 @@
+/** Copies backups between locations, with their test results, pins and archives. It needs neither the cluster nor a secret. */
+import type { Vault } from "../../adapters/vault/vault.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import { copyChain, type ChainCopied } from "../../data/archive/copy-chain.js";
+import { measureChains } from "../../data/archive/remove-chain.js";
+import { soundCopies, type Backup, type Catalogue } from "../../data/backup/backup.js";
+import { readCatalogue } from "../../data/backup/catalogue.js";
+import { chooseBackup } from "../../data/backup/choose.js";
+import { copyBackup, type Arrived } from "../../data/backup/copy-backup.js";
+import { asFailure, stopIfAborted, type VaultProblem } from "../../data/backup/failure.js";
+import type { Transfer } from "../../data/backup/fetch.js";
+import { noteChanged } from "../../data/backup/notes.js";
+import { ownAndEarlier } from "../../data/backup/owner.js";
+import { retainedIn, underRetention } from "../../data/backup/restore-points.js";
+import type { Store } from "../../data/backup/store.js";
+
+/** What one location has got of one backup. */
+export interface CopiedBackup extends Arrived {
+  readonly name: string;
+  readonly vault: string;
+  /** Segments of its archive. `bytes` includes them. */
+  readonly segments: number;
+}
+
+export interface Copied {
+  readonly copied: readonly CopiedBackup[];
+  /** The backups that were asked for, and that a location had whole already. */
+  readonly present: readonly Pick<CopiedBackup, "name" | "vault">[];
+  /** Damaged and refused sources, and locations that have failed. */
+  readonly problems: readonly VaultProblem[];
+}
+
+/**
+ * @param targets vaults of the store. One of `backup.to` gets only what its `keep` retains, unless a backup is named
+ * @param which as for `chooseBackup`; by default all
+ * @throws QuorateError E_INTERRUPTED, and like `chooseBackup`
+ */
+export async function copyInto(
+  store: Store,
+  targets: readonly Vault[],
+  which: string | undefined,
+  transfer: Transfer = {},
+): Promise<Copied> {
+  const catalogue = await readCatalogue(store);
+  const own = ownAndEarlier(catalogue);
+  // Where there is none at all, the choice says why.
+  const named = which !== undefined || own.backups.length === 0 ? chooseBackup(catalogue, which) : undefined;
+  const refused = own.refused.flatMap(({ name, vault, code, message }) =>
+    name === (named?.name ?? name) ? [{ vault, code, message }] : [],
+  );
+  const run = new CopyRun(store, catalogue, transfer, refused);
+  for (const to of targets) {
+    const isListed = store.settings.to.some(({ url }) => url === to.url);
+    const retained = new Set(isListed ? retainedIn(to, own, store.settings) : own.backups);
+    const wanted = own.backups.filter((backup) => retained.has(backup) || soundCopies(backup).length === 0);
+    await run.fill(to, named === undefined ? wanted : [named]);
+  }
+  return run.end();
+}
+
+/** For a schedule: gives each target what its `keep` retains. Damage that is known already is left to the operator. */
+export async function fillLocations(store: Store, targets: readonly Vault[], transfer: Transfer = {}): Promise<Copied> {
+  const catalogue = await readCatalogue(store);
+  const own = underRetention(catalogue, store);
+  const run = new CopyRun(store, catalogue, transfer, []);
+  for (const to of targets) {
+    const isDamaged = ({ name, copies }: Backup): boolean =>
+      copies.some(({ vault, damage }) => vault === to && damage !== undefined) ||
+      own.refused.some((one) => one.name === name && one.vault === to.url);
+    await run.fill(
+      to,
+      retainedIn(to, own, store.settings).filter((backup) => !isDamaged(backup)),
+    );
+  }
+  return run.end();
+}
+
+const nothing: Arrived = { hasData: false, bytes: 0, hasProof: false, hasPin: false };
+
+class CopyRun {
+  readonly #store: Store;
+  readonly #transfer: Transfer;
+  readonly #copied: CopiedBackup[] = [];
+  readonly #present: Copied["present"][number][] = [];
+  readonly #problems: VaultProblem[];
+  /** The URLs of locations that are not written to again, since each attempt may take the whole timeout. */
+  readonly #away: Set<string>;
+  #archived: Promise<Set<string>> | undefined;
+
+  constructor(store: Store, { unreachable }: Catalogue, transfer: Transfer, known: readonly VaultProblem[]) {
+    this.#store = store;
+    this.#transfer = transfer;
+    this.#problems = [...unreachable, ...known];
+    this.#away = new Set(unreachable.map(({ vault }) => vault));
+  }
+
+  /** @param backups the newest first, since they matter most */
+  async fill(to: Vault, backups: readonly Backup[]): Promise<void> {
+    for (const backup of backups) {
+      stopIfAborted(this.#transfer.signal);
+      if (this.#away.has(to.url)) return;
+      const arrived = await this.#copyData(backup, to);
+      if (arrived === undefined) continue;
+      const { segments, bytes, failures } = await this.#copyArchive(backup, to);
+      for (const failure of failures) this.#report(failure, to);
+      const place = { name: backup.name, vault: to.url };
+      if (arrived.hasData || arrived.hasProof || arrived.hasPin || segments > 0)
+        this.#copied.push({ ...place, ...arrived, segments, bytes: arrived.bytes + bytes });
+      else if (failures.length === 0) this.#present.push(place);
+    }
+  }
+
+  async end(): Promise<Copied> {
+    if (this.#copied.length > 0) await noteChanged(this.#store);
+    const problems = new Map(this.#problems.map((one) => [`${one.vault} ${one.message}`, one]));
+    return { copied: this.#copied, present: this.#present, problems: [...problems.values()] };
+  }
+
+  /** @returns undefined when the location does not have the backup afterwards */
+  async #copyData(backup: Backup, to: Vault): Promise<Arrived | undefined> {
+    const sound = soundCopies(backup);
+    const sources = sound.filter(({ vault }) => vault !== to);
+    if (sources.length === 0 && sound.length > 0) return nothing;
+    if (sound.length === 0)
+      for (const { vault, damage } of backup.copies) this.#damaged(vault, `${backup.name} was not copied: ${damage}`);
+    for (const source of sources) {
+      const arrived = await copyBackup(backup, source, to, this.#transfer).catch(asFailure);
+      if (!(arrived instanceof QuorateError)) {
+        if (backup.copies.some(({ vault, proof }) => vault === to && proof?.failure !== undefined))
+          this.#damaged(
+            to,
+            `${backup.name} has the right bytes, and counts as damaged until a test restore passes there`,
+          );
+        return arrived;
+      }
+      this.#report(arrived, to);
+      if (arrived.details.where !== source.vault.url) break;
+    }
+    return undefined;
+  }
+
+  async #copyArchive(backup: Backup, to: Vault): Promise<ChainCopied> {
+    this.#archived ??= this.#listArchives();
+    if (!(await this.#archived).has(backup.name)) return { segments: 0, bytes: 0, failures: [] };
+    return copyChain(this.#store, backup, to, this.#transfer);
+  }
+
+  /** One listing of each location saves one for each backup without an archive. */
+  async #listArchives(): Promise<Set<string>> {
+    const names = new Set<string>();
+    for (const vault of this.#store.vaults.filter(({ url }) => !this.#away.has(url))) {
+      const chains = await measureChains(vault, this.#transfer.signal).catch(asFailure);
+      if (chains instanceof QuorateError) this.#report(chains, vault);
+      else for (const name of chains.keys()) names.add(name);
+    }
+    return names;
+  }
+
+  #damaged({ url }: Vault, message: string): void {
+    this.#problems.push({ vault: url, code: "E_BACKUP_DAMAGED", message });
+  }
+
+  #report({ code, message, details }: QuorateError, to: Vault): void {
+    const vault = details.where ?? to.url;
+    this.#problems.push({ vault, code, message });
+    if (code === "E_VAULT" && vault === to.url) this.#away.add(vault);
+  }
+}

@@ -1,0 +1,51 @@
+/** Sets and ends the pin of a backup, in every location that has it. */
+import { byHand, onVaults } from "../../base/errors/advice.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import type { Backup, Catalogue, Pin } from "../../data/backup/backup.js";
+import { readCatalogue } from "../../data/backup/catalogue.js";
+import { chooseBackup } from "../../data/backup/choose.js";
+import { errorOf } from "../../data/backup/failure.js";
+import { demandLabel } from "../../data/backup/label.js";
+import { ownAndEarlier } from "../../data/backup/owner.js";
+import { writePin, type PinWritten } from "../../data/backup/pins.js";
+import type { BackupWorld } from "../../world/world.js";
+
+export interface Pinned extends PinWritten {
+  readonly name: string;
+  /** The pin that it has now, and the one that it had. */
+  readonly pin: Pin | undefined;
+  readonly before: Pin | undefined;
+}
+
+/** @param own the backup that is to get the label, if it exists already @throws QuorateError E_USAGE */
+export function demandFreeLabel(catalogue: Catalogue, label: string, own?: Backup): void {
+  const holder = ownAndEarlier(catalogue).backups.find(({ name, pin }) => pin?.label === label && name !== own?.name);
+  if (holder === undefined) return;
+  throw new QuorateError("E_USAGE", `backup ${holder.name} has the label ${label} already`, {
+    remedies: [byHand`choose another label, or run ${onVaults("backup", "unpin", holder.name)}`],
+  });
+}
+
+/**
+ * @param which as for `chooseBackup`
+ * @param wanted undefined ends the pin. Without a label, the backup keeps the one that it has
+ * @throws QuorateError E_USAGE, like `chooseBackup`, and why no location has taken the change
+ */
+export async function changePin(
+  world: Pick<BackupWorld, "backups" | "clock">,
+  which: string,
+  wanted: Pin | undefined,
+): Promise<Pinned> {
+  const label = wanted?.label === undefined ? undefined : demandLabel(wanted.label);
+  const store = await world.backups();
+  const catalogue = await readCatalogue(store);
+  const backup = chooseBackup(catalogue, which);
+  if (label !== undefined) demandFreeLabel(catalogue, label, backup);
+  const pin = wanted && { label: label ?? backup.pin?.label };
+  const change = { name: backup.name, pin, before: backup.pin };
+  if (pin === undefined && backup.copies.every(({ pinRecord }) => pinRecord?.isPinned !== true))
+    return { ...change, vaults: [], problems: catalogue.unreachable };
+  const { vaults, problems } = await writePin(store, backup, pin, world.clock.now());
+  if (vaults.length === 0 && problems[0] !== undefined) throw errorOf(problems[0]);
+  return { ...change, vaults, problems: [...catalogue.unreachable, ...problems] };
+}

@@ -1,0 +1,102 @@
+/** Reads the timeline of each backup location. */
+import type { Vault } from "../../adapters/vault/vault.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import { readChain } from "../../data/archive/chain.js";
+import { endTime } from "../../data/archive/read-segment.js";
+import { measureChains } from "../../data/archive/remove-chain.js";
+import { isUsable, type Backup, type Catalogue } from "../../data/backup/backup.js";
+import { ownAndEarlier } from "../../data/backup/owner.js";
+import { restorePointsIn } from "../../data/backup/restore-points.js";
+import type { RestorePoint } from "../../data/backup/retention.js";
+import type { Store } from "../../data/backup/store.js";
+import type { ArchivedSpan, BackupMark, LocationTimeline } from "./timeline-types.js";
+
+/** More cannot be told apart on one axis. */
+const slots = 300;
+/** A long chain that is not merged yet takes minutes to list, which must not hold back the schedule. */
+const listingMs = 15_000;
+
+export function timelinesOf(store: Store, catalogue: Catalogue): Promise<LocationTimeline[]> {
+  const { backups, refused, unreachable } = ownAndEarlier(catalogue);
+  return Promise.all(
+    store.vaults.map(async (vault) => {
+      const location = vault.url;
+      if (unreachable.some((one) => one.vault === location))
+        return { location, backups: undefined, marks: [], spans: undefined };
+      const marks = marksIn(vault, { backups, refused });
+      return { location, backups: marks.length, marks: thinned(marks), spans: await spansIn(store, vault, backups) };
+    }),
+  );
+}
+
+/** Only the archive of the newest backup still grows. */
+export function withLatestSpans(
+  store: Store,
+  timelines: readonly LocationTimeline[],
+  latest: Backup,
+): Promise<LocationTimeline[]> {
+  return Promise.all(
+    timelines.map(async (timeline) => {
+      const vault = store.vaults.find(({ url }) => url === timeline.location);
+      const older = timeline.spans?.filter(({ backup }) => backup !== latest.name);
+      const newest = vault && older && (await spansIn(store, vault, [latest]));
+      return newest && older ? { ...timeline, spans: [...newest, ...older] } : timeline;
+    }),
+  );
+}
+
+const states = { proven: "tested", unproven: "untested", damaged: "damaged" } as const;
+
+function marksIn(vault: Vault, catalogue: Pick<Catalogue, "backups" | "refused">): BackupMark[] {
+  const pins = new Map(catalogue.backups.map(({ name, pin }) => [name, pin]));
+  const marks: BackupMark[] = [];
+  let before: RestorePoint | undefined;
+  for (const point of restorePointsIn(vault, catalogue).toReversed()) {
+    const { name, takenAt, state, isStale = false, isAfterBreak = false, history } = point;
+    // Any other stale copy is in no history.
+    const counts = !isStale || isAfterBreak;
+    const breaks = counts && (before === undefined ? isAfterBreak : history !== before.history);
+    if (counts) before = point;
+    marks.push({
+      name,
+      at: Date.parse(takenAt),
+      state: isStale && state !== "damaged" ? "stale" : states[state],
+      pin: pins.get(name),
+      ...(breaks && { isAfterBreak: true }),
+    });
+  }
+  return marks.reverse();
+}
+
+function thinned(marks: readonly BackupMark[]): readonly BackupMark[] {
+  if (marks.length <= slots) return marks;
+  const slotMs = Math.abs((marks[0]?.at ?? 0) - (marks.at(-1)?.at ?? 0)) / slots;
+  const taken = new Set<string>();
+  return marks.filter(({ at, state, pin, isAfterBreak }) => {
+    const slot = `${Math.floor(at / slotMs)} ${state}`;
+    const isFirst = !taken.has(slot);
+    taken.add(slot);
+    return isFirst || pin !== undefined || isAfterBreak === true;
+  });
+}
+
+async function spansIn(store: Store, vault: Vault, backups: readonly Backup[]): Promise<ArchivedSpan[] | undefined> {
+  const signal = AbortSignal.timeout(listingMs);
+  const spans: ArchivedSpan[] = [];
+  try {
+    const chains = backups.length > 1 ? await measureChains(vault, signal) : undefined;
+    for (const backup of backups.filter(({ name }) => chains?.has(name) ?? true)) {
+      const here = { ...backup, copies: backup.copies.filter((copy) => copy.vault === vault) };
+      if (!isUsable(here)) continue;
+      const chain = await readChain(here, signal);
+      if (chain.unreachable.length > 0) return undefined;
+      const from = Date.parse(backup.manifest.takenAt);
+      const to = Date.parse(await endTime(store, chain));
+      if (to > from) spans.push({ backup: backup.name, from, to });
+    }
+    return spans;
+  } catch (error) {
+    if (error instanceof QuorateError) return undefined;
+    throw error;
+  }
+}

@@ -1,0 +1,107 @@
+/** Copies between locations. `diff` judges them. */
+import { spawnSync } from "node:child_process";
+import { existsSync, readdirSync, truncateSync } from "node:fs";
+import { expect, test } from "vitest";
+import type { Vault } from "../../src/adapters/vault/vault.js";
+import { pruneBackups, readCatalogue } from "../../src/index.js";
+import { copyInto, fillLocations } from "../../src/use-cases/backup/copy-backups.js";
+import { changePin } from "../../src/use-cases/backup/pin-backup.js";
+import { pruneAhead } from "../../src/use-cases/backup/prune-backups.js";
+import { timelinesOf } from "../../src/use-cases/backup/timeline.js";
+import { flipByte } from "./site.js";
+import { putBackup, storeWith } from "./stores.js";
+
+/** Daily backups in all locations but the last. */
+async function lacking(count: number, backup: object = { to: ["a", "b"] }) {
+  const site = await storeWith(backup);
+  const { store } = site;
+  const sources = store.vaults.slice(0, -1);
+  const target = store.vaults.at(-1)!;
+  const names = [];
+  for (let day = 1; day <= count; day += 1)
+    names.push(await putBackup({ ...store, vaults: sources }, day, { at: Date.UTC(2027, 0, 28 + day) }));
+  const copy = (to = target) => copyInto({ ...store, vaults: [...sources, to] }, [to], undefined);
+  const isEqual = () => spawnSync("diff", ["-r", sources.at(-1)!.url, target.url]).status === 0;
+  return { ...site, target, names, copy, isEqual, snapshot: `backups/${names[0]}/snapshot.db.gz` };
+}
+
+const numbersIn = ({ url }: Vault) =>
+  readdirSync(`${url}/backups`)
+    .map((name) => name[3])
+    .join("");
+
+test.each([0, 1, 2, 3, 4])("a copy that ends after %i objects is no backup, and is continued", async (objects) => {
+  const { world, store, target, copy, isEqual } = await lacking(1);
+  await changePin(world, "1", { label: "old" });
+  let left = objects;
+  const create: Vault["create"] = (...args) =>
+    (left -= 1) < 0 ? Promise.reject(new Error("killed")) : target.create(...args);
+  await expect(copy({ ...target, create })).rejects.toThrow("killed");
+  expect((await readCatalogue({ ...store, vaults: [target] })).backups).toEqual([]);
+  expect(await copy()).toMatchObject({ copied: [{ hasData: true, hasProof: true, hasPin: true }], problems: [] });
+  expect(isEqual()).toBe(true);
+  expect(await copy()).toMatchObject({ copied: [], present: [{ vault: target.url }], problems: [] });
+});
+
+test.each([
+  ["changed", flipByte],
+  ["cut", (path: string) => truncateSync(path, 3)],
+])("a %s source is named, and only the others are copied", async (_, damage) => {
+  const { vault, target, at, snapshot, copy } = await lacking(2);
+  damage(at(snapshot));
+  const problem = { vault: vault.url, code: "E_BACKUP_DAMAGED", message: expect.stringContaining(snapshot) };
+  expect((await copy()).problems).toEqual([problem]);
+  expect(numbersIn(target)).toBe("2");
+});
+
+test("a sound source takes the place of a damaged one", async () => {
+  const { vault, at, snapshot, copy, isEqual } = await lacking(1, { to: ["a", "b", "c"] });
+  flipByte(at(snapshot));
+  expect((await copy()).problems).toMatchObject([{ vault: vault.url }]);
+  expect(isEqual()).toBe(true);
+});
+
+test("a cut part in the target is replaced", async () => {
+  const { target, snapshot, copy, isEqual } = await lacking(1);
+  await copy();
+  truncateSync(`${target.url}/${snapshot}`, 3);
+  expect((await copy()).problems).toEqual([]);
+  expect(isEqual()).toBe(true);
+});
+
+test("a target that changes what it stores gets no backup", async () => {
+  const { target, snapshot, copy } = await lacking(1);
+  const create: Vault["create"] = (name, content) =>
+    target.create(name, content).finally(() => flipByte(`${target.url}/${name}`));
+  expect(await copy({ ...target, create })).toMatchObject({ copied: [], problems: [{ vault: target.url }] });
+  expect(existsSync(`${target.url}/${snapshot}`)).toBe(false);
+});
+
+test("a schedule gives a location what its own `keep` retains, before another location gives that up", async () => {
+  const policy = { keep: { last: 2 }, to: ["a", { url: "b", keep: { monthly: 12 } }] };
+  const { world, store } = await lacking(6, policy);
+  await changePin(world, "1", {});
+  expect(await pruneAhead(store, true)).toEqual([]);
+  await fillLocations(store, store.vaults);
+  await pruneBackups(world);
+  expect(store.vaults.map(numbersIn)).toEqual(["156", "136"]);
+  expect((await fillLocations(store, store.vaults)).copied).toEqual([]);
+});
+
+test("the timeline has each location's own copies, pins and breaks", async () => {
+  const { world, store, vault, names } = await lacking(1);
+  await changePin(world, "1", { label: "old" });
+  await putBackup(store, 2, { proven: false });
+  await putBackup({ ...store, vaults: [vault] }, 3, { lineage: { after: names[0] } });
+  const timelines = await timelinesOf(store, await readCatalogue(store));
+  expect(
+    timelines.map(({ marks }) => marks.map(({ state, pin, isAfterBreak }) => [state, pin?.label, isAfterBreak])),
+  ).toEqual([
+    [
+      ["tested", undefined, true],
+      ["untested", undefined, undefined],
+      ["tested", "old", undefined],
+    ],
+    [["untested", undefined, undefined]],
+  ]);
+});
