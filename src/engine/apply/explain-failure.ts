@@ -3,7 +3,7 @@ import type { Spec } from "../../cluster-file/spec.js";
 import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
 import { adviceFor } from "../../platforms/of-cluster.js";
 import type { Cause } from "../observe/verdict.js";
-import { explainCauses } from "../diagnosis/explain.js";
+import { causesText, explainCauses } from "../diagnosis/explain.js";
 import { gatherEvidence } from "../diagnosis/evidence/gather.js";
 import type { World } from "../../world/world.js";
 
@@ -32,7 +32,10 @@ export const holdsUp = ({ id, members }: Pick<Cause, "id" | "members">, awaited:
 /** @returns why the awaited members are not connected, in words; undefined when that is not known */
 export async function causeNow(spec: Spec, world: World, awaited: readonly string[]): Promise<string | undefined> {
   const causes = (await causesNow(spec, world)).filter((cause) => holdsUp(cause, awaited));
-  return causes.length === 0 ? undefined : explainCauses(causes, "MEMBER").text;
+  if (causes.length === 0) return undefined;
+  if (causes.some(({ id }) => lasting.includes(id))) return explainCauses(causes, "MEMBER").text;
+  // A log still ends with the fault that is being repaired, until its member has started.
+  return `Seen so far, perhaps from before this start: ${causesText(causes)}`;
 }
 
 /** Causes that no waiting ends, unlike a peer that does not answer while it reads a large database. */

@@ -16,9 +16,11 @@ export function explainCauses(causes: readonly Cause[], member: string): Explana
     const site = { access: "cluster-file", quorateWords: [], members: [] } as const;
     return { text: "The cause is not known", ...instructionsFor([{ kind: "read-log", member }], site) };
   }
-  const clauses = causes.map(({ what, evidence: [sign] }) => (sign === undefined ? what : `${what} (${sign})`));
-  return { text: `Cause: ${clauses.join("; ")}`, ...instructionsOf(first) };
+  return { text: `Cause: ${causesText(causes)}`, ...instructionsOf(first) };
 }
+
+export const causesText = (causes: readonly Cause[]): string =>
+  causes.map(({ what, evidence: [sign] }) => (sign === undefined ? what : `${what} (${sign})`)).join("; ");
 
 export function instructionsOf({ next, remedies = [], steps = [], commands = [] }: Cause): Instructions {
   return { next, remedies, steps, commands };
