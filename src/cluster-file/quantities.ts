@@ -34,6 +34,7 @@ export function parseDuration(text: string): number | undefined {
 export function expectedDuration(text: string): string {
   if (/^[\d.]+\s?M$/.test(text)) return "`m` for minutes, or days such as 30d: `M` could be minutes or months";
   if (/\d\s?mo(n|nths?)?$/i.test(text)) return "days, such as 30d: months differ in length";
+  if (text.includes(" *")) return `${durationForms}; a cron expression belongs in \`backup.at\``;
   return /\d,\d/.test(text) ? `${noComma}; ${durationForms}` : durationForms;
 }
 

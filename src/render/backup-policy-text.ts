@@ -10,7 +10,7 @@ import type { TextLayout } from "./error-text.js";
 import { count } from "./plan-text.js";
 import { hanging } from "./wrap.js";
 
-export const pinText = ({ label }: Pin): string => (label === undefined ? "pinned" : `pinned as ${label}`);
+export const pinText = ({ label }: Pin): string => (label === undefined ? "pinned" : `pinned as "${label}"`);
 
 export const pinLines = (rows: readonly BackupRow[], { width }: TextLayout): string[] =>
   rows.flatMap(({ name, pin }) => (pin === undefined ? [] : hanging(`${name} `, `is ${pinText(pin)}`, width)));
@@ -23,8 +23,14 @@ export function scheduleLines(
   if (nextAt === undefined) return [];
   const at = Date.parse(nextAt);
   return [
-    `Next backup: due ${at <= now ? "now" : `at ${timeInZone(at, zone)}, in ${shortSpan(at - now)}`}`,
-    ...lacking.flatMap((url) => signedLines("!", `${url} lacks the latest backup, so a copy is due.`, layout)),
+    ...hanging(
+      "Next backup: ",
+      `due ${at <= now ? "now; `serve`, `backup schedule` or `backup --if-due` takes it" : `at ${timeInZone(at, zone)}, in ${shortSpan(at - now)}`}`,
+      layout.width,
+    ),
+    ...lacking.flatMap((url) =>
+      signedLines("!", `${url} lacks the latest backup. The schedule or \`backup copy\` copies it there.`, layout),
+    ),
   ];
 }
 
@@ -32,7 +38,7 @@ export function copiedText({ name, vault, bytes, hasData, hasProof, hasPin, segm
   const parts = [
     ...(hasData ? ["data"] : []),
     ...(hasProof ? ["test result"] : []),
-    ...(hasPin ? ["pin record"] : []),
+    ...(hasPin ? ["the state of its pin"] : []),
     ...(segments > 0 ? [count(segments, "archive segment")] : []),
   ];
   return `copied ${name} to ${vault}: ${parts.join(", ")}${bytes > 0 ? ` (${size(bytes)})` : ""}`;

@@ -47,10 +47,11 @@ test.each([
   ["changed", flipByte],
   ["cut", (path: string) => truncateSync(path, 3)],
 ])("a %s source is named, and only the others are copied", async (_, damage) => {
-  const { vault, target, at, snapshot, copy } = await lacking(2);
+  const { store, vault, target, names, at, snapshot, copy } = await lacking(2);
   damage(at(snapshot));
   const problem = { vault: vault.url, code: "E_BACKUP_DAMAGED", message: expect.stringContaining(snapshot) };
-  expect((await copy()).problems).toEqual([problem]);
+  expect(await copy()).toMatchObject({ problems: [problem], missing: [{ name: names[0] }] });
+  expect((await readCatalogue(store)).backups[1]?.proof).toBeUndefined();
   expect(numbersIn(target)).toBe("2");
 });
 
@@ -66,6 +67,14 @@ test("a cut part in the target is replaced", async () => {
   await copy();
   truncateSync(`${target.url}/${snapshot}`, 3);
   expect((await copy()).problems).toEqual([]);
+  expect(isEqual()).toBe(true);
+});
+
+test("a backup that is named is read in the target too", async () => {
+  const { store, target, snapshot, copy, isEqual } = await lacking(1);
+  await copy();
+  flipByte(`${target.url}/${snapshot}`);
+  await copyInto(store, [target], "1");
   expect(isEqual()).toBe(true);
 });
 

@@ -103,3 +103,14 @@ test.each([
   await pruneBackups(world);
   expect((await readCatalogue(store)).backups.map(({ name }) => name.slice(0, 4))).toEqual(kept);
 });
+
+test.each([
+  ["at: */5 * * * *", "next", "put quotes"],
+  ["every: 0 2 * * *", "expected", "backup.at"],
+])("%j gets a hint", (line, field, hint) => {
+  const text = `name: trial\nhosts: local\nmembers: { a: {}, b: {}, c: {} }\nbackup:\n  ${line}\n`;
+  const details = expect.objectContaining({ [field]: expect.stringContaining(hint) });
+  expect(() => parseSpec(text, { file: "/site/cluster.yaml" })).toThrow(
+    expect.objectContaining({ problems: [expect.objectContaining({ details })] }),
+  );
+});

@@ -67,7 +67,7 @@ export const backupAnswers = {
   verify: { name: text, proven, problems },
   controlPlane: { backup: text, node: text, files: z.array(text), leftOut: z.array(text) },
   pin: { name: text, pin, before: pin, vaults: z.array(text), problems },
-  copy: { copied, present: z.array(place), problems },
+  copy: { copied, present: z.array(place), missing: z.array(place), problems },
   prune: { dryRun: flag, decisions, problems },
   list: {
     vaults: z.array(text),

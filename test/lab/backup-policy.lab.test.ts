@@ -84,6 +84,21 @@ test("serve fills it too, shows pins and the archive, and takes a backup at its 
   await eventually(() => far()?.backups).toBeGreaterThan(3);
 });
 
+test.each([
+  ["a tick", yearly],
+  ["a backup", { every: "1s" }],
+])("%s fills a disk that was not mounted, before retention removes the source", async (_, schedule) => {
+  shell("rm -rf local disk hidden .quorate/trial/backup-notes");
+  site.configure({ ...schedule, verify: false, keep: { last: 1 }, to: ["local", { url: "disk", keep: { last: 9 } }] });
+  await site.must("backup");
+  shell("mv disk unmounted");
+  await site.ends(0, "is mounted there", "backup");
+  shell("mv disk hidden; mv unmounted disk");
+  if ("every" in schedule) await eventually(async () => (await site.list()).due).toBe("backup");
+  await site.quorate("backup", "--if-due");
+  expect(stored("disk")).toContain(stored("hidden")[0]);
+});
+
 test("a new `keep` makes room on a disk that backups have filled", async () => {
   smallDisk("full", "1m");
   site.configure({ to: "full", verify: false });

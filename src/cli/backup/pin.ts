@@ -39,5 +39,5 @@ function sentenceOf({ name, pin: now, before }: Pinned): string {
   if (now === undefined)
     return `Backup ${name} is ${before === undefined ? "not pinned" : "no longer pinned, so retention may remove it"}.`;
   const isRenamed = before?.label !== undefined && before.label !== now.label;
-  return `Backup ${name} is ${pinText(now)}${isRenamed ? `, and no longer as ${before.label}` : ""}.`;
+  return `Backup ${name} is ${pinText(now)}${isRenamed ? `, and no longer as "${before.label}"` : ""}.`;
 }

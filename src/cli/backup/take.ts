@@ -61,6 +61,8 @@ const lacksEtcd = ({ verified }: Round): boolean =>
   verified?.proven.length === 0 &&
   verified.problems.every(({ code }) => code.startsWith("E_RELEASE_") && code !== "E_RELEASE_DIGEST");
 
+const mountAdvice = "Check that the right disk is mounted there.";
+
 const etcdAdvice =
   "The backup is stored. A proof needs that etcd, with its etcdutl or etcdctl, on PATH or from `release` in a file. " +
   "--no-verify leaves the proof out.";
@@ -110,7 +112,7 @@ function print(
   for (const one of copied ?? []) done(copiedText(one));
   for (const { kind, name, vault } of removed) done(`removed ${kind} ${name} from ${vault}`);
   for (const { vault, message } of taken?.setBack ?? [])
-    session.warn(...signedLines("!", `Before this backup, in ${vault}: ${message}`, layout));
+    session.warn(...signedLines("!", `Before this backup, in ${vault}: ${message}. ${mountAdvice}`, layout));
   for (const unknown of taken?.unknownKeys ?? [])
     session.warn(...signedLines("!", unknownKeyWarning(unknown, connection.file !== undefined), layout));
   if (taken !== undefined)

@@ -25,8 +25,10 @@ export async function run(
       session.json ? jsonText({ format, ...keyJson(kv.key, stateOf(kv)) }) : keyLine(kv.key, stateOf(kv)),
     );
     if (count === 0) session.note(prefix === "" ? "There are no keys." : `No key begins with ${prefix}.`);
-    const choosesNothing = prefix === "" && Object.values(sourceOf(options)).every((value) => value === undefined);
-    if (choosesNothing && session.terminal.interactive) session.note(`${backupsOrKeys}.`);
+    const isDefault = Object.values(sourceOf(options)).every((value) => value === undefined);
+    if (isDefault && count === 0 && /^[^/]+$/.test(prefix))
+      session.note("To read another backup, name it with --from.");
+    if (isDefault && prefix === "" && session.terminal.interactive) session.note(`${backupsOrKeys}.`);
     return exit.done;
   });
 }

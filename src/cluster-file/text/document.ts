@@ -98,6 +98,7 @@ function yamlProblem(error: YAMLError, lines: LineCounter, text: string, file: s
 /** For mistakes that the parser's message does not name. */
 function adviceFor(line: string): string | undefined {
   if (line.startsWith("```")) return "remove the lines with ```, which belong to Markdown";
+  if (/\bat:\s+[*@]/.test(line)) return 'put quotes around the cron expression: at: "*/5 * * * *"';
   return /\{[^}]*\$\{/.test(line) ? 'inside braces put quotes around it: "${NAME}"' : oddSpaceAdvice(line);
 }
 

@@ -32,7 +32,7 @@ function chooseLabelled(catalogue: Catalogue, label: string): Backup {
   );
   if (found[0] !== undefined) return found[0];
   const [doubt] = [...unreachable, ...(backups.length === 0 ? refused : [])];
-  if (doubt !== undefined) throw errorOf(doubt);
+  if (doubt !== undefined) throw errorOf({ ...doubt, message: `${label} cannot be looked up: ${doubt.message}` });
   const pinned = [...new Set([...backups, ...(catalogue.others?.backups.filter(fits) ?? [])])].flatMap((one) =>
     one.pin === undefined ? [] : `${one.pin.label ?? "a pin without a trusted label"}: ${summaryOf(one)}`,
   );

@@ -20,14 +20,25 @@ export interface Arrived {
   readonly hasPin: boolean;
 }
 
+export interface CopyChoices extends Transfer {
+  /** Read a copy that the target has already, although no damage of it is known. */
+  readonly rechecks?: boolean;
+}
+
 /** @param source a sound one of the backup's copies @throws like `copyPart` */
-export async function copyBackup(backup: Backup, source: Copy, to: Vault, transfer: Transfer): Promise<Arrived> {
+export async function copyBackup(
+  backup: Backup,
+  source: Copy,
+  to: Vault,
+  { rechecks = false, ...transfer }: CopyChoices,
+): Promise<Arrived> {
   const way = { ...transfer, from: source.vault, to };
   const there = backup.copies.find(({ vault }) => vault === to);
   const [lastProof] = source.proof === undefined ? [] : proofNumbers(source.objects);
   const hasProof = lastProof !== undefined && proofNumbers(there?.objects ?? []).length === 0;
   // A result holds for this copy only if it has the same bytes.
-  const bytes = there === undefined || there.damage !== undefined || hasProof ? await copyParts(way, backup) : 0;
+  const needsParts = hasProof || rechecks || there === undefined || there.damage !== undefined;
+  const bytes = needsParts ? await copyParts(way, backup) : 0;
   if (hasProof) await copyDocument(way, proofOf(backup.name, lastProof));
   const hasPin = await copyPin(way, backup, there);
   if (there === undefined) await copyDocument(way, manifestOf(backup.name));

@@ -1,7 +1,7 @@
 /** Compares the catalogue with the schedule. Pure; the result is plain JSON. */
 import type { BackupSpec } from "../../cluster-file/backup-spec.js";
 import { goDuration } from "../../cluster-file/quantities.js";
-import { isAfterBreak, isUsable, type Backup, type Catalogue } from "./backup.js";
+import { isAfterBreak, isUsable, type Backup, type Catalogue, type Refused } from "./backup.js";
 import type { VaultProblem } from "./failure.js";
 import { rivalProblems, rivalsIn } from "./histories.js";
 import { rowsOf, type BackupRow } from "./rows.js";
@@ -90,9 +90,16 @@ export function stateOf(catalogue: Catalogue, settings: BackupSpec, now: number)
   };
 }
 
-/** A location that has lost backups may not be mounted. A copy would hide that, and fill the wrong disk. */
-function locationsWithout({ name, copies }: Backup, { unreachable, refused }: Catalogue, { to }: BackupSpec): string[] {
-  const troubled = [...unreachable, ...refused.filter((one) => one.name === name || one.code === "E_BACKUP_MISSING")];
+/** A location that has lost all its backups may not be mounted. A copy would hide that, and fill the wrong disk. */
+function locationsWithout(
+  { name, copies }: Backup,
+  { backups, unreachable, refused }: Catalogue,
+  { to }: BackupSpec,
+): string[] {
+  const isEmptied = ({ code, vault: url }: VaultProblem): boolean =>
+    code === "E_BACKUP_MISSING" && !backups.some((backup) => backup.copies.some(({ vault }) => vault.url === url));
+  const isUnreadable = (one: Refused): boolean => one.name === name && one.code !== "E_BACKUP_MISSING";
+  const troubled = [...unreachable, ...refused.filter((one) => isEmptied(one) || isUnreadable(one))];
   const others = [...copies.map(({ vault }) => vault.url), ...troubled.map(({ vault }) => vault)];
   return to.map(({ url }) => url).filter((url) => !others.includes(url));
 }

@@ -85,9 +85,9 @@ async function takeAndTidy(connection: Connection, world: Needs, options: RoundO
     removedAhead.push(...((await retention?.pruneAhead({ ...store, vaults }, options.fill === true)) ?? []));
   }
   const taken = await takeBackup(connection, world, { ...options, makeRoom });
-  const { verified, failed, setBack } = taken;
+  const { verified, failed } = taken;
   const everywhere = options.fill === true ? store.vaults.map(({ url }) => url) : [];
-  const filled = await fill(store, [...failed, ...setBack], everywhere, options);
+  const filled = await fill(store, failed, everywhere, options);
   const broken = isAfterBreak(taken.backup) ? breakProblems(taken.backup) : [];
   const after = broken.length === 0 ? await retention?.pruneBackups(world) : undefined;
   const pruned = after && { ...after, decisions: [...after.decisions, ...removedAhead] };

@@ -6,11 +6,12 @@ import { measureChains } from "../../data/archive/remove-chain.js";
 import { soundCopies, type Backup, type Catalogue } from "../../data/backup/backup.js";
 import { readCatalogue } from "../../data/backup/catalogue.js";
 import { chooseBackup } from "../../data/backup/choose.js";
-import { copyBackup, type Arrived } from "../../data/backup/copy-backup.js";
+import { copyBackup, type Arrived, type CopyChoices } from "../../data/backup/copy-backup.js";
 import { asFailure, stopIfAborted, type VaultProblem } from "../../data/backup/failure.js";
 import type { Transfer } from "../../data/backup/fetch.js";
 import { noteChanged } from "../../data/backup/notes.js";
 import { ownAndEarlier } from "../../data/backup/owner.js";
+import { recordProof } from "../../data/backup/record-proof.js";
 import { retainedIn, underRetention } from "../../data/backup/restore-points.js";
 import type { Store } from "../../data/backup/store.js";
 
@@ -26,6 +27,8 @@ export interface Copied {
   readonly copied: readonly CopiedBackup[];
   /** The backups that were asked for, and that a location had whole already. */
   readonly present: readonly Pick<CopiedBackup, "name" | "vault">[];
+  /** Those that could not be copied or compared. `problems` says why. */
+  readonly missing: readonly Pick<CopiedBackup, "name" | "vault">[];
   /** Damaged and refused sources, and locations that have failed. */
   readonly problems: readonly VaultProblem[];
 }
@@ -48,7 +51,7 @@ export async function copyInto(
   const refused = own.refused.flatMap(({ name, vault, code, message }) =>
     name === (named?.name ?? name) ? [{ vault, code, message }] : [],
   );
-  const run = new CopyRun(store, catalogue, transfer, refused);
+  const run = new CopyRun(store, catalogue, { ...transfer, rechecks: named !== undefined }, refused);
   for (const to of targets) {
     const isListed = store.settings.to.some(({ url }) => url === to.url);
     const retained = new Set(isListed ? retainedIn(to, own, store.settings) : own.backups);
@@ -79,17 +82,18 @@ const nothing: Arrived = { hasData: false, bytes: 0, hasProof: false, hasPin: fa
 
 class CopyRun {
   readonly #store: Store;
-  readonly #transfer: Transfer;
+  readonly #choices: CopyChoices;
   readonly #copied: CopiedBackup[] = [];
   readonly #present: Copied["present"][number][] = [];
+  readonly #missing: Copied["missing"][number][] = [];
   readonly #problems: VaultProblem[];
   /** The URLs of locations that are not written to again, since each attempt may take the whole timeout. */
   readonly #away: Set<string>;
   #archived: Promise<Set<string>> | undefined;
 
-  constructor(store: Store, { unreachable }: Catalogue, transfer: Transfer, known: readonly VaultProblem[]) {
+  constructor(store: Store, { unreachable }: Catalogue, choices: CopyChoices, known: readonly VaultProblem[]) {
     this.#store = store;
-    this.#transfer = transfer;
+    this.#choices = choices;
     this.#problems = [...unreachable, ...known];
     this.#away = new Set(unreachable.map(({ vault }) => vault));
   }
@@ -97,13 +101,15 @@ class CopyRun {
   /** @param backups the newest first, since they matter most */
   async fill(to: Vault, backups: readonly Backup[]): Promise<void> {
     for (const backup of backups) {
-      stopIfAborted(this.#transfer.signal);
-      if (this.#away.has(to.url)) return;
-      const arrived = await this.#copyData(backup, to);
-      if (arrived === undefined) continue;
+      stopIfAborted(this.#choices.signal);
+      const place = { name: backup.name, vault: to.url };
+      const arrived = this.#away.has(to.url) ? undefined : await this.#copyData(backup, to);
+      if (arrived === undefined) {
+        this.#missing.push(place);
+        continue;
+      }
       const { segments, bytes, failures } = await this.#copyArchive(backup, to);
       for (const failure of failures) this.#report(failure, to);
-      const place = { name: backup.name, vault: to.url };
       if (arrived.hasData || arrived.hasProof || arrived.hasPin || segments > 0)
         this.#copied.push({ ...place, ...arrived, segments, bytes: arrived.bytes + bytes });
       else if (failures.length === 0) this.#present.push(place);
@@ -113,7 +119,7 @@ class CopyRun {
   async end(): Promise<Copied> {
     if (this.#copied.length > 0) await noteChanged(this.#store);
     const problems = new Map(this.#problems.map((one) => [`${one.vault} ${one.message}`, one]));
-    return { copied: this.#copied, present: this.#present, problems: [...problems.values()] };
+    return { copied: this.#copied, present: this.#present, missing: this.#missing, problems: [...problems.values()] };
   }
 
   /** @returns undefined when the location does not have the backup afterwards */
@@ -122,34 +128,41 @@ class CopyRun {
     const sources = sound.filter(({ vault }) => vault !== to);
     if (sources.length === 0 && sound.length > 0) return nothing;
     if (sound.length === 0)
-      for (const { vault, damage } of backup.copies) this.#damaged(vault, `${backup.name} was not copied: ${damage}`);
+      for (const { vault, damage } of backup.copies) this.#damaged(vault, `${backup.name}: ${damage}`);
     for (const source of sources) {
-      const arrived = await copyBackup(backup, source, to, this.#transfer).catch(asFailure);
+      const arrived = await copyBackup(backup, source, to, this.#choices).catch(asFailure);
       if (!(arrived instanceof QuorateError)) {
         if (backup.copies.some(({ vault, proof }) => vault === to && proof?.failure !== undefined))
           this.#damaged(
             to,
-            `${backup.name} has the right bytes, and counts as damaged until a test restore passes there`,
+            `${backup.name} has the right bytes, and counts as damaged until \`backup verify\` tests it again`,
           );
         return arrived;
       }
       this.#report(arrived, to);
       if (arrived.details.where !== source.vault.url) break;
+      if (arrived.code === "E_BACKUP_DAMAGED") await this.#recordDamage(backup, source.vault, arrived.message);
     }
     return undefined;
+  }
+
+  /** Otherwise the copy would still count as restore-tested. With only the public key, the report has to do. */
+  async #recordDamage(backup: Backup, vault: Vault, failure: string): Promise<void> {
+    const verdict = { at: new Date().toISOString(), failure, fetchMs: 0, rtoMs: 0 };
+    if (backup.signed) await recordProof(this.#store, backup, vault, verdict).catch(asFailure);
   }
 
   async #copyArchive(backup: Backup, to: Vault): Promise<ChainCopied> {
     this.#archived ??= this.#listArchives();
     if (!(await this.#archived).has(backup.name)) return { segments: 0, bytes: 0, failures: [] };
-    return copyChain(this.#store, backup, to, this.#transfer);
+    return copyChain(this.#store, backup, to, this.#choices);
   }
 
   /** One listing of each location saves one for each backup without an archive. */
   async #listArchives(): Promise<Set<string>> {
     const names = new Set<string>();
     for (const vault of this.#store.vaults.filter(({ url }) => !this.#away.has(url))) {
-      const chains = await measureChains(vault, this.#transfer.signal).catch(asFailure);
+      const chains = await measureChains(vault, this.#choices.signal).catch(asFailure);
       if (chains instanceof QuorateError) this.#report(chains, vault);
       else for (const name of chains.keys()) names.add(name);
     }

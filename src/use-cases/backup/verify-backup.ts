@@ -5,12 +5,11 @@ import { fetchControlPlane } from "../../data/backup/control-plane-part.js";
 import { problemIn, stopIfAborted, type VaultProblem } from "../../data/backup/failure.js";
 import { fetchSnapshot, readContext, type Transfer } from "../../data/backup/fetch.js";
 import type { Proof } from "../../data/backup/manifest.js";
-import { folderOf, partsOf, proofNumbers, proofOf } from "../../data/backup/names.js";
-import { signingFor } from "../../data/backup/owner.js";
+import { folderOf, partsOf } from "../../data/backup/names.js";
 import { checkPart } from "../../data/backup/parts.js";
 import { compareWithManifest } from "../../data/backup/proof.js";
+import { recordProof } from "../../data/backup/record-proof.js";
 import { demandScratchRoom, scratchWalBytes } from "../../data/backup/scratch-room.js";
-import { writeSigned } from "../../data/backup/signed.js";
 import { compareV2Keys, fetchV2Keys } from "../../data/backup/v2-part.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { V2Key } from "../../adapters/etcd/cluster.js";
@@ -33,7 +32,7 @@ export interface Verified {
 export async function verifyBackup(world: BackupWorld, backup: Backup, transfer: Transfer = {}): Promise<Verified> {
   const { clock } = world;
   const { name, manifest } = backup;
-  const store = signingFor(await world.backups(), manifest);
+  const store = await world.backups();
   const proven: Verified["proven"][number][] = [];
   const problems: VaultProblem[] = [];
   let servedBy = manifest.version;
@@ -73,10 +72,6 @@ export async function verifyBackup(world: BackupWorld, backup: Backup, transfer:
       ...(manifest.source.unhashed && { unhashed: true }),
     };
   }
-  async function record({ vault }: Copy, proof: Proof): Promise<void> {
-    const [last = 0] = proofNumbers(await vault.list(folderOf(name)));
-    await writeSigned(store, vault, proofOf(name, last + 1), proof);
-  }
   for (const copy of backup.copies) {
     stopIfAborted(transfer.signal);
     const result = await inWorkFolder((folder) => measure(copy, join(folder, "snapshot.db"))).catch((error: Error) => {
@@ -91,7 +86,7 @@ export async function verifyBackup(world: BackupWorld, backup: Backup, transfer:
     const proof = { at: new Date(clock.now()).toISOString(), ...result };
     if (proof.failure === undefined) proven.push({ vault: copy.vault.url, ...proof });
     if (!backup.signed) continue;
-    await record(copy, proof).catch((error: unknown) => {
+    await recordProof(store, backup, copy.vault, proof).catch((error: unknown) => {
       const problem = problemIn(copy.vault, error);
       problems.push({ ...problem, message: `the result of the proof was not recorded: ${problem.message}` });
     });

@@ -82,8 +82,10 @@ function Location({ lane: { location, backups, marks, spans }, axis }: { lane: L
   return (
     <div class="reach">
       <p>
-        <code>{location}</code> <span class="dim">{summary}</span>{" "}
-        {backups !== undefined && spans === undefined && <span class="dim">{t("Its archive could not be read.")}</span>}
+        <code>{location}</code> <span class={backups === undefined ? "bad" : "dim"}>{summary}</span>{" "}
+        {backups !== undefined && spans === undefined && (
+          <span class="warn">{t("Its archive could not be read.")}</span>
+        )}
       </p>
       <ul class="reach-notes">
         {marks.map(
