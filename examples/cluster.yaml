@@ -184,8 +184,15 @@ members:
 
 # Without this, `quorate backup` writes to the state directory, unencrypted, and keeps everything.
 #backup:
-  #to: [/srv/backups, "ssh://backup@vault.example/etcd", "s3://backups/etcd"]
+  #to:
+    #- /srv/backups
+    #- ssh://backup@vault.example/etcd
+    #- keep: { daily: 30, monthly: 12 }
+      #url: s3://backups/etcd
   #every: 1h
+  # Or at fixed times, in place of `every`: a time of day, or a cron expression.
+  #at: "0 2 * * *"
+  #zone: UTC
   #verify: true
   #verify-every: 1d
   # `quorate serve` tries whether a restore would work; no member stops.
@@ -198,6 +205,7 @@ members:
     #daily: 7
     #weekly: 4
     #monthly: 12
+    #yearly: 3
   #compress: gzip
   #encrypt:
     #passphrase-file: /run/secrets/backup

@@ -61,6 +61,8 @@ export { backupRound, type Round } from "./use-cases/backup/backup-round.js";
 export { takeBackup, type Taken, type TakeOptions } from "./use-cases/backup/take-backup.js";
 export { verifyBackup, type Verified } from "./use-cases/backup/verify-backup.js";
 export { pruneBackups, type Pruned } from "./use-cases/backup/prune-backups.js";
+export { changePin } from "./use-cases/backup/pin-backup.js";
+export { copyInto } from "./use-cases/backup/copy-backups.js";
 export { backupState } from "./use-cases/backup/backup-state.js";
 export { readCatalogue } from "./data/backup/catalogue.js";
 export { chooseBackup } from "./data/backup/choose.js";

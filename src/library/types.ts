@@ -18,7 +18,7 @@ export type { BackupOptions } from "./backups/backup.js";
 export type { Backups } from "./backups/backups.js";
 export type { ControlPlaneFiles, ControlPlaneFilesOptions } from "./backups/control-plane-files.js";
 export type { CopyBackupsOptions } from "./backups/copy.js";
-export type { Copied, CopiedBackup } from "../use-cases/backup/copy-backups.js";
+export type { Copied, CopiedBackup } from "../data/backup/copied.js";
 export type { PinOptions, UnpinOptions } from "./backups/pin.js";
 export type { Pinned } from "../use-cases/backup/pin-backup.js";
 export type { PruneOptions } from "./backups/prune.js";

@@ -4,7 +4,7 @@ import { timeInZone } from "../cluster-file/time-zone.js";
 import type { Pin } from "../data/backup/backup.js";
 import type { BackupRow } from "../data/backup/rows.js";
 import type { BackupState } from "../data/backup/state.js";
-import type { CopiedBackup } from "../use-cases/backup/copy-backups.js";
+import type { CopiedBackup } from "../data/backup/copied.js";
 import { shortSpan, signedLines } from "./backup-text.js";
 import type { TextLayout } from "./error-text.js";
 import { count } from "./plan-text.js";

@@ -1,7 +1,9 @@
 /** Opens the backup locations that belong to a target. */
+import type { Bucket } from "../adapters/vault/vault.js";
 import { chosenRelease } from "../cluster-file/connection-backup.js";
 import { specBehind, type Connection } from "../cluster-file/connection.js";
 import type { Spec } from "../cluster-file/spec.js";
+import type { S3VaultSpec } from "../cluster-file/vault-url.js";
 import { followingStore } from "../data/backup/following-store.js";
 import type { Connected, Store, StoreOptions } from "../data/backup/store.js";
 import { clusterIdOf, predecessorsOf } from "./cluster-id.js";
@@ -67,3 +69,14 @@ export function backupsForRepair(
   }
   return { ...shared, backups: () => (chosen ??= choose()) };
 }
+
+/** Opens the target of a copy. See `withVault`. */
+export const openBeside = async (
+  store: Store,
+  url: string,
+  cwd: string,
+): Promise<{ store: Store; targets: Store["vaults"] }> =>
+  (await import("../data/backup/open-store.js")).withVault(store, url, cwd);
+
+export const openSnapshotBucket = async (spec: S3VaultSpec): Promise<Bucket> =>
+  (await import("../data/backup/open-store.js")).bucketOf(spec);

@@ -8,8 +8,8 @@ import { problemsOf, read, warningsOf } from "./reading.js";
 const example = readFileSync(new URL("../../examples/cluster.yaml", import.meta.url), "utf8");
 /** The example with every commented field set, except those that replace another field. */
 const everything = example
-  .replace(/^ *#(wal-dir:|peer-ca:|recipients:|unit: .*etcd-host0).*\n/gm, "")
-  .replace(/^( *)#(?=[A-Za-z])/gm, "$1");
+  .replace(/^ *#(at:|wal-dir:|peer-ca:|recipients:|unit: .*etcd-host0).*\n/gm, "")
+  .replace(/^( *)#(?=[A-Za-z]|- )/gm, "$1");
 
 test("the example equals the short form with the tutorial's three hosts", () => {
   const short = read(

@@ -1,7 +1,7 @@
 import type { S3VaultSpec, VaultSpec } from "../../cluster-file/vault-url.js";
 import { folderVault } from "./folder-vault.js";
 import { guarded } from "./guarded-vault.js";
-import type { Vault } from "./vault.js";
+import type { Bucket, Vault } from "./vault.js";
 
 /** The code for SSH and the AWS SDK are loaded only for vaults of their kind. */
 export async function openVault(spec: VaultSpec, timeoutMs: number): Promise<Vault> {
@@ -10,9 +10,5 @@ export async function openVault(spec: VaultSpec, timeoutMs: number): Promise<Vau
   return guarded(folderVault(spec.path), timeoutMs);
 }
 
-/** A bucket with the objects of other tools. Any key is a name, and `list` takes any prefix. */
-export const openBucket = async (
-  spec: S3VaultSpec,
-  timeoutMs: number,
-): Promise<Pick<Vault, "read" | "list" | "close">> =>
+export const openBucket = async (spec: S3VaultSpec, timeoutMs: number): Promise<Bucket> =>
   guarded((await import("./s3-vault.js")).s3Vault(spec), timeoutMs, () => true);

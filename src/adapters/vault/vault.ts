@@ -57,3 +57,6 @@ export interface VaultAdapter extends Required<Omit<Vault, "list" | "removeAll" 
 }
 
 export const isObjectName = (name: string): boolean => /^\w[\w.-]*(\/\w[\w.-]*)*$/.test(name);
+
+/** A bucket with the objects of other tools. Any key is a name, and `list` takes any prefix. */
+export type Bucket = Pick<Vault, "read" | "list" | "close">;

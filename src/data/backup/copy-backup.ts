@@ -2,23 +2,13 @@
 import type { Vault } from "../../adapters/vault/vault.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { Backup, Copy } from "./backup.js";
+import type { Arrived } from "./copied.js";
 import { copyDocument, copyPart, type Way } from "./copy-objects.js";
 import { asFailure } from "./failure.js";
 import type { Transfer } from "./fetch.js";
 import { folderOf, manifestOf, partsOf, proofNumbers, proofOf } from "./names.js";
 import { checkPart } from "./parts.js";
 import { lastPinRecord } from "./pins.js";
-
-/** What has arrived. */
-export interface Arrived {
-  /** The backup was missing there, or had damaged parts. */
-  readonly hasData: boolean;
-  readonly bytes: number;
-  /** The result of a test restore. */
-  readonly hasProof: boolean;
-  /** A pin, or its end. */
-  readonly hasPin: boolean;
-}
 
 export interface CopyChoices extends Transfer {
   /** Read a copy that the target has already, although no damage of it is known. */

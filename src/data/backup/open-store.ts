@@ -1,16 +1,17 @@
 import { access, constants } from "node:fs/promises";
 import { join, resolve } from "node:path";
+import type { Bucket } from "../../adapters/vault/vault.js";
 import { backupDefaults, backupOf, type BackupSpec } from "../../cluster-file/backup-spec.js";
 import { backupOfConnection } from "../../cluster-file/connection-backup.js";
 import type { Connection } from "../../cluster-file/connection.js";
 import { defaultName } from "../../cluster-file/connection-to.js";
 import type { Spec } from "../../cluster-file/spec.js";
-import { parseVault, vaultForms, type VaultSpec } from "../../cluster-file/vault-url.js";
+import { parseVault, vaultForms, type S3VaultSpec, type VaultSpec } from "../../cluster-file/vault-url.js";
 import type { Workload } from "../../cluster-file/workload.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { clusterFolder, clustersFolder, userStateFolder } from "../../base/files/user-state-folder.js";
 import { makeFolder } from "../../adapters/pki/files.js";
-import { openVault } from "../../adapters/vault/open-vault.js";
+import { openBucket, openVault } from "../../adapters/vault/open-vault.js";
 import { ageKeys } from "./age-keys.js";
 import { nameWithId } from "./owner.js";
 import { signingKeys, type KeyPlaces } from "./signing-key.js";
@@ -104,6 +105,8 @@ export async function withVault(
   const { vaults, close } = await openVaults({ ...store.settings, to: [spec] });
   return { store: { ...store, vaults: [...store.vaults, ...vaults], close }, targets: vaults };
 }
+
+export const bucketOf = (spec: S3VaultSpec): Promise<Bucket> => openBucket(spec, backupDefaults.timeoutMs);
 
 async function openVaults(settings: BackupSpec): Promise<Pick<Store, "vaults" | "settings" | "close">> {
   const vaults = await Promise.all(settings.to.map((vault) => openVault(vault, settings.timeoutMs)));

@@ -1,6 +1,7 @@
 import { QuorateError } from "../../base/errors/errors.js";
-import { withVault } from "../../data/backup/open-store.js";
-import { copyInto, type Copied } from "../../use-cases/backup/copy-backups.js";
+import type { Copied } from "../../data/backup/copied.js";
+import { copyInto } from "../../use-cases/backup/copy-backups.js";
+import { openBeside } from "../../world/open-backups.js";
 import type { Context } from "../context.js";
 import { inTransfer, type JobOptions } from "../job.js";
 export interface CopyBackupsOptions extends JobOptions {
@@ -15,7 +16,7 @@ export const copyBackups = (context: Context, options: CopyBackupsOptions = {}):
   context.inVaults(async (world) => {
     const own = await world.backups();
     const { store, targets } =
-      options.to === undefined ? { store: own, targets: own.vaults } : await withVault(own, options.to, context.cwd);
+      options.to === undefined ? { store: own, targets: own.vaults } : await openBeside(own, options.to, context.cwd);
     if (store.vaults.length < 2)
       throw new QuorateError("E_USAGE", "a copy needs a second backup location", {
         found: `only ${store.vaults[0]?.url}`,

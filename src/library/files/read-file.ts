@@ -3,7 +3,8 @@ import type { KeySet } from "../../data/keys/key-set.js";
 import { storedKeys } from "../../data/keys/stored-keys.js";
 import { usageOfDatabase } from "../../data/keys/usage/measure.js";
 import type { Usage, UsageChoice } from "../../data/keys/usage/usage.js";
-import { withSnapshotFile, type Reader, type ReadingChoice } from "./snapshot-file.js";
+import type { Reader } from "./reader.js";
+import { withSnapshotFile, type ReadingChoice } from "./snapshot-file.js";
 
 export const duOfFile = (reader: Reader, path: string, options: ReadingChoice & UsageChoice): Promise<Usage> =>
   withSnapshotFile(reader, path, options, (database) => usageOfDatabase(database, options));

@@ -4,9 +4,9 @@ import type { Mend } from "../../data/backup/unpack/choose-database.js";
 import { inputAt } from "../../data/backup/unpack/input.js";
 import { readInPlace } from "../../data/backup/unpack/read-in-place.js";
 import type { OpenDatabase } from "../../data/keys/open-database.js";
-import type { ClusterOptions } from "../context.js";
 import { inFileWork, type JobOptions } from "../job.js";
 import type { SourceChoice } from "../restore/source.js";
+import { inputAccessOf, type Reader } from "./reader.js";
 
 export interface ReadingChoice extends SourceChoice, Pick<JobOptions, "onEvent"> {
   /** Read the running cluster, at `revision` or as it is now. */
@@ -16,12 +16,6 @@ export interface ReadingChoice extends SourceChoice, Pick<JobOptions, "onEvent">
    * The event "snapshot-notes" reports both.
    */
   readonly quick?: boolean | undefined;
-}
-
-/** Where a relative path starts, and the keys for an encrypted file. A `Context` is one. */
-export interface Reader {
-  readonly cwd: string;
-  readonly options: Pick<ClusterOptions, "vaults">;
 }
 
 /** About half a second of SHA-256 on a processor that has no instructions for it. */
@@ -42,7 +36,7 @@ const mend: Mend = async (...files) => (await import("../../data/salvage/mend-fi
 
 /** @param path absolute, or relative to `cwd` @throws QuorateError E_SNAPSHOT_FILE; the errors of `work` */
 export async function withSnapshotFile<T>(
-  { cwd, options: { vaults: keys } }: Reader,
+  reader: Reader,
   path: string,
   options: ReadingChoice,
   work: (database: OpenDatabase) => Promise<T>,
@@ -52,9 +46,13 @@ export async function withSnapshotFile<T>(
   const accepts = skipHashCheck ? "any" : quick ? "copy" : "digest";
   const hashedBytes = { any: 0, copy: quickBytes, digest: undefined }[accepts];
   return inFileWork(options, (progress) =>
-    readInPlace(inputAt(cwd, path), { accepts, hashedBytes, progress, mend, keys }, (database, notes) => {
-      onEvent?.({ type: "snapshot-notes", notes });
-      return work(database);
-    }),
+    readInPlace(
+      inputAt(reader.cwd, path),
+      { accepts, hashedBytes, progress, mend, ...inputAccessOf(reader) },
+      (database, notes) => {
+        onEvent?.({ type: "snapshot-notes", notes });
+        return work(database);
+      },
+    ),
   );
 }

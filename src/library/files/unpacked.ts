@@ -4,19 +4,20 @@ import { inputAt } from "../../data/backup/unpack/input.js";
 import { withoutHostAdvice } from "../../data/backup/unpack/log-beyond.js";
 import { unpackSnapshot, type UnpackedSnapshot } from "../../data/backup/unpack/unpack-snapshot.js";
 import { inFileWork } from "../job.js";
-import type { Reader, ReadingChoice } from "./snapshot-file.js";
+import { inputAccessOf, type Reader } from "./reader.js";
+import type { ReadingChoice } from "./snapshot-file.js";
 
 /** Call `work` with a file that etcd's tools accept. @throws QuorateError E_SNAPSHOT_FILE; the errors of `work` */
 export const withUnpacked = <T>(
-  { cwd, options: { vaults: keys } }: Reader,
+  reader: Reader,
   path: string,
   { skipHashCheck, onEvent }: Pick<ReadingChoice, "skipHashCheck" | "onEvent">,
   work: (snapshot: UnpackedSnapshot) => Promise<T>,
 ): Promise<T> =>
   inWorkFolder(async (folder) => {
-    const input = inputAt(cwd, path);
+    const input = inputAt(reader.cwd, path);
     const snapshot = await inFileWork({ onEvent }, (progress) =>
-      unpackSnapshot(input, folder, { skipHashCheck, progress, keys }, "E_SNAPSHOT_FILE"),
+      unpackSnapshot(input, folder, { skipHashCheck, progress, ...inputAccessOf(reader) }, "E_SNAPSHOT_FILE"),
     );
     onEvent?.({ type: "snapshot-notes", notes: withoutHostAdvice(snapshot.notes) });
     return work(snapshot).catch((error: unknown) => {

@@ -9,7 +9,7 @@ import {
   type RestoreSource,
 } from "../../use-cases/restore/restore-source.js";
 import type { BackupWorld } from "../../world/world.js";
-import type { Reader } from "../files/snapshot-file.js";
+import { inputAccessOf, type Reader } from "../files/reader.js";
 import type { JobOptions } from "../job.js";
 
 /** A backup, or with `revision` or `time` a moment in its archive. */
@@ -38,7 +38,7 @@ export function sourceOf(world: BackupWorld, reader: Reader, options: SourceChoi
     const path = inputAt(reader.cwd, snapshot);
     return snapshotSource(
       path,
-      { skipHashCheck, keys: reader.options.vaults },
+      { skipHashCheck, ...inputAccessOf(reader) },
       (notes) => void onEvent?.({ type: "snapshot-notes", notes }),
     );
   }

@@ -6,7 +6,8 @@ import { measureChains } from "../../data/archive/remove-chain.js";
 import { soundCopies, type Backup, type Catalogue } from "../../data/backup/backup.js";
 import { readCatalogue } from "../../data/backup/catalogue.js";
 import { chooseBackup } from "../../data/backup/choose.js";
-import { copyBackup, type Arrived, type CopyChoices } from "../../data/backup/copy-backup.js";
+import type { Arrived, Copied, CopiedBackup } from "../../data/backup/copied.js";
+import { copyBackup, type CopyChoices } from "../../data/backup/copy-backup.js";
 import { asFailure, stopIfAborted, type VaultProblem } from "../../data/backup/failure.js";
 import type { Transfer } from "../../data/backup/fetch.js";
 import { noteChanged } from "../../data/backup/notes.js";
@@ -14,24 +15,6 @@ import { ownAndEarlier } from "../../data/backup/owner.js";
 import { recordProof } from "../../data/backup/record-proof.js";
 import { retainedIn, underRetention } from "../../data/backup/restore-points.js";
 import type { Store } from "../../data/backup/store.js";
-
-/** What one location has got of one backup. */
-export interface CopiedBackup extends Arrived {
-  readonly name: string;
-  readonly vault: string;
-  /** Segments of its archive. `bytes` includes them. */
-  readonly segments: number;
-}
-
-export interface Copied {
-  readonly copied: readonly CopiedBackup[];
-  /** The backups that were asked for, and that a location had whole already. */
-  readonly present: readonly Pick<CopiedBackup, "name" | "vault">[];
-  /** Those that could not be copied or compared. `problems` says why. */
-  readonly missing: readonly Pick<CopiedBackup, "name" | "vault">[];
-  /** Damaged and refused sources, and locations that have failed. */
-  readonly problems: readonly VaultProblem[];
-}
 
 /**
  * @param targets vaults of the store. One of `backup.to` gets only what its `keep` retains, unless a backup is named

@@ -53,17 +53,12 @@ export interface FetchedSnapshot {
  */
 export const snapshotSource = (
   file: string,
-  options: Pick<UnpackOptions, "skipHashCheck" | "keys"> = {},
+  options: Pick<UnpackOptions, "skipHashCheck" | "keys" | "openBucket"> = {},
   listen?: (notes: readonly string[]) => void,
 ): RestoreSource => ({
   asked: file,
   async fetch(folder, transfer) {
-    const { skipHashCheck, keys } = options;
-    const { notes, ...snapshot } = await unpackSnapshot(file, folder, {
-      skipHashCheck,
-      keys,
-      progress: transfer?.progress,
-    });
+    const { notes, ...snapshot } = await unpackSnapshot(file, folder, { ...options, progress: transfer?.progress });
     listen?.(notes);
     return { ...snapshot, isTemporary: isUnpacked(snapshot.file, file, folder), others: [] };
   },

@@ -1,13 +1,10 @@
 /** Fetches another tool's snapshot from S3 into the work folder. */
-import { openBucket } from "../../../adapters/vault/open-vault.js";
 import { invariant, QuorateError } from "../../../base/errors/errors.js";
-import { backupDefaults } from "../../../cluster-file/backup-spec.js";
 import { parseVault } from "../../../cluster-file/vault-url.js";
 import { tapped } from "../blocks.js";
-import type { Transfer } from "../fetch.js";
 import type { Extraction } from "./extract.js";
 import { listed, Unusable, type FoundFile } from "./found-file.js";
-import { nameOfInput } from "./input.js";
+import { nameOfInput, type InputAccess } from "./input.js";
 import { laterChangesNotes } from "./later-changes.js";
 
 const form = "name it as s3://BUCKET/KEY, with the settings of a backup location after a ?";
@@ -16,9 +13,11 @@ const form = "name it as s3://BUCKET/KEY, with the settings of a backup location
 export async function download(
   url: string,
   extraction: Extraction,
-  progress: Transfer["progress"],
+  { openBucket, progress }: InputAccess,
 ): Promise<{ file: FoundFile; notes: string[] }> {
   if (!url.startsWith("s3://")) throw new Unusable("is a URL, and only s3:// is read", "download the file first");
+  if (openBucket === undefined)
+    throw new Unusable("is a URL, which this call does not read", "download the file first");
   const [, root = "", key, settings = ""] = /^(s3:\/\/[^/?]+)\/([^?]+)(\?.*)?$/s.exec(url) ?? [];
   if (key === undefined) throw new Unusable("names no object", form);
   const spec = parseVault(root + settings, String);
@@ -26,7 +25,7 @@ export async function download(
   if (typeof spec === "string")
     throw new QuorateError("E_USAGE", `this is no URL of a snapshot: ${spec}`, { next: form });
   invariant(spec.kind === "s3", "it begins with s3://");
-  const bucket = await openBucket(spec, backupDefaults.timeoutMs);
+  const bucket = await openBucket(spec);
   try {
     const similar = await bucket.list(key);
     const object = similar.find((one) => one.name === key);

@@ -1,13 +1,11 @@
 /** Finds the database or the member's data in a file, a folder or an archive. */
 import { readdir, stat } from "node:fs/promises";
 import { basename, dirname } from "node:path";
-import type { Transfer } from "../fetch.js";
-import type { StoreOptions } from "../store.js";
 import { filesOfFolder, memberDataIn, type MemberData } from "./data-folder.js";
 import type { Extraction } from "./extract.js";
 import { describeOther, formOf, isEncrypted } from "./form.js";
 import { listed, readHead, Unusable, type FoundFile } from "./found-file.js";
-import { isUrl } from "./input.js";
+import { isUrl, type InputAccess } from "./input.js";
 import { laterChangesNotes } from "./later-changes.js";
 
 export interface Content {
@@ -16,16 +14,10 @@ export interface Content {
   readonly notes: readonly string[];
 }
 
-export interface InputAccess {
-  /** For a file that is encrypted with age. */
-  readonly keys?: Pick<StoreOptions, "identities" | "passphraseFile" | "passphrase"> | undefined;
-  readonly progress?: Transfer["progress"];
-}
-
 /** @throws Unusable; QuorateError E_VAULT, E_BACKUP_KEY; errors of the file system */
 export async function findContent(input: string, extraction: Extraction, access: InputAccess = {}): Promise<Content> {
   if (isUrl(input)) {
-    const { file, notes } = await (await import("./download.js")).download(input, extraction, access.progress);
+    const { file, notes } = await (await import("./download.js")).download(input, extraction, access);
     return findInFile(file, notes, extraction, access);
   }
   const found = await stat(input);

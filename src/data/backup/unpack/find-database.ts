@@ -7,9 +7,9 @@ import { chooseDatabase, describeDamage, type ChosenDatabase, type Mend } from "
 import type { MemberData } from "./data-folder.js";
 import { checkDatabase, type CheckedDatabase } from "./database-file.js";
 import { Extraction, unpackLimits, type UnpackLimits } from "./extract.js";
-import { findContent, type InputAccess } from "./find-content.js";
+import { findContent } from "./find-content.js";
 import { Unusable, type FoundFile } from "./found-file.js";
-import { nameOfInput } from "./input.js";
+import { nameOfInput, type InputAccess } from "./input.js";
 
 export interface Demands extends InputAccess {
   /** digest: only a file with etcd's digest. copy: also a database that never had one. any: also a wrong digest. */

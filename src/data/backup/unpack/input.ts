@@ -1,5 +1,17 @@
 /** What `--snapshot` names: a path of this machine, or an object in S3. */
 import { basename, resolve } from "node:path";
+import type { Bucket } from "../../../adapters/vault/vault.js";
+import type { S3VaultSpec } from "../../../cluster-file/vault-url.js";
+import type { Transfer } from "../fetch.js";
+import type { StoreOptions } from "../store.js";
+
+export interface InputAccess {
+  /** For a file that is encrypted with age. */
+  readonly keys?: Pick<StoreOptions, "identities" | "passphraseFile" | "passphrase"> | undefined;
+  /** Without it, no URL is read. */
+  readonly openBucket?: ((spec: S3VaultSpec) => Promise<Bucket>) | undefined;
+  readonly progress?: Transfer["progress"];
+}
 
 export const isUrl = (input: string): boolean => /^[a-z][a-z\d+]*:\/\//i.test(input);
 

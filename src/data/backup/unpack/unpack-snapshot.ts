@@ -3,9 +3,9 @@ import { mkdtemp, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { makeSnapshot } from "./database-file.js";
 import type { UnpackLimits } from "./extract.js";
-import type { InputAccess } from "./find-content.js";
 import { findDatabase } from "./find-database.js";
 import { explained, type InputErrorCode } from "./explained.js";
+import type { InputAccess } from "./input.js";
 
 export interface UnpackOptions extends InputAccess {
   /** Accept a database whose pages are in order, although etcd's digest is missing or wrong. */
@@ -51,8 +51,7 @@ export async function unpackSnapshot(
 
 async function snapshotOf(input: string, folder: string, options: UnpackOptions): Promise<UnpackedSnapshot> {
   const accepts = options.skipHashCheck === true ? "any" : "digest";
-  const { limits, progress, keys } = options;
-  const { file, title, notes, checked } = await findDatabase(input, folder, { accepts, limits, progress, keys });
+  const { file, title, notes, checked } = await findDatabase(input, folder, { ...options, accepts });
   const path = checked === undefined ? file.path : await makeSnapshot(checked, folder, join(folder, "snapshot.db"));
   return { file: path, title, at: file.at, notes };
 }

@@ -1,6 +1,6 @@
 /** Every backup location on one time axis. Shapes differ, so that no meaning rests on a colour alone. */
 import { useState } from "preact/hooks";
-import type { BackupsState } from "../../monitor/state.js";
+import type { BackupsState } from "../../web/protocol.js";
 import { date, dayMs, duration, now } from "../format.js";
 import { language, t, type Word } from "../words.js";
 import { Card, when } from "./layout.js";
