@@ -36,6 +36,8 @@ export interface StartScript {
    * script was not read, and scripts of its kind do so.
    */
   readonly updatesMember: "no" | "by-note" | "yes" | "perhaps";
+  /** It asks for the members' health first, and runs no `member update` while only one serves. */
+  readonly sparesSecondMember?: true;
   readonly promotesMember: boolean;
   /** It looks for the database, so an empty WAL is no data to it. */
   readonly needsDatabase: boolean;

@@ -13,10 +13,12 @@ const member = foundMember(
 );
 const marker: ScriptNote = { path: "/v/data/.joined", holds: "nothing" };
 
+const clientUrls = [0, 1, 2].map((index) => `http://kv-${index}:2379`);
+
 function foresee(text: string, notes: ScriptNote[] = []) {
   const commands = [{ arguments: ["sh", "-c", text], environment: { ETCD_DATA_DIR: "/v/data", ETCD_NAME: "kv-0" } }];
   const names = { "/v": ["data", "peers.env"], "/v/data": ["member"] };
-  return foreseeScript({ member, start: { commands, scripts: new Map() }, notes, names, serves: true });
+  return foreseeScript({ member, start: { commands, scripts: new Map() }, notes, names, serves: true, clientUrls });
 }
 
 const generated = (script: Script) => scriptOf({ ...plainTraits, script }, podsLayout(plainTraits, "shop"), "kv-0");
@@ -64,4 +66,22 @@ test("a record cannot name a file outside of the member's directories", () => {
 test("of a member that is down, an empty file is recorded only if it was there before", () => {
   const order: ScriptNote = { path: "/v/force-new-cluster", holds: "nothing" };
   expect(notesToRecord({ a: [marker, order] }, { a: [marker] }, {})).toEqual({ a: [marker] });
+});
+
+const health = "etcdctl --endpoints=kv-1:2379,http://kv-2:2379 endpoint health";
+
+test.each([
+  [health, true],
+  [`[ "$(${health} 2>&1 | grep -c 'is healthy')" -ge 2 ]`, true],
+  [`[ $(${health} | grep successfully | wc -l) -gt 1 ]`, true],
+  [`! ${health}`, undefined],
+  [`[ "$(${health} 2>&1 | grep -c 'is healthy')" -ge 1 ]`, undefined],
+  [`[ "$(${health} | grep -c 'is healthy')" -eq 0 ]`, undefined],
+  [`[ "$(${health} 2>&1 | grep -c healthy)" -ge 2 ]`, undefined],
+  [`[ "$(${health} 2>&1 | grep -vc 'is healthy')" -ge 2 ]`, undefined],
+  [`${health} --cluster`, undefined],
+  [health.replace("kv-2", "balancer"), undefined],
+  [health.replace("kv-2", "kv-1"), undefined],
+])("an update if %s spares the second member: %s", (condition, spares) => {
+  expect(foresee(`if ${condition}; then etcdctl member update 1; fi; exec etcd`).sparesSecondMember).toBe(spares);
 });

@@ -17,6 +17,8 @@ export interface ScriptedMember {
   /** What lies beside its data now, by directory. */
   readonly names: Readonly<Record<string, readonly string[]>>;
   readonly serves: boolean;
+  /** Those of all members. */
+  readonly clientUrls?: readonly string[];
 }
 
 /** These stand for texts that are not empty, and otherwise unknown. */
@@ -45,6 +47,7 @@ export function foreseeScript(scripted: ScriptedMember): StartScript {
     differsFromRestart: changes.some((change) => !usual.includes(change)),
     joinsByItself: changesIn(anyStart, member).some((change) => change.startsWith("member")),
     updatesMember: updatesIn(repaired, start, fileAt) ?? (isOfUpdatingKind ? "perhaps" : "no"),
+    ...(hasUpdate(repaired) && !updatesBesideOne(scripted, fileAt) && { sparesSecondMember: true }),
     promotesMember: anyStart.commands.some((command) => memberVerbOf(command.arguments) === "promote"),
     needsDatabase: repaired.paths.some((path) => path.startsWith(`${member.paths.data}/member/snap/`)),
     unread: start?.isKnown === true ? [] : [...unread, ...(repaired.isCut ? ["a part that cannot be followed"] : [])],
@@ -99,6 +102,12 @@ function changeBy({ arguments: words }: Command, { paths }: MemberSpec): string 
 }
 
 const isUpdate = (words: readonly string[]): boolean => memberVerbOf(words) === "update";
+
+const hasUpdate = ({ commands }: Trace): boolean => commands.some((command) => isUpdate(command.arguments));
+
+/** The script may also miss the answer of the one member that serves. */
+const updatesBesideOne = ({ start, clientUrls: urls = [] }: ScriptedMember, fileAt: FileAt): boolean =>
+  ([0, 1] as const).some((healthy) => hasUpdate(traceAll(start, { fileAt, health: { urls, healthy } })));
 
 function updatesIn(trace: Trace, start: OwnersStart | undefined, fileAt: FileAt): "by-note" | "yes" | undefined {
   const updates = trace.commands.map((command) => command.arguments).filter(isUpdate);

@@ -9,6 +9,8 @@ export interface AddMember extends StepBase<"add-member"> {
   readonly peerUrl: string;
   /** It votes at once. That is for a member whose start script would spoil a learner's entry. */
   readonly asVoter?: true;
+  /** It joins a cluster of one, in which that script leaves the entry alone. */
+  readonly isSpared?: true;
 }
 
 export const addMember: StepKind<AddMember> = {

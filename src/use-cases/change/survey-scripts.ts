@@ -15,6 +15,7 @@ export async function withStartScripts(spec: Spec, { ledger }: World, observatio
   const lasting = notesToRecord(known, recorded, observation.etcd);
   if (!equal(lasting, recorded)) await ledger.recordScriptNotes?.(lasting);
   const placed = spec.workload?.members ?? spec.machines?.members ?? [];
+  const clientUrls = spec.members.map(({ client }) => client.url);
   const entries = spec.members.flatMap((member): [string, StartScript][] => {
     const { name } = member;
     const start = placed.find((one) => one.name === name)?.ownersStart?.();
@@ -22,7 +23,7 @@ export async function withStartScripts(spec: Spec, { ledger }: World, observatio
     const serves = observation.etcd[name]?.state === "serving";
     const notes = serves && known[name] === undefined ? [] : notesFor(member, known);
     if (start === undefined && notes.length === 0) return [];
-    return [[name, foreseeScript({ member, start, notes, names: host?.besideData?.names ?? {}, serves })]];
+    return [[name, foreseeScript({ member, start, notes, names: host?.besideData?.names ?? {}, serves, clientUrls })]];
   });
   return entries.length === 0 ? spec : { ...spec, startScripts: Object.fromEntries(entries) };
 }

@@ -2,8 +2,17 @@
 import type * as Syntax from "unbash";
 import { unknown } from "../flags.js";
 import { holdsExpression, type FileAt } from "./conditions.js";
-import { anyOf, either, mapOutcome, merged, negated, outcomeOf, withOutput, withVariable } from "./state.js";
-import type { Outcome, ShellState } from "./state.js";
+import {
+  anyOf,
+  either,
+  mapOutcome,
+  merged,
+  negated,
+  outcomeOf,
+  withVariable,
+  type Outcome,
+  type ShellState,
+} from "./state.js";
 import { fieldsOf, matches, textOf, type Expanding } from "./words.js";
 
 export type ShellNode = Syntax.Script | Syntax.CompoundList | Syntax.Statement | Syntax.AndOr | Syntax.PipelineNode;
@@ -16,6 +25,8 @@ export interface Scope {
   /** `set -e` has no effect in a condition. */
   readonly isCondition: boolean;
   readonly depth: number;
+  /** What a pipe brings. Absent: unknown. */
+  readonly input?: string;
 }
 
 /** The flow leaves simple commands to this. */
@@ -102,13 +113,15 @@ export class Flow {
     const isNegated = prefixes.filter(({ type }) => type === "Negation").length % 2 === 1;
     const own = isNegated ? asCondition(scope) : scope;
     let outcome: Outcome = { ok: state };
-    for (const command of commands) {
+    for (const [index, command] of commands.entries()) {
       const before = either(outcome);
       if (before === undefined) return {};
+      const piped = { ...own, input: index === 0 ? unknown : before.output };
+      const output = index === commands.length - 1 ? state.output : "";
       outcome =
         commands.length === 1
           ? this.follow(command, before, own)
-          : this.inSubshell(command, withOutput({ ...before, output: state.output }, unknown), own);
+          : this.inSubshell(command, { ...before, output }, piped);
     }
     return isNegated ? negated(outcome) : checked(outcome, scope);
   }

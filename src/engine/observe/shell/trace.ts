@@ -8,15 +8,25 @@ import { unknown, type Command } from "../flags.js";
 import { runBuiltin, withOptions } from "./builtins.js";
 import type { FileAt } from "./conditions.js";
 import { Flow, type Commands, type Scope, type ShellNode } from "./flow.js";
+import { runOnHealth, type SupposedHealth } from "./health.js";
 import { isShell, looksLikeScript, shellCallOf, startsEtcd, withoutLaunchers } from "./programs.js";
-import { anyOf, isKnown, mapOutcome, outcomeOf, withOutput, withVariable } from "./state.js";
-import type { Outcome, ShellState } from "./state.js";
+import {
+  anyOf,
+  isKnown,
+  mapOutcome,
+  outcomeOf,
+  withOutput,
+  withVariable,
+  type Outcome,
+  type ShellState,
+} from "./state.js";
 import { fieldsOf, textOf, valueOf, type Expanding } from "./words.js";
 
 export interface Surroundings {
   /** The texts of scripts, by the word that names each. */
   readonly scripts?: ReadonlyMap<string, string>;
   readonly fileAt?: FileAt;
+  readonly health?: SupposedHealth;
   /** These commands are taken to fail. */
   readonly fails?: (words: readonly string[]) => boolean;
 }
@@ -173,7 +183,12 @@ class Tracer implements Commands {
     this.#startsPastFailure ||= state.isPastFailure && startsEtcd(words);
     if (/^(?:touch|tee)$/.test(program)) for (const path of args) this.#written.add(posix.normalize(path));
     if (this.surroundings.fails?.(words) === true) return { failed: { ...state, isPastFailure: true } };
-    return startsEtcd(words) ? {} : outcomeOf(withOutput(state, unknown), undefined);
+    if (startsEtcd(words)) return {};
+    const { health } = this.surroundings;
+    return (
+      (health && runOnHealth(words, state, scope.input ?? unknown, health)) ??
+      outcomeOf(withOutput(state, unknown), undefined)
+    );
   }
 
   #textOf(script: string, isInline: boolean): string | undefined {

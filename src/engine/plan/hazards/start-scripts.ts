@@ -23,6 +23,7 @@ function doubtAbout(step: Step, { spec, goal, version }: HazardContext): string 
   if (
     step.kind === "add-member" &&
     step.asVoter !== true &&
+    step.isSpared !== true &&
     script.updatesMember === "yes" &&
     updateSpoilsLearner(version)
   )

@@ -1,7 +1,7 @@
 /** Adapts a repair to the owner's start script, so that its result looks to the script like a restart. */
 import { updateSpoilsLearner } from "../../../base/versions/learner-update.js";
 import { factsAbout, type Facts } from "../../observe/facts.js";
-import { canAddVoter } from "../../observe/quorum.js";
+import { canAddVoter, quorum } from "../../observe/quorum.js";
 import type { Step } from "../../steps/kinds.js";
 import type { PlanRequest, Rule } from "../request.js";
 
@@ -23,6 +23,7 @@ function suited(step: Step, { spec, version }: PlanRequest, now: Facts): Step {
   const { learner, listed } = factsAbout(now, { name: step.member });
   switch (step.kind) {
     case "add-member":
+      if (script.sparesSecondMember === true && quorum(now).voters === 1) return { ...step, isSpared: true };
       return (updates === "yes" || updates === "perhaps") && canAddVoter(now) ? { ...step, asVoter: true } : step;
     case "start-member": {
       const isLearner = learner || (listed === "absent" && step.bootstrap !== undefined);
