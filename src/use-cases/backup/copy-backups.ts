@@ -52,7 +52,7 @@ export async function fillLocations(store: Store, targets: readonly Vault[], tra
   for (const to of targets) {
     const isDamaged = ({ name, copies }: Backup): boolean =>
       copies.some(({ vault, damage }) => vault === to && damage !== undefined) ||
-      own.refused.some((one) => one.name === name && one.vault === to.url);
+      own.refused.some((one) => one.name === name && one.vault === to.url && one.code !== "E_BACKUP_MISSING");
     await run.fill(
       to,
       retainedIn(to, own, store.settings).filter((backup) => !isDamaged(backup)),
