@@ -22,7 +22,6 @@ export class Call {
   readonly #startedAt: number;
   #cancelTimer: (() => void) | undefined;
   #requestedAt = 0;
-  #heardAt: number;
   #session: Session | undefined;
   #stream: ClientHttp2Stream | undefined;
   #failure: EtcdError | undefined;
@@ -36,7 +35,6 @@ export class Call {
     this.#path = path;
     this.#options = options;
     this.#startedAt = connection.identityTime.now();
-    this.#heardAt = this.#startedAt;
     const { deadline, signal } = options;
     if (deadline === undefined) this.#awaitData();
     else this.#cancelTimer = connection.identityTime.after(deadline, () => this.#expire(deadline));
@@ -86,20 +84,17 @@ export class Call {
 
   /** Records that a part of the response has arrived, so that the session counts as alive. */
   heard(): void {
-    this.#heardAt = this.#connection.identityTime.now();
+    if (this.#options.deadline === undefined && this.#cancelTimer !== undefined) this.#awaitData();
     this.#session?.heard();
   }
 
-  /** A snapshot comes in thousands of parts a second, so the timer is set again only when it has run out. */
   #awaitData(): void {
     const { idleMs } = this.#options;
     if (idleMs === undefined) return;
-    const time = this.#connection.identityTime;
-    const since = this.#heardAt;
-    this.#cancelTimer = time.after(Math.max(0, since + idleMs - time.now()), () => {
-      if (this.#heardAt === since) this.fail(new EtcdError("deadline", `no data for ${idleMs / 1000} s`));
-      else this.#awaitData();
-    });
+    this.#cancelTimer?.();
+    this.#cancelTimer = this.#connection.identityTime.after(idleMs, () =>
+      this.fail(new EtcdError("deadline", `no data for ${idleMs / 1000} s`)),
+    );
   }
 
   /** Ends the call with this error and notifies the server. */
