@@ -15,11 +15,11 @@ export const hasBootstrapped = (list: MemberList, all: readonly MemberList[]): b
 
 /** @returns the lists that show an earlier life of these members */
 export function witnessesAgainst(list: MemberList, all: readonly MemberList[]): MemberList[] {
-  const others = all.filter((other) => other !== list);
-  if (others.length === 0 || !beganWithoutData(list)) return [];
+  if (list.source !== "answer" && list.source !== "data") return [];
   const together = answeringWith(list, all);
-  const witnesses = others.filter((other) => !together.includes(other) && showsEarlierLife(other, list, together));
-  return hasFirstMembers(list) ? witnesses : witnesses.filter((other) => wasReplacedBy(list, other, together));
+  const earlier = all.filter((other) => !together.includes(other) && showsEarlierLife(other, list, together));
+  const witnesses = hasFirstMembers(list) ? earlier : earlier.filter((other) => wasReplacedBy(list, other, together));
+  return witnesses.length > 0 && beganWithoutData(list) ? witnesses : [];
 }
 
 /**
@@ -58,8 +58,7 @@ const hasFirstMembers = ({ clusterId, members }: MemberList): boolean =>
   clusterId === clusterIdOf(members.flatMap(({ id = "" }) => (/^[\da-f]{1,16}$/.test(id) ? id : [])));
 
 /** Neither a restore nor a recovery has made its data. */
-function beganWithoutData({ source, revision, index, term = 0, isRestored }: MemberList): boolean {
-  if (source !== "answer" && source !== "data") return false;
+function beganWithoutData({ revision, index, term = 0, isRestored }: MemberList): boolean {
   const isBroughtIn =
     revision !== undefined &&
     index !== undefined &&
