@@ -13,6 +13,7 @@ import type { Plan, Problem } from "../engine/plan/plan.js";
 import type { PreparedRestore } from "../engine/plan/restoration.js";
 import type { Revocation } from "../adapters/pki/revoke.js";
 import type { SkippedKey } from "../data/coordination/live-writes.js";
+import type { Round } from "../use-cases/backup/backup-round.js";
 import type { HeldLock } from "../use-cases/change/locking.js";
 import type { Survey } from "../use-cases/change/survey.js";
 import type { PastRun } from "../use-cases/change/undo.js";
@@ -103,6 +104,8 @@ export type JobEvent =
   | Copy
   /** A restore needs this key, so a copy belongs on another machine. */
   | { readonly type: "signing-key-created"; readonly path: string }
+  /** No backup was taken, and the job is about to reject. `done` has what it has removed and copied all the same. */
+  | { readonly type: "backup-failed"; readonly done: Round }
   /** isNew: false when an earlier rotation is continued. */
   | { readonly type: "next-ca"; readonly isNew: boolean }
   /** migrate: the plan, which may have obstacles, each thing that was done, and the reason of a long wait. */

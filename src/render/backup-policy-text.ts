@@ -5,6 +5,7 @@ import type { Pin } from "../data/backup/backup.js";
 import type { BackupRow } from "../data/backup/rows.js";
 import type { BackupState } from "../data/backup/state.js";
 import type { CopiedBackup } from "../data/backup/copied.js";
+import type { Round } from "../use-cases/backup/backup-round.js";
 import { shortSpan, signedLines } from "./backup-text.js";
 import type { TextLayout } from "./error-text.js";
 import { count } from "./plan-text.js";
@@ -29,7 +30,7 @@ export function scheduleLines(
       layout.width,
     ),
     ...lacking.flatMap((url) =>
-      signedLines("!", `${url} lacks the latest backup. The schedule or \`backup copy\` copies it there.`, layout),
+      signedLines("!", `${url} lacks backups. The schedule or \`backup copy\` copies them there.`, layout),
     ),
   ];
 }
@@ -43,3 +44,11 @@ export function copiedText({ name, vault, bytes, hasData, hasProof, hasPin, segm
   ];
   return `copied ${name} to ${vault}: ${parts.join(", ")}${bytes > 0 ? ` (${size(bytes)})` : ""}`;
 }
+
+/** What a round has copied and removed. */
+export const tidiedTexts = ({ copied = [], pruned }: Round): string[] => [
+  ...copied.map(copiedText),
+  ...(pruned?.decisions ?? []).flatMap(({ kind, name, vault, keptFor }) =>
+    keptFor.length > 0 ? [] : `removed ${kind} ${name} from ${vault}`,
+  ),
+];

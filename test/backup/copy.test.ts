@@ -1,9 +1,12 @@
 /** Copies between locations. `diff` judges them. */
 import { spawnSync } from "node:child_process";
-import { existsSync, readdirSync, truncateSync } from "node:fs";
-import { expect, test } from "vitest";
+import { existsSync, readdirSync, statSync, truncateSync } from "node:fs";
+import { expect, test, vi } from "vitest";
 import type { Vault } from "../../src/adapters/vault/vault.js";
+import { QuorateError } from "../../src/base/errors/errors.js";
 import { pruneBackups, readCatalogue } from "../../src/index.js";
+import { copyRound } from "../../src/use-cases/backup/backup-round.js";
+import { backupState } from "../../src/use-cases/backup/backup-state.js";
 import { copyInto, fillLocations } from "../../src/use-cases/backup/copy-backups.js";
 import { changePin } from "../../src/use-cases/backup/pin-backup.js";
 import { pruneAhead } from "../../src/use-cases/backup/prune-backups.js";
@@ -90,11 +93,60 @@ test("a schedule gives a location what its own `keep` retains, before another lo
   const policy = { keep: { last: 2 }, to: ["a", { url: "b", keep: { monthly: 12 } }] };
   const { world, store } = await lacking(6, policy);
   await changePin(world, "1", {});
-  expect(await pruneAhead(store, true)).toEqual([]);
+  await pruneAhead(store, store.vaults);
+  expect(numbersIn(store.vaults[0]!)).toBe("1356");
   await fillLocations(store, store.vaults);
   await pruneBackups(world);
   expect(store.vaults.map(numbersIn)).toEqual(["156", "136"]);
   expect((await fillLocations(store, store.vaults)).copied).toEqual([]);
+});
+
+const shortAndLong = { every: "1h", keep: { last: 1 }, to: ["a", { url: "b", keep: { last: 9 } }] };
+const refuse = () => Promise.reject(new QuorateError("E_VAULT", "no answer"));
+
+test.each([
+  ["takes no copy", { create: refuse }],
+  ["is away", { list: refuse }],
+])("for a location that %s, another one holds a limited number of backups", async (_, fault) => {
+  const { world, store, vault, target } = await lacking(6, shortAndLong);
+  const troubled = { ...store, vaults: [vault, { ...target, ...fault }] };
+  await fillLocations(troubled, troubled.vaults);
+  const { decisions } = await pruneBackups({ backups: async () => troubled });
+  expect(decisions[1]?.keptFor).toEqual(["not yet copied"]);
+  expect(await pruneAhead(troubled, [vault])).toEqual([]);
+  expect(numbersIn(vault)).toBe("3456");
+  await fillLocations(store, store.vaults);
+  await pruneBackups(world);
+  expect(store.vaults.map(numbersIn)).toEqual(["6", "3456"]);
+});
+
+test("a backup by hand removes nothing that a new location is to get", async () => {
+  const { world, store } = await lacking(6, shortAndLong);
+  await pruneAhead(store, store.vaults);
+  await putBackup(store, 7, { at: Date.UTC(2027, 2) });
+  await pruneBackups(world);
+  expect(store.vaults.map(numbersIn)).toEqual(["1234567", "7"]);
+});
+
+test("the next tick continues a fill that was killed after the latest backup", async () => {
+  const { world, store, vault, target, isEqual } = await lacking(2, shortAndLong);
+  const create: Vault["create"] = (name, ...rest) =>
+    name.includes("/0001") ? Promise.reject(new Error("killed")) : target.create(name, ...rest);
+  const dying = { ...target, create };
+  await expect(fillLocations({ ...store, vaults: [vault, dying] }, [dying])).rejects.toThrow("killed");
+  expect(numbersIn(target)).toBe("2");
+  expect((await backupState(world)).lacking).toEqual([target.url]);
+  await copyRound(world, {});
+  expect(isEqual()).toBe(true);
+  expect((await backupState(world)).lacking).toEqual([]);
+});
+
+test("a copy reports how much of a part it has sent and read back", async () => {
+  const { store, target, names, at, snapshot } = await lacking(1);
+  const progress = vi.fn();
+  await copyInto(store, [target], undefined, { progress });
+  const { size } = statSync(at(snapshot));
+  for (const verb of ["copying", "checking"]) expect(progress).toHaveBeenCalledWith(size, size, `${verb} ${names[0]}`);
 });
 
 test("the timeline has each location's own copies, pins and breaks", async () => {

@@ -110,6 +110,33 @@ test("a new `keep` makes room on a disk that backups have filled", async () => {
   expect(stored("full")).toEqual([expect.stringMatching(/^0004/)]);
 });
 
+test("a backup that fails names what it has removed to make room", async () => {
+  smallDisk("tight", "100k");
+  site.configure({ to: "tight", verify: false });
+  for (let taken = 0; taken < 2; taken += 1) await site.must("backup");
+  expect(() => appendFileSync(site.at("tight", "rest"), Buffer.alloc(1 << 20))).toThrow("ENOSPC");
+  site.configure({ to: "tight", verify: false, compress: "none", keep: { last: 1 } });
+  await site.ends(1, "removed backup 0001", "backup");
+  expect(stored("tight")).toEqual([expect.stringMatching(/^0002/)]);
+});
+
+test("with a connection file, a location is filled while the cluster is down", async () => {
+  const [endpoints, cacert, cert, key] = shell(
+    `${(await site.must("export", "etcdctl")).stdout}\nprintenv ETCDCTL_ENDPOINTS ETCDCTL_CACERT ETCDCTL_CERT ETCDCTL_KEY`,
+  ).split("\n");
+  function describe(...to: string[]) {
+    const file = { name: "theirs", endpoints, cacert, cert, key, backup: { ...yearly, verify: false, to } };
+    writeFileSync(site.at("theirs.yaml"), JSON.stringify(file));
+  }
+  describe("here");
+  await site.must("backup", "-f", "theirs.yaml");
+  describe("here", "there");
+  await site.must("stop", "--yes");
+  onTestFinished(async () => void (await site.must("up", "--yes")));
+  await site.ends(1, "copied", "backup", "--if-due", "-f", "theirs.yaml");
+  expect(shell("diff -r here there")).toBe("");
+});
+
 test("a test restore does not begin without room, and that marks no backup as damaged", async () => {
   smallDisk("scratch", "100m");
   site.configure({ to: "near" });

@@ -2,7 +2,7 @@
 import { connectionFlags, specBehind, type Connection } from "../../cluster-file/connection.js";
 import { rowsOf } from "../../data/backup/rows.js";
 import { backup as takeBackup } from "../../library/backups/backup.js";
-import { copiedText, pinText } from "../../render/backup-policy-text.js";
+import { pinText, tidiedTexts } from "../../render/backup-policy-text.js";
 import {
   backupWarnings,
   provenLines,
@@ -33,6 +33,7 @@ export async function run(session: Session, _args: readonly string[], options: O
   let newKey: string | undefined;
   const following = followJob(session, (event) => {
     if (event.type === "signing-key-created") newKey = event.path;
+    if (event.type === "backup-failed") printBesideFailure(session, event.done);
   });
   // The parser sets `verify` unless --no-verify is given, but by default the cluster file decides.
   const verify = options.verify === false ? false : undefined;
@@ -73,6 +74,12 @@ export function keyAdvice(path: string, connection: Connection): string {
   return `A restore needs the new signing key ${path}. Keep a copy on another machine; ${how}. ${shared}`;
 }
 
+function printBesideFailure(session: Session, done: Round): void {
+  const { layout } = session;
+  for (const text of tidiedTexts(done)) session.warn(...signedLines(layout.style.green("✓"), text, layout));
+  session.warn(...vaultProblemLines(done.problems, layout));
+}
+
 function print(
   session: Session,
   { taken, verified, copied, pruned, problems }: Round,
@@ -109,8 +116,7 @@ function print(
   } else
     session.print(verified === undefined ? "No backup is due." : `No backup is due, but a proof of ${verified.name}:`);
   if (verified !== undefined) session.print(...provenLines(verified, layout, backup?.stale !== undefined));
-  for (const one of copied ?? []) done(copiedText(one));
-  for (const { kind, name, vault } of removed) done(`removed ${kind} ${name} from ${vault}`);
+  for (const text of tidiedTexts({ copied, pruned, problems })) done(text);
   for (const { vault, message } of taken?.setBack ?? [])
     session.warn(...signedLines("!", `Before this backup, in ${vault}: ${message}. ${mountAdvice}`, layout));
   for (const unknown of taken?.unknownKeys ?? [])

@@ -48,3 +48,17 @@ export async function abandoned({ records }: Store): Promise<string[]> {
 
 /** `serve` sees the directory of the notes change, and reads the older backups again. Nothing depends on it. */
 export const noteChanged = (store: Store): Promise<void> => note(store, "changed", "").catch(() => undefined);
+
+const fillNote = ({ url }: Vault): string => `filling-${digestOf(url)}`;
+
+/** A full disk must not hold back the copies. Without the note, the next backup continues them. */
+export async function noteFill(store: Store, vault: Vault, state: "begun" | "ended"): Promise<void> {
+  const noting = state === "begun" ? note(store, fillNote(vault), "") : noteEnded(store, fillNote(vault));
+  await noting.catch(() => undefined);
+}
+
+/** @returns the URLs of the locations that this machine's schedule has begun to fill, and has not filled */
+export async function unfilled({ records, vaults }: Store): Promise<string[]> {
+  const notes = records === undefined ? [] : ((await ifThere(readdir(records))) ?? []);
+  return vaults.filter((vault) => notes.includes(fillNote(vault))).map(({ url }) => url);
+}

@@ -1,6 +1,7 @@
 /**
  * A pin is set and ended by signed documents beside the backup, of which the highest number counts in all vaults.
- * Nothing is removed, so that works under Object Lock, and a vault that was away does not bring an ended pin back.
+ * Nothing is removed, so that works under Object Lock. A vault that misses the end of a pin keeps its copy pinned once
+ * the others have pruned theirs, which errs on the side of the data.
  */
 import * as z from "zod/mini";
 import type { Vault, VaultObject } from "../../adapters/vault/vault.js";

@@ -54,7 +54,7 @@ export async function startScratchEtcd(
     const isDirectory = (await stat(snapshot).catch(() => undefined))?.isDirectory() === true;
     invariant(isDirectory || tool !== undefined, "a snapshot comes with a program that restores it");
     const database = await stat(isDirectory ? join(snapshot, "member", "snap", "db") : snapshot).catch(() => undefined);
-    await demandScratchRoom(folder.path, (database?.size ?? 0) + scratchWalBytes);
+    demandScratchRoom(folder.path, (database?.size ?? 0) + scratchWalBytes);
     const restore =
       isDirectory || tool === undefined
         ? undefined

@@ -17,7 +17,7 @@ export interface BackupState {
   readonly due: "backup" | "proof" | undefined;
   /** When the schedule asks for the next backup, in ISO 8601; not in the future when one is due. */
   readonly nextAt?: string | undefined;
-  /** The locations that can be read and lack the latest backup. The schedule copies it there. */
+  /** The locations that can be read and lack the latest backup, or whose copies were cut short. The schedule fills them. */
   readonly lacking?: readonly string[] | undefined;
   /** One sentence for each thing that the schedule should have done by now. */
   readonly overdue: readonly string[];
@@ -28,8 +28,13 @@ export interface BackupState {
 /** Clocks of different machines may differ by this much. */
 const skewMs = 300_000;
 
-/** @param now milliseconds since the epoch */
-export function stateOf(catalogue: Catalogue, settings: BackupSpec, now: number): BackupState {
+/** @param now milliseconds since the epoch @param unfilled the URLs of locations whose copies were cut short */
+export function stateOf(
+  catalogue: Catalogue,
+  settings: BackupSpec,
+  now: number,
+  unfilled: readonly string[] = [],
+): BackupState {
   const { verifyEveryMs, verify } = settings;
   const schedule = scheduleOf(settings);
   const ofProofs = verifyEveryMs === undefined ? undefined : periodic(verifyEveryMs);
@@ -78,7 +83,7 @@ export function stateOf(catalogue: Catalogue, settings: BackupSpec, now: number)
     due: isDue(lastAt, schedule) ? "backup" : dueProof,
     ...(schedule && {
       nextAt: new Date(lastAt === undefined ? now : schedule.nextAfter(lastAt)).toISOString(),
-      lacking: latest === undefined ? [] : locationsWithout(latest, catalogue, settings),
+      lacking: latest === undefined ? [] : locationsToFill(latest, catalogue, settings, unfilled),
     }),
     problems: [
       ...catalogue.unreachable,
@@ -91,16 +96,18 @@ export function stateOf(catalogue: Catalogue, settings: BackupSpec, now: number)
 }
 
 /** A location that has lost all its backups may not be mounted. A copy would hide that, and fill the wrong disk. */
-function locationsWithout(
+function locationsToFill(
   { name, copies }: Backup,
   { backups, unreachable, refused }: Catalogue,
   { to }: BackupSpec,
+  unfilled: readonly string[],
 ): string[] {
   const isEmptied = ({ code, vault: url }: VaultProblem): boolean =>
     code === "E_BACKUP_MISSING" && !backups.some((backup) => backup.copies.some(({ vault }) => vault.url === url));
   const isUnreadable = (one: Refused): boolean => one.name === name && one.code !== "E_BACKUP_MISSING";
   const troubled = [...unreachable, ...refused.filter((one) => isEmptied(one) || isUnreadable(one))];
-  const others = [...copies.map(({ vault }) => vault.url), ...troubled.map(({ vault }) => vault)];
+  const filled = copies.map(({ vault }) => vault.url).filter((url) => !unfilled.includes(url));
+  const others = [...filled, ...troubled.map(({ vault }) => vault)];
   return to.map(({ url }) => url).filter((url) => !others.includes(url));
 }
 

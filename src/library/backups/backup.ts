@@ -25,9 +25,10 @@ export const backup = (context: Context, options: BackupOptions = {}): Promise<R
   context.inConnection(async (connection, world) => {
     const { ifDue, verify, allowStale, acceptBreak, pin, fill } = options;
     const reportKey = await watchSigningKey(world, (path) => options.onEvent?.({ type: "signing-key-created", path }));
+    const onFailure = (done: Round): void => void options.onEvent?.({ type: "backup-failed", done });
     try {
       return await inTransfer(options, (transfer) =>
-        backupRound(connection, world, { ...transfer, ifDue, verify, allowStale, acceptBreak, pin, fill }),
+        backupRound(connection, world, { ...transfer, ifDue, verify, allowStale, acceptBreak, pin, fill, onFailure }),
       );
     } finally {
       reportKey();

@@ -5,8 +5,9 @@ import { isAfterBreak } from "../../data/backup/backup.js";
 import { readCatalogue } from "../../data/backup/catalogue.js";
 import { chooseBackup } from "../../data/backup/choose.js";
 import type { Copied } from "../../data/backup/copied.js";
-import type { VaultProblem } from "../../data/backup/failure.js";
+import { asFailure, type VaultProblem } from "../../data/backup/failure.js";
 import type { Transfer } from "../../data/backup/fetch.js";
+import { unfilled } from "../../data/backup/notes.js";
 import { scheduleOf, type Schedule } from "../../data/backup/schedule.js";
 import { breakProblems, stateOf } from "../../data/backup/state.js";
 import type { Connection } from "../../cluster-file/connection.js";
@@ -31,6 +32,8 @@ export interface RoundOptions extends Omit<TakeOptions, "makeRoom"> {
   readonly ifDue?: boolean | undefined;
   /** After the backup, give each location the older ones that its `keep` retains. Default: as `ifDue`. */
   readonly fill?: boolean | undefined;
+  /** Gets what was removed or copied although no backup could be taken. It is called before the failure is thrown. */
+  readonly onFailure?: ((done: Round) => void) | undefined;
 }
 
 type Needs = Parameters<typeof takeBackup>[1];
@@ -47,11 +50,18 @@ export async function backupRound(connection: Connection, world: Needs, options:
     });
   const store = await world.backups();
   const schedule = demandSchedule(connection);
+  const scheduled = { ...options, fill: options.fill ?? true };
   // Without the cluster's ID, it is unknown which backups count. Taking one reports why.
-  if (store.connected?.failure !== undefined) return takeAndTidy(connection, world, options);
+  if (store.connected?.failure !== undefined) return takeAndTidy(connection, world, scheduled);
   const catalogue = await readCatalogue(store, { recent: true });
   const now = world.clock.now();
-  const { due, latest, problems, backups, lacking = [] } = stateOf(catalogue, store.settings, now);
+  const {
+    due,
+    latest,
+    problems,
+    backups,
+    lacking = [],
+  } = stateOf(catalogue, store.settings, now, await unfilled(store));
   async function withCopies(round: Round): Promise<Round> {
     const filled = await fill(store, catalogue.unreachable, lacking, options);
     return filled ? { ...round, copied: filled.copied, problems: [...round.problems, ...filled.problems] } : round;
@@ -67,13 +77,7 @@ export async function backupRound(connection: Connection, world: Needs, options:
   const allowLone = !backups.some(
     ({ stale, takenAt }) => stale !== undefined && now < schedule.nextAfter(Date.parse(takenAt)),
   );
-  return takeAndTidy(connection, world, { allowLone, ...options, fill: options.fill ?? true }).catch(
-    async (error: unknown) => {
-      // While the cluster is down, its last backup matters most.
-      if (options.signal?.aborted !== true) await fill(store, catalogue.unreachable, lacking, options);
-      throw error;
-    },
-  );
+  return takeAndTidy(connection, world, { allowLone, ...scheduled });
 }
 
 /** Copies come before retention, which may remove from one location what another is to keep. */
@@ -82,9 +86,16 @@ async function takeAndTidy(connection: Connection, world: Needs, options: RoundO
   const retention = hasRetention(store.settings) ? await import("./prune-backups.js") : undefined;
   const removedAhead: Decision[] = [];
   async function makeRoom(vaults: readonly Vault[]): Promise<void> {
-    removedAhead.push(...((await retention?.pruneAhead({ ...store, vaults }, options.fill === true)) ?? []));
+    removedAhead.push(...((await retention?.pruneAhead(store, vaults)) ?? []));
   }
-  const taken = await takeBackup(connection, world, { ...options, makeRoom });
+  const taken = await takeBackup(connection, world, { ...options, makeRoom }).catch(async (error: unknown) => {
+    // While the cluster is down, its last backup matters most.
+    const copies = options.fill === true && store.vaults.length > 1 && options.signal?.aborted !== true;
+    const copied = copies ? await copyRound(world, options).catch(asFailure) : undefined;
+    const done = copied instanceof QuorateError ? undefined : copied;
+    options.onFailure?.({ problems: [], ...done, pruned: { decisions: removedAhead, problems: [] } });
+    throw error;
+  });
   const { verified, failed } = taken;
   const everywhere = options.fill === true ? store.vaults.map(({ url }) => url) : [];
   const filled = await fill(store, failed, everywhere, options);
@@ -101,7 +112,7 @@ async function takeAndTidy(connection: Connection, world: Needs, options: RoundO
 export async function copyRound(world: Pick<Needs, "backups" | "clock">, transfer: Transfer): Promise<Round> {
   const store = await world.backups();
   const catalogue = await readCatalogue(store, { recent: true });
-  const { lacking = [] } = stateOf(catalogue, store.settings, world.clock.now());
+  const { lacking = [] } = stateOf(catalogue, store.settings, world.clock.now(), await unfilled(store));
   return (await fill(store, catalogue.unreachable, lacking, transfer)) ?? { problems: [] };
 }
 

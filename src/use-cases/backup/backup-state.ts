@@ -1,5 +1,6 @@
 import { withArchive } from "../../data/archive/rpo.js";
 import { readCatalogue } from "../../data/backup/catalogue.js";
+import { unfilled } from "../../data/backup/notes.js";
 import { rowsOf } from "../../data/backup/rows.js";
 import { stateOf, type BackupState } from "../../data/backup/state.js";
 import type { World } from "../../world/world.js";
@@ -16,7 +17,7 @@ export async function backupState(
 ): Promise<BackupState> {
   const store = await world.backups();
   const catalogue = await readCatalogue(store, { recent });
-  const state = stateOf(catalogue, store.settings, world.clock.now());
+  const state = stateOf(catalogue, store.settings, world.clock.now(), await unfilled(store));
   const backups = await withArchive(store, catalogue.backups, state.backups);
   const [latest, proven] = [state.latest, state.proven].map((row) => backups.find(({ name }) => name === row?.name));
   const { others } = catalogue;

@@ -10,7 +10,7 @@ import type { Arrived, Copied, CopiedBackup } from "../../data/backup/copied.js"
 import { copyBackup, type CopyChoices } from "../../data/backup/copy-backup.js";
 import { asFailure, stopIfAborted, type VaultProblem } from "../../data/backup/failure.js";
 import type { Transfer } from "../../data/backup/fetch.js";
-import { noteChanged } from "../../data/backup/notes.js";
+import { noteChanged, noteFill } from "../../data/backup/notes.js";
 import { ownAndEarlier } from "../../data/backup/owner.js";
 import { recordProof } from "../../data/backup/record-proof.js";
 import { retainedIn, underRetention } from "../../data/backup/restore-points.js";
@@ -40,6 +40,7 @@ export async function copyInto(
     const retained = new Set(isListed ? retainedIn(to, own, store.settings) : own.backups);
     const wanted = own.backups.filter((backup) => retained.has(backup) || soundCopies(backup).length === 0);
     await run.fill(to, named === undefined ? wanted : [named]);
+    if (named === undefined && run.reaches(to)) await noteFill(store, to, "ended");
   }
   return run.end();
 }
@@ -47,8 +48,9 @@ export async function copyInto(
 /** For a schedule: gives each target what its `keep` retains. Damage that is known already is left to the operator. */
 export async function fillLocations(store: Store, targets: readonly Vault[], transfer: Transfer = {}): Promise<Copied> {
   const catalogue = await readCatalogue(store);
-  const own = underRetention(catalogue, store);
+  const own = underRetention(catalogue, { ...store, cluster: store.cluster ?? onlyClusterIn(catalogue) });
   const run = new CopyRun(store, catalogue, transfer, []);
+  for (const to of targets) await noteFill(store, to, "begun");
   for (const to of targets) {
     const isDamaged = ({ name, copies }: Backup): boolean =>
       copies.some(({ vault, damage }) => vault === to && damage !== undefined) ||
@@ -57,8 +59,15 @@ export async function fillLocations(store: Store, targets: readonly Vault[], tra
       to,
       retainedIn(to, own, store.settings).filter((backup) => !isDamaged(backup)),
     );
+    if (run.reaches(to)) await noteFill(store, to, "ended");
   }
   return run.end();
+}
+
+/** Of a cluster that is down, a connection file gives only the name. Another cluster may have the same one. */
+function onlyClusterIn({ backups }: Catalogue): string | undefined {
+  const [cluster, ...others] = new Set(backups.map(({ manifest }) => manifest.cluster));
+  return others.length === 0 ? cluster : undefined;
 }
 
 const nothing: Arrived = { hasData: false, bytes: 0, hasProof: false, hasPin: false };
@@ -86,7 +95,7 @@ class CopyRun {
     for (const backup of backups) {
       stopIfAborted(this.#choices.signal);
       const place = { name: backup.name, vault: to.url };
-      const arrived = this.#away.has(to.url) ? undefined : await this.#copyData(backup, to);
+      const arrived = this.reaches(to) ? await this.#copyData(backup, to) : undefined;
       if (arrived === undefined) {
         this.#missing.push(place);
         continue;
@@ -97,6 +106,10 @@ class CopyRun {
         this.#copied.push({ ...place, ...arrived, segments, bytes: arrived.bytes + bytes });
       else if (failures.length === 0) this.#present.push(place);
     }
+  }
+
+  reaches({ url }: Vault): boolean {
+    return !this.#away.has(url);
   }
 
   async end(): Promise<Copied> {

@@ -1,13 +1,14 @@
 /** Applies the retention rules to each vault by itself, so that no vault relies on what another one holds. */
 import { keepIn } from "../../cluster-file/backup-spec.js";
 import { measureChains, objectsToAsk, removeChain, type ChainSize } from "../../data/archive/remove-chain.js";
+import { awaitedBy, heldFor } from "../../data/backup/awaited.js";
 import { readCatalogue } from "../../data/backup/catalogue.js";
 import type { Catalogue } from "../../data/backup/backup.js";
 import { problemIn, type VaultProblem } from "../../data/backup/failure.js";
 import { rivalProblems, rivalsIn } from "../../data/backup/histories.js";
 import { archiveFolder, backupsFolder, byBackup, manifestOf } from "../../data/backup/names.js";
 import { demandKnownCluster } from "../../data/backup/owner.js";
-import { restorePointsIn, retainedIn, underRetention } from "../../data/backup/restore-points.js";
+import { restorePointsIn, underRetention, type StoredPoint } from "../../data/backup/restore-points.js";
 import { reasonsToKeep } from "../../data/backup/retention.js";
 import type { Store } from "../../data/backup/store.js";
 import { concurrencyOf, removeInBatches } from "../../adapters/vault/in-bulk.js";
@@ -46,56 +47,65 @@ export interface PruneChoices {
 export async function pruneBackups(world: Pick<World, "backups">, choices: PruneChoices = {}): Promise<Pruned> {
   const store = await world.backups();
   demandKnownCluster(store);
-  return pruneIn(store, await readCatalogue(store), store.vaults, choices);
+  const catalogue = await readCatalogue(store);
+  const own = underRetention(catalogue, store);
+  const verdicts = verdictsOn(store, own, { oldHistory: choices.oldHistory });
+  const { decisions, problems } = await carryOut(verdicts, catalogue, choices.dryRun);
+  return { decisions, problems: [...catalogue.unreachable, ...rivalProblems(rivalsIn(own)), ...problems] };
 }
 
 /**
  * Before a backup, which may need the room. Unless `keep` has changed, the last backup has left nothing to remove.
- * @param isFilling copies follow the backup, so a vault waits for them if another is to get what it would lose
+ * @param vaults those of the store to which the backup is about to be written
  * @returns what was removed
  */
-export async function pruneAhead(store: Store, isFilling: boolean): Promise<readonly Decision[]> {
-  const { vaults, settings } = store;
-  const catalogue = await readCatalogue(store);
-  const own = underRetention(catalogue, store);
-  const missingIn = (to: Vault): string[] =>
-    retainedIn(to, own, settings).flatMap(({ name, copies }) => (copies.some(({ vault }) => vault === to) ? [] : name));
-  const awaited = new Set(isFilling ? vaults.flatMap(missingIn) : []);
-  function canGiveRoom(vault: Vault): boolean {
-    const reasons = reasonsToKeep(restorePointsIn(vault, own, settings.zone), keepIn(settings, vault.url));
-    const surplus = [...reasons].filter(([, keptFor]) => keptFor.length === 0);
-    return surplus.length > 0 && !surplus.some(([name]) => awaited.has(name));
-  }
-  const { decisions } = await pruneIn(store, catalogue, vaults.filter(canGiveRoom), {});
+export async function pruneAhead(store: Store, vaults: readonly Vault[]): Promise<readonly Decision[]> {
+  const catalogue = await readCatalogue({ ...store, vaults });
+  const verdicts = verdictsOn(store, underRetention(catalogue, store), { written: vaults });
+  const withSurplus = verdicts.filter(({ reasons }) => [...reasons.values()].some((keptFor) => keptFor.length === 0));
+  const { decisions } = await carryOut(withSurplus, catalogue);
   return decisions.filter(({ keptFor }) => keptFor.length === 0);
 }
 
-async function pruneIn(
-  store: Store,
-  catalogue: Catalogue,
-  vaults: readonly Vault[],
-  choices: PruneChoices,
-): Promise<Pruned> {
-  const { unreachable } = catalogue;
-  const own = underRetention(catalogue, store);
+/** What the catalogue says of one vault. Its archives and locks may keep more. */
+interface Verdict {
+  readonly vault: Vault;
+  readonly points: readonly StoredPoint[];
+  readonly reasons: ReadonlyMap<string, string[]>;
+}
+
+/** @param written the vaults that are about to get a backup */
+function verdictsOn(
+  { vaults, settings }: Store,
+  own: Pick<Catalogue, "backups" | "refused">,
+  { oldHistory, written = [] }: Pick<PruneChoices, "oldHistory"> & { readonly written?: readonly Vault[] },
+): Verdict[] {
+  return vaults.map((vault) => {
+    const keep = keepIn(settings, vault.url);
+    const points = restorePointsIn(vault, own, settings.zone);
+    const reasons = reasonsToKeep(points, keep, oldHistory);
+    const awaited = vaults
+      .filter(({ url }) => keepIn(settings, url) !== keep)
+      .map((to) => ({ ...awaitedBy(to, own, settings), ...(written.includes(to) && { isGrowing: false }) }));
+    for (const name of heldFor(awaited, reasons)) reasons.get(name)?.push("not yet copied");
+    return { vault, points, reasons };
+  });
+}
+
+async function carryOut(verdicts: readonly Verdict[], { unreachable }: Catalogue, dryRun = false): Promise<Pruned> {
   const decisions: Decision[] = [];
-  const problems = [...unreachable, ...rivalProblems(rivalsIn(own))];
-  for (const vault of vaults.filter(({ url }) => !unreachable.some((one) => one.vault === url))) {
+  const problems: VaultProblem[] = [];
+  for (const verdict of verdicts.filter(({ vault }) => !unreachable.some((one) => one.vault === vault.url))) {
     try {
-      for await (const decision of pruneVault(store, vault, own, choices)) decisions.push(decision);
+      for await (const decision of pruneVault(verdict, dryRun)) decisions.push(decision);
     } catch (error) {
-      problems.push(problemIn(vault, error));
+      problems.push(problemIn(verdict.vault, error));
     }
   }
   return { decisions, problems };
 }
 
-async function* pruneVault(
-  store: Store,
-  vault: Vault,
-  own: Pick<Catalogue, "backups" | "refused">,
-  { dryRun = false, oldHistory = false }: PruneChoices,
-): AsyncGenerator<Decision> {
+async function* pruneVault({ vault, points, reasons }: Verdict, dryRun: boolean): AsyncGenerator<Decision> {
   async function settle(subject: Subject, keptFor: string[] = []): Promise<Decision> {
     const { kind, name, objects, chain } = subject;
     if (keptFor.length === 0 && (await hasLock(vault, subject))) keptFor.push("locked");
@@ -103,8 +113,6 @@ async function* pruneVault(
     const bytes = objects.reduce((sum, { size }) => sum + size, chain?.bytes ?? 0);
     return { vault: vault.url, kind, name, bytes, keptFor };
   }
-  const points = restorePointsIn(vault, own, store.settings.zone);
-  const reasons = reasonsToKeep(points, keepIn(store.settings, vault.url), oldHistory);
   const chains = await measureChains(vault);
   reasons.get(points.find(({ name }) => chains.has(name))?.name ?? "")?.push("start of the archive");
   for (const { name, objects } of points)

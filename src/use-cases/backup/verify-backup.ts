@@ -57,7 +57,7 @@ export async function verifyBackup(world: BackupWorld, backup: Backup, transfer:
     if (lost !== undefined) throw new QuorateError("E_BACKUP_DAMAGED", `${lost.name} is missing`);
     if (manifest.parts.caKeys !== undefined) await checkPart(copy.vault, manifest.parts.caKeys);
     const { plainSize } = manifest.parts.snapshot;
-    await demandScratchRoom(dirname(file), restoring === undefined ? 2 * plainSize + scratchWalBytes : plainSize);
+    demandScratchRoom(dirname(file), restoring === undefined ? 2 * plainSize + scratchWalBytes : plainSize);
     const begun = clock.elapsed();
     await readContext(store, only);
     await fetchControlPlane(store, only);

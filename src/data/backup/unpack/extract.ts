@@ -63,7 +63,7 @@ export class Extraction {
     content: AsyncIterable<Uint8Array>,
   ): Promise<FoundFile> {
     this.#demandWithin(size);
-    if (size > (await roomIn(this.#folder))) throw new Unusable(`needs more room than ${this.#folder} has`, moreRoom);
+    if (size > roomIn(this.#folder)) throw new Unusable(`needs more room than ${this.#folder} has`, moreRoom);
     this.#entries += 1;
     const path = join(this.#folder, String(this.#entries));
     await writeStream(path, withinRoom(content, this.#folder));
@@ -141,7 +141,7 @@ export async function* withinRoom<Chunk extends Uint8Array>(
   content: AsyncIterable<Chunk>,
   folder: string,
 ): AsyncGenerator<Chunk> {
-  let room = await roomIn(folder);
+  let room = roomIn(folder);
   for await (const chunk of content) {
     room -= chunk.length;
     if (room < 0) throw new Unusable(`needs more room than ${folder} has`, moreRoom);

@@ -10,7 +10,7 @@ import { backup as takeBackup } from "../../../library/backups/backup.js";
 import { verify } from "../../../library/backups/verify.js";
 import type { Context } from "../../../library/context.js";
 import type { JobOptions } from "../../../library/job.js";
-import { copiedText } from "../../../render/backup-policy-text.js";
+import { tidiedTexts } from "../../../render/backup-policy-text.js";
 import { backupWarnings, unknownKeyWarning } from "../../../render/backup-text.js";
 import { elapsed } from "../../../render/duration.js";
 import { copyRound, type Round } from "../../../use-cases/backup/backup-round.js";
@@ -21,14 +21,19 @@ import type { PlanView, StepView } from "../state.js";
 import { journalled } from "./journalled.js";
 import type { Task } from "./task.js";
 
+type StageOf = (member: string, settings: BackupSpec) => { title: string; steps: StepView[] };
 type Due = (state: BackupState) => boolean;
 
-function taskOf(job: (context: Context, options: JobOptions) => Promise<Round>, isDue?: Due): Task {
+function taskOf(
+  job: (context: Context, options: JobOptions) => Promise<Round>,
+  isDue?: Due,
+  stageOf: StageOf = backupStage,
+): Task {
   const plan: Task["plan"] = async ({ connection, world }) => {
     // A timer or an operator may have done it since the vaults were last read.
     const isDone = isDue !== undefined && !isDue(await backupState(world, { recent: true }));
     const settings = await backupSettings(connection, world);
-    const view = planOf(connection.name, settings);
+    const view = planOf(stageOf(connection.name, settings));
     return {
       plan: isDone ? { ...view, stages: [], summary: "Nothing to do: it is not due." } : view,
       digest: sha256Of(JSON.stringify(settings)),
@@ -39,7 +44,10 @@ function taskOf(job: (context: Context, options: JobOptions) => Promise<Round>, 
     async run(cluster, context, admit) {
       if (!admit(await plan(cluster))) return undefined;
       return journalled(cluster, context, async (note) => {
-        const done = await job(contextIn(cluster, context), { signal: context.signal });
+        const onEvent: JobOptions["onEvent"] = (event) => {
+          if (event.type === "backup-failed") for (const line of linesOf(event.done)) note(line);
+        };
+        const done = await job(contextIn(cluster, context), { signal: context.signal, onEvent });
         for (const line of linesOf(done)) note(line);
         return failureOf(done);
       });
@@ -64,6 +72,7 @@ export const dueBackup = taskOf(
 export const dueCopies = taskOf(
   (context, { signal }) => context.inVaults((world) => copyRound(world, { signal })),
   ({ lacking = [] }) => lacking.length > 0,
+  copyStage,
 );
 export const dueProof = taskOf(
   async (context, options) => {
@@ -75,15 +84,32 @@ export const dueProof = taskOf(
   ({ due }) => due === "proof",
 );
 
-function planOf(member: string, settings: BackupSpec): PlanView {
+const stepOf = (member: string, title: string): StepView => ({
+  member,
+  title,
+  sign: "+",
+  risk: "none",
+  removes: [],
+  diffs: [],
+});
+
+function copyStage(member: string, { to }: BackupSpec): ReturnType<StageOf> {
+  return { title: "copy backups", steps: to.map(({ url }) => stepOf(member, `copy the backups that ${url} lacks`)) };
+}
+
+function backupStage(member: string, settings: BackupSpec): ReturnType<StageOf> {
   const { to, verify } = settings;
-  const step = (title: string): StepView => ({ member, title, sign: "+", risk: "none", removes: [], diffs: [] });
+  const step = (title: string): StepView => stepOf(member, title);
   const steps = to.map(({ url }) => step(`save a snapshot to ${url}`));
   if (verify) steps.push(step("restore it into a throw-away etcd on this machine"));
   if (hasRetention(settings))
     steps.push({ ...step("remove the backups that no rule of backup.keep keeps"), sign: "-", risk: "data" });
+  return { title: "take a backup", steps };
+}
+
+function planOf(stage: ReturnType<StageOf>): PlanView {
   const quorum = "the quorum is not affected";
-  const stages = [{ title: "take a backup", quorum, steps }];
+  const stages = [{ ...stage, quorum }];
   return { summary: "The cluster is only read.", refused: false, quorum, stages, problems: [] };
 }
 
@@ -93,9 +119,6 @@ const linesOf = ({ taken, verified, copied, pruned, problems }: Round): string[]
     taken && backupWarnings(taken.backup, taken.passedOver ?? []),
     taken?.unknownKeys?.map((unknown) => unknownKeyWarning(unknown, true)),
     verified?.proven.map(({ vault, rtoMs }) => `proven: ${verified.name} of ${vault} restores in ${elapsed(rtoMs)}`),
-    copied?.map(copiedText),
-    pruned?.decisions.flatMap((one) =>
-      one.keptFor.length > 0 ? [] : `removed ${one.kind} ${one.name} from ${one.vault}`,
-    ),
+    tidiedTexts({ copied, pruned, problems }),
     problems.map(({ vault, code, message }) => `${vault}: ${code}: ${message}`),
   ].flatMap((lines) => lines ?? []);
