@@ -28,10 +28,11 @@ function complaintAbout(verb: string | undefined, ended: Ended): Complaint {
 export class Operator {
   /** The repairs that were run and the answer that was given, in their order. */
   readonly acts: string[] = [];
-  rehearsal: "would work" | "not fully tried" | "would not work" | undefined;
   hasRunRepair = false;
   /** A command that was killed at its time limit may have left processes in the lab. */
   hasKilledCommand = false;
+  /** The verdicts, by the command that was rehearsed. */
+  readonly #rehearsals = new Map<string, "would work" | "not fully tried" | "would not work">();
   #hasAnswered = false;
   #hasUnreadBundle = false;
 
@@ -54,9 +55,18 @@ export class Operator {
     const repair = isOfOne ? ["rebuild", ...victimsOf(one)] : ofAll;
     const isOnItsHost = one.members === 1 || (isOfOne && one.fault !== "gone");
     const target = (isOnItsHost ? undefined : shell.everyHost?.()) ?? shell.target();
-    const { code, stdout } = await this.#run([...repair, "--rehearse", ...target]);
-    const otherwise = stdout.includes("It is not fully tried") ? "not fully tried" : "would not work";
-    this.rehearsal = code === 0 ? "would work" : otherwise;
+    // What is left of damaged data may be enough for a recovery, which then comes before a restore.
+    const maySalvage = survivors.length === 0 && (one.fault === "wal" || one.fault === "database");
+    for (const words of maySalvage ? [repair, ["recover"]] : [repair]) {
+      const { code, stdout } = await this.#run([...words, "--rehearse", ...target]);
+      const otherwise = stdout.includes("It is not fully tried") ? "not fully tried" : "would not work";
+      this.#rehearsals.set(words[0]!, code === 0 ? "would work" : otherwise);
+    }
+  }
+
+  /** The verdict on the repair that has run, or else the first one. */
+  get rehearsal() {
+    return this.#rehearsals.get(this.acts.at(-1)?.split(" ")[0] ?? "") ?? [...this.#rehearsals.values()][0];
   }
 
   /** @param isWhole tells whether a command that reports success has left nothing to ask about */
