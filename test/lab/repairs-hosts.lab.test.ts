@@ -1,5 +1,6 @@
 /** Units lose their hosts in ways that no single trait of the generator describes. The generator's judge decides. */
 import { execFileSync } from "node:child_process";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import type { DoctorAnswer } from "../repairs/advice.js";
@@ -8,7 +9,9 @@ import { labOfFile } from "../repairs/fixed-cases.js";
 import { plainTraits, withTraits } from "../repairs/generate.js";
 import { harmData } from "../repairs/harm-data.js";
 import { judgeRepair } from "../repairs/judge.js";
+import { untilNoted } from "../repairs/notes.js";
 import { lastBootstrapOf } from "../repairs/settings.js";
+import { scriptPath } from "../repairs/start-scripts.js";
 import { writeBeforeBackup } from "../repairs/writes.js";
 import { insist, memberList, untilServing } from "../truth/catalogue/etcdctl.js";
 import { said } from "./anywhere.js";
@@ -73,4 +76,27 @@ test("recover --gone joins the successor when an earlier run has got only as far
   const gone = (await memberList(site, "etcd-0")).find(({ name }) => name === "etcd-2");
   await insist(site, "etcd-0", ["member", "remove", gone!.id]);
   await scene.expectRepairedBy("recover", "--gone", "etcd-2");
+});
+
+test("the undo of a restore returns the notes of a start script", async () => {
+  const scene = await sceneOf("script=member-id");
+  const { site, one } = scene;
+  await untilNoted(site, one, site.members);
+  const notes = () => site.members.map((member) => readFileSync(join(site.dataOf(member), "member_id"), "utf8"));
+  const before = notes();
+  // The restored members cannot start, since each script accepts only the old ID.
+  for (const [index, member] of site.members.entries()) {
+    const script = site.dataOf(member).replace(site.layout.dataDirectory, scriptPath);
+    const demand = `cksum <"$data/member_id" | grep -qx "$(echo ${before[index]!.trim()} | cksum)"`;
+    writeFileSync(
+      script,
+      readFileSync(script, "utf8").replace("\nexec ", () => `\n${demand}\nexec `),
+    );
+  }
+  expect((await scene.quorate("backup")).code).toBe(0);
+  const failed = await scene.quorate("restore", "--yes");
+  expect(failed.code, said(failed)).toBe(1);
+  expect(notes(), said(failed)).not.toEqual(before);
+  await scene.expectRepairedBy("restore", "--undo");
+  expect(notes()).toEqual(before);
 });
