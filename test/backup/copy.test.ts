@@ -143,7 +143,7 @@ test("the next tick continues a fill that was killed after the latest backup", a
 
 test("a copy reports how much of a part it has sent and read back", async () => {
   const { store, target, names, at, snapshot } = await lacking(1);
-  const progress = vi.fn();
+  const progress = vi.fn<(...args: unknown[]) => void>();
   await copyInto(store, [target], undefined, { progress });
   const { size } = statSync(at(snapshot));
   for (const verb of ["copying", "checking"]) expect(progress).toHaveBeenCalledWith(size, size, `${verb} ${names[0]}`);
