@@ -5,7 +5,6 @@ import type { Pin } from "../data/backup/backup.js";
 import type { BackupRow } from "../data/backup/rows.js";
 import type { BackupState } from "../data/backup/state.js";
 import type { CopiedBackup } from "../data/backup/copied.js";
-import type { Round } from "../use-cases/backup/backup-round.js";
 import { shortSpan, signedLines } from "./backup-text.js";
 import type { TextLayout } from "./error-text.js";
 import { count } from "./plan-text.js";
@@ -45,10 +44,17 @@ export function copiedText({ name, vault, bytes, hasData, hasProof, hasPin, segm
   return `copied ${name} to ${vault}: ${parts.join(", ")}${bytes > 0 ? ` (${size(bytes)})` : ""}`;
 }
 
+interface Decided {
+  readonly kind: string;
+  readonly name: string;
+  readonly vault: string;
+  readonly keptFor: readonly string[];
+}
+
 /** What a round has copied and removed. */
-export const tidiedTexts = ({ copied = [], pruned }: Round): string[] => [
+export const tidiedTexts = (copied: readonly CopiedBackup[] = [], decisions: readonly Decided[] = []): string[] => [
   ...copied.map(copiedText),
-  ...(pruned?.decisions ?? []).flatMap(({ kind, name, vault, keptFor }) =>
+  ...decisions.flatMap(({ kind, name, vault, keptFor }) =>
     keptFor.length > 0 ? [] : `removed ${kind} ${name} from ${vault}`,
   ),
 ];

@@ -128,12 +128,17 @@ test("with a connection file, a location is filled while the cluster is down", a
     const file = { name: "theirs", endpoints, cacert, cert, key, backup: { ...yearly, verify: false, to } };
     writeFileSync(site.at("theirs.yaml"), JSON.stringify(file));
   }
+  Object.assign(site.env, { XDG_STATE_HOME: site.at("state") });
   describe("here");
   await site.must("backup", "-f", "theirs.yaml");
   describe("here", "there");
   await site.must("stop", "--yes");
   onTestFinished(async () => void (await site.must("up", "--yes")));
-  await site.ends(1, "copied", "backup", "--if-due", "-f", "theirs.yaml");
+  await site.ends(0, "copied", "backup", "--if-due", "-f", "theirs.yaml");
+  expect(shell("diff -r here there")).toBe("");
+  // A machine that has only the key does not know the cluster's ID.
+  shell('cp "$(find state -name key.pem)" theirs.pem; rm -r state there');
+  await site.ends(1, "copied", "backup", "--if-due", "-f", "theirs.yaml", "--signing-key", "theirs.pem");
   expect(shell("diff -r here there")).toBe("");
 });
 

@@ -76,7 +76,8 @@ export function keyAdvice(path: string, connection: Connection): string {
 
 function printBesideFailure(session: Session, done: Round): void {
   const { layout } = session;
-  for (const text of tidiedTexts(done)) session.warn(...signedLines(layout.style.green("✓"), text, layout));
+  for (const text of tidiedTexts(done.copied, done.pruned?.decisions))
+    session.warn(...signedLines(layout.style.green("✓"), text, layout));
   session.warn(...vaultProblemLines(done.problems, layout));
 }
 
@@ -116,7 +117,7 @@ function print(
   } else
     session.print(verified === undefined ? "No backup is due." : `No backup is due, but a proof of ${verified.name}:`);
   if (verified !== undefined) session.print(...provenLines(verified, layout, backup?.stale !== undefined));
-  for (const text of tidiedTexts({ copied, pruned, problems })) done(text);
+  for (const text of tidiedTexts(copied, pruned?.decisions)) done(text);
   for (const { vault, message } of taken?.setBack ?? [])
     session.warn(...signedLines("!", `Before this backup, in ${vault}: ${message}. ${mountAdvice}`, layout));
   for (const unknown of taken?.unknownKeys ?? [])

@@ -119,6 +119,6 @@ const linesOf = ({ taken, verified, copied, pruned, problems }: Round): string[]
     taken && backupWarnings(taken.backup, taken.passedOver ?? []),
     taken?.unknownKeys?.map((unknown) => unknownKeyWarning(unknown, true)),
     verified?.proven.map(({ vault, rtoMs }) => `proven: ${verified.name} of ${vault} restores in ${elapsed(rtoMs)}`),
-    tidiedTexts({ copied, pruned, problems }),
+    tidiedTexts(copied, pruned?.decisions),
     problems.map(({ vault, code, message }) => `${vault}: ${code}: ${message}`),
   ].flatMap((lines) => lines ?? []);
