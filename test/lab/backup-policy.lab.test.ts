@@ -136,9 +136,9 @@ test("with a connection file, a location is filled while the cluster is down", a
   onTestFinished(async () => void (await site.must("up", "--yes")));
   await site.ends(0, "copied", "backup", "--if-due", "-f", "theirs.yaml");
   expect(shell("diff -r here there")).toBe("");
-  // A machine that has only the key does not know the cluster's ID.
-  shell('cp "$(find state -name key.pem)" theirs.pem; rm -r state there');
-  await site.ends(1, "copied", "backup", "--if-due", "-f", "theirs.yaml", "--signing-key", "theirs.pem");
+  // Without its state, the machine does not remember the cluster's ID.
+  shell("rm -r state there");
+  await site.ends(1, "copied", "backup", "--if-due", "-f", "theirs.yaml");
   expect(shell("diff -r here there")).toBe("");
 });
 
