@@ -46,7 +46,7 @@ const restore: Subcommand = {
       ["quorate keys restore --prefix /app/ --revision 500", "as they were then"],
     ]);
   },
-  run: loading(async () => ({ run: (await import("../keys/put-back.js")).restore })),
+  run: loading(async () => ({ run: (await import("../restore/put-back.js")).restore })),
 };
 
 const undelete: Subcommand = {
@@ -60,7 +60,7 @@ const undelete: Subcommand = {
     examples(command, [["quorate keys undelete --prefix /app/", "the values from before the deletion"]]);
     notes(command, "For Kubernetes, use `quorate restore --namespace NAME --before-deletion`.");
   },
-  run: loading(async () => ({ run: (await import("../keys/put-back.js")).undelete })),
+  run: loading(async () => ({ run: (await import("../restore/put-back.js")).undelete })),
 };
 
 export const verb: VerbGroup = {

@@ -1,10 +1,10 @@
 /** `quorate keys restore` and `quorate keys undelete`. */
 import { invariant, QuorateError } from "../../base/errors/errors.js";
-import type { RestoreFlags } from "../restore/flags.js";
-import { jobOf } from "../restore/job.js";
-import { intoLive } from "../restore/keys.js";
+import { withSourceNamed } from "../keys/from-option.js";
 import type { Session } from "../session.js";
-import { withSourceNamed } from "./from-option.js";
+import type { RestoreFlags } from "./flags.js";
+import { jobOf } from "./job.js";
+import { intoLive } from "./keys.js";
 
 type Flags = Omit<RestoreFlags, "name"> & { readonly name?: string };
 
