@@ -56,11 +56,12 @@ test("where all of three may have new addresses, the steps have certificates, th
     "peer-cert-file": "/a.crt",
   };
   const log = logOf({ kind: "address-not-local", fields: { address: "10.0.0.1" } });
-  const { steps = [] } =
+  const { steps = [], restoreIsUseless } =
     diagnose({ at: 0, access, sources: [], members: [{ name: "a", settings, log }] }).findings[0] ?? {};
   const text = steps.flatMap((step) => (step.if?.endsWith("have a quorum") === true ? [] : step.text)).join("; ");
   expect(text).toMatch(/subjectAltName.*stop every member.*highest revision.*--to-dir.*start every member$/);
   expect(text).not.toContain("member update");
+  expect(restoreIsUseless).toBeUndefined();
 });
 
 test("hosts that reach each other at their new addresses are told to recover, since etcd dials the old ones", () => {

@@ -2,7 +2,7 @@ import { byHand, command, onlyIf } from "../../../../base/errors/advice.js";
 import type { Remedy } from "../../../../base/errors/remedy.js";
 import { votersIn } from "../../members/list-in-evidence.js";
 import { installedOf } from "../of-observed.js";
-import { withNewMemberList } from "../setup/new-member-list.js";
+import { restoresForNewList, withNewMemberList } from "../setup/new-member-list.js";
 import { idleHostOf, startAgain } from "./cleared.js";
 import type { Ended, Ending, Reason } from "./ending.js";
 import { foundersOf, othersOf } from "./others.js";
@@ -30,6 +30,7 @@ export const addressNotLocal: Ending = {
     ];
     const isOwnFile = evidence.access.kind === "cluster-file" && platformOf(evidence).keeps === undefined;
     const others = voters === 1 || isOwnFile ? "none" : othersOf(evidence, member);
+    const mayLackQuorum = others === "unknown" || others === "no-quorum";
     const change = isOwnFile ? [byHand`write the new address of ${name} in the cluster file`] : moved;
     return {
       clause: `its host does not have the address ${address}`,
@@ -46,10 +47,10 @@ export const addressNotLocal: Ending = {
         ...change.map((remedy) => onlyIf(forGood, remedy)),
         start,
         ...(voters === 1 && !isOwnFile ? [onlyIf(forGood, update)] : []),
-        ...(others === "unknown" || others === "no-quorum" ? withoutQuorum(ended) : []),
+        ...(mayLackQuorum ? withoutQuorum(ended) : []),
       ],
       prevent: "give the hosts fixed addresses, and in a container listen at 0.0.0.0",
-      restoreIsUseless: true,
+      restoreIsUseless: mayLackQuorum && restoresForNewList(evidence) ? undefined : true,
     };
   },
 };

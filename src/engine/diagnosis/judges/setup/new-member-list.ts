@@ -10,6 +10,10 @@ import { rosterOf } from "../peers/roster.js";
 
 const showRevision = withBlank(command("quorate", "backup", "verify", "--snapshot", "DATA_DIR", "--skip-hash-check"));
 
+/** Whether these steps write the list by a restore, against which their finding must then not warn. */
+export const restoresForNewList = (evidence: ClusterEvidence): boolean =>
+  !hasRepairs(evidence.access) && platformOf(evidence).repairsItself !== true;
+
 /**
  * The members' settings and certificates have the new addresses before these steps.
  * @param cluster the value of --initial-cluster; undefined where only the operator knows the new URLs
@@ -17,7 +21,7 @@ const showRevision = withBlank(command("quorate", "backup", "verify", "--snapsho
 export function withNewMemberList(evidence: ClusterEvidence, cluster: string | undefined): Remedy[] {
   const survivor = rosterOf(evidence).find(({ name }) => name === survivorIn(evidence));
   if (hasRepairs(evidence.access)) return [{ kind: "recover" }];
-  if (platformOf(evidence).repairsItself === true) return [{ kind: "recover", survivor: survivor?.name }];
+  if (!restoresForNewList(evidence)) return [{ kind: "recover", survivor: survivor?.name }];
   const source = ["--snapshot", known(survivor && dataDirOf(survivor.seen), "DATA_DIR"), "--skip-hash-check"];
   const target = ["--to-dir", "restored", "--initial-cluster", known(cluster, "NAME=NEW_URL,...")];
   return [
