@@ -3,11 +3,16 @@
  * cluster may have the IDs and even the members of the real one, and only another source can show what it is. Pure.
  */
 import { clusterIdOf } from "../../adapters/etcd/identity.js";
+import { addressIn, isIpHost } from "../../cluster-file/any-address.js";
 import type { MemberList } from "../../cluster-file/member-list.js";
 import { skippedTerms, wasBroughtIn } from "../../data/lineage/compare.js";
 
 /** What etcd advertises when its settings have no peer URL. */
 export const defaultPeerUrl = "http://localhost:2380";
+
+/** If it then listens on every address, etcd advertises that of the default route instead, always with http. */
+export const mayBeOfDefaultRoute = (url: string): boolean =>
+  url.startsWith("http:") && URL.canParse(url) && isIpHost(addressIn(url).host);
 
 /** Whether the data with this list has begun empty, in place of the cluster of which other lists tell. */
 export const hasBootstrapped = (list: MemberList, all: readonly MemberList[]): boolean =>

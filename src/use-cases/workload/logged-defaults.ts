@@ -1,7 +1,5 @@
 /** etcd logs its defaults like settings, and these say nothing about the members. Pure. */
-import { isIP } from "node:net";
-import { addressIn } from "../../cluster-file/any-address.js";
-import { defaultPeerUrl } from "../../engine/members/bootstrapped.js";
+import { defaultPeerUrl, mayBeOfDefaultRoute } from "../../engine/members/bootstrapped.js";
 import { advertisingFlag } from "../../engine/observe/advertised-peers.js";
 
 type Settings = Readonly<Record<string, string>>;
@@ -15,8 +13,7 @@ export function withoutLoggedDefaults(logged: Settings, isLeftOut: boolean): Set
   return Object.fromEntries(Object.entries(logged).filter(([flag, value]) => !isDefault(flag, value)));
 }
 
-/** For a listener on every address, etcd advertises that of the default route, with http. A script may do the same. */
+/** A script may set the same URL on purpose, but not with http for a listener with TLS. */
 function isOfDefaultRoute(url: string, logged: Settings, isLeftOut: boolean): boolean {
-  const hasIp = url.startsWith("http:") && URL.canParse(url) && isIP(addressIn(url).host) !== 0;
-  return hasIp && (isLeftOut || logged["listen-peer-urls"]?.startsWith("https:") === true);
+  return mayBeOfDefaultRoute(url) && (isLeftOut || logged["listen-peer-urls"]?.startsWith("https:") === true);
 }

@@ -2,6 +2,7 @@ import { namesText, onlyIf } from "../../../../base/errors/advice.js";
 import type { Remedy } from "../../../../base/errors/remedy.js";
 import { isIpHost } from "../../../../cluster-file/any-address.js";
 import { isQualifiedFormOf } from "../../../../cluster-file/flags/listed-peer-url.js";
+import { mayBeOfDefaultRoute } from "../../../members/bootstrapped.js";
 import type { ClusterEvidence } from "../../evidence/cluster-evidence.js";
 import type { Found, Judge } from "../../finding.js";
 import { lastingLinks, linkLine } from "../peers/failed-links.js";
@@ -18,13 +19,13 @@ function hasMoved(peer: Peer): boolean {
   return !ownUrls(peer).some((own) => own === url || isQualifiedFormOf(url, own) || mayBeDefault(own, peer));
 }
 
-/** Without the flag, etcd logs the address of the default route, with http. A listed name usually leads there too. */
+/** A listed name usually leads to the address of the default route too. */
 function mayBeDefault(own: string, { url, seen }: Peer): boolean {
   const to = placeOf(own);
   const listed = placeOf(url);
   const listener = placeOf(seen.settings?.["listen-peer-urls"]?.split(",")[0]);
   if (to === undefined || listed === undefined || listener?.host !== "0.0.0.0") return false;
-  const isOfRoute = own.startsWith("http:") && isIpHost(to.host) && to.port === listed.port;
+  const isOfRoute = mayBeOfDefaultRoute(own) && to.port === listed.port;
   return seen.hasAllSettings !== true && isOfRoute && !isIpHost(listed.host);
 }
 
