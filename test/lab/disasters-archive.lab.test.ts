@@ -184,7 +184,7 @@ disaster("A bit of a segment is flipped", "the restore is refused before any mem
 
 disaster(
   "A prefix is deleted by mistake",
-  "`restore --into-live --time` puts it back; no member restarts, and no other write is lost",
+  "`keys restore --time` puts it back; no member restarts, and no other write is lost",
   async (scene) => {
     const etcdctl = await etcdctlOf(scene);
     const [writer, before] = [await writerOf(scene), await pids(scene)];
@@ -193,7 +193,7 @@ disaster(
     const time = new Date().toISOString();
     await etcdctl("del", "--prefix", "/app");
     await writer.archived();
-    await scene.must("restore", "--prefix", "/app", "--into-live", "--time", time, "--yes");
+    await scene.must("keys", "restore", "--prefix", "/app", "--time", time, "--yes");
     expect(await etcdctl("get", "--prefix", "/app")).toBe("/app/setting\nprecious\n");
     expect(await pids(scene)).toEqual(before);
     await scene.clients.expectKept();

@@ -12,25 +12,33 @@ import { tutorialHosts } from "./lab.js";
 const disaster = disastersOf(undefined, { hosts: [...tutorialHosts, vaultHost] });
 const manifest = "manifest.jsonl";
 
-disaster("one of two vaults returns an altered snapshot", "the copy in the other vault is restored", async (scene) => {
-  const { fileOf } = await newVaults(scene, ["far", "near"]);
-  const backup = await backUp(scene);
-  flipByte(fileOf(backup));
-  await restoresTo(scene, backup);
-  await scene.fails("E_BACKUP_DAMAGED", "backup", "verify");
-});
-
-disaster("the vault returns old objects under new names", "refused; the cluster is untouched", async (scene) => {
-  const { fileOf } = await newVaults(scene);
-  const [older, newer] = [await backUp(scene), await backUp(scene)];
-  for (const file of [undefined, manifest]) {
-    copyFileSync(fileOf(older, file), fileOf(newer, file));
-    await refusesRestore(scene, "E_BACKUP_DAMAGED", newer.name);
-  }
-});
+disaster(
+  "one of two backup locations returns an altered snapshot",
+  "the copy in the other location is restored",
+  async (scene) => {
+    const { fileOf } = await newVaults(scene, ["far", "near"]);
+    const backup = await backUp(scene);
+    flipByte(fileOf(backup));
+    await restoresTo(scene, backup);
+    await scene.fails("E_BACKUP_DAMAGED", "backup", "verify");
+  },
+);
 
 disaster(
-  "the vault is set back to an earlier state",
+  "the backup location returns old objects under new names",
+  "refused; the cluster is untouched",
+  async (scene) => {
+    const { fileOf } = await newVaults(scene);
+    const [older, newer] = [await backUp(scene), await backUp(scene)];
+    for (const file of [undefined, manifest]) {
+      copyFileSync(fileOf(older, file), fileOf(newer, file));
+      await refusesRestore(scene, "E_BACKUP_DAMAGED", newer.name);
+    }
+  },
+);
+
+disaster(
+  "the backup location is set back to an earlier state",
   "reported; the older backup is restored only by its name",
   async (scene) => {
     const { host, path } = await newVaults(scene);

@@ -18,7 +18,7 @@ import { tutorialHosts } from "./lab.js";
 const disaster = disastersOf(undefined, { hosts: [...tutorialHosts, vaultHost] });
 
 disaster(
-  "one of two vaults is unreachable",
+  "one of two backup locations is unreachable",
   "the other gets the backup, exit 3; it is restored once it is named",
   async (scene) => {
     const { host, far } = await newVaults(scene, ["far", "near"]);
@@ -31,7 +31,7 @@ disaster(
   },
 );
 
-disaster("the vault is slow", "the backup waits for it, and is restored", async (scene) => {
+disaster("the backup location is slow", "the backup waits for it, and is restored", async (scene) => {
   const { host, disturb } = await newVaults(scene);
   await addBallast(scene);
   await disturb("input", "limit rate over 100 kbytes/second counter drop");
@@ -42,8 +42,8 @@ disaster("the vault is slow", "the backup waits for it, and is restored", async 
 });
 
 disaster(
-  "the vault is cut off in mid-upload",
-  "no object gets a name there; the other vault has a proven backup",
+  "the backup location is cut off in mid-upload",
+  "no object gets a name there; the other location has a restore-tested backup",
   async (scene) => {
     const { host, path, disturb } = await newVaults(scene, ["far", "near"]);
     await addBallast(scene);
@@ -56,7 +56,7 @@ disaster(
 );
 
 disaster(
-  "the vault falls silent in mid-download",
+  "the backup location falls silent in mid-download",
   "the restore gives up, and the cluster is untouched",
   async (scene) => {
     const { host, disturb } = await newVaults(scene, ["far"], { timeout: "10s" });
@@ -69,7 +69,7 @@ disaster(
 );
 
 disaster(
-  "the vault's disk fills up during a backup",
+  "the backup location's disk fills up during a backup",
   "the backup fails and leaves nothing; the one before is kept and restored",
   async (scene) => {
     const { host, path } = await newVaults(scene, ["far"], { keep: { last: 1 } });
@@ -84,8 +84,8 @@ disaster(
 );
 
 disaster(
-  "the operator's disk fills up during a proof",
-  "the backup is neither proven nor damaged, and is proven later",
+  "the operator's disk fills up during a test restore",
+  "the backup counts as neither restore-tested nor damaged, and passes its test later",
   async (scene) => {
     await newVaults(scene);
     const disk = await smallDisk(8 << 20);
