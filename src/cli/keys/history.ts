@@ -46,12 +46,17 @@ export async function run(session: Session, [key = ""]: readonly string[], optio
   await readHistory(contextOf(session, options), { ...source, key: parseKey(key), onEvent }, (history) =>
     printEach(session, history, lineOf),
   );
-  if (!isLiving(from) && snapshot === undefined) {
-    const command = `quorate keys history ${adviceWord(key)}${connectionFlags(clusterOfRun(session) ?? {})}`;
-    session.note(...wrap(`The cluster may have gone on since then. \`${command}\` reaches the present.`, width));
-  }
+  if (!isLiving(from) && snapshot === undefined) session.note(...wrap(laterChangesNote(session, key), width));
   if (changes === 0) throw new QuorateError("E_NO_KEY", `none of these revisions has the key ${key}`);
   return exit.done;
+}
+
+/** A backup location can be read without any cluster, and then no command is known that reaches one. */
+function laterChangesNote(session: Session, key: string): string {
+  const note = "The cluster may have gone on since then.";
+  const cluster = clusterOfRun(session);
+  if (cluster === undefined) return note;
+  return `${note} \`quorate keys history ${adviceWord(key)}${connectionFlags(cluster)}\` reaches the present.`;
 }
 
 /** Of a value that is not Kubernetes', nothing is shown. */
