@@ -14,7 +14,8 @@ export interface Awaited {
 
 /**
  * @param catalogue has no copies in a location that is unreachable
- * @param lastStored the number of the last backup that this machine has stored there; 0 for none
+ * @param lastStored the number of the last backup that this machine has stored there; 0 for none. Its later
+ * backups have higher numbers, also in a new series
  */
 export function awaitedBy(
   to: Vault,
