@@ -1,4 +1,5 @@
 /** Verbs, flags, variables, exit codes, error codes, JSON keys, routes and metrics of each release are still there. */
+import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
@@ -30,6 +31,16 @@ function optionsIn(help: string): string[] {
   });
 }
 
+/** The reference of a release with `--help-all` has the shared flags only once, so its program is asked for them. */
+function unlistedOptions(folder: string, pages: readonly string[][]): string[] {
+  if (!read(folder, "docs/reference/cli.md").includes("--help-all")) return [];
+  const main = join(folder, JSON.parse(read(folder, "package.json")).bin.quorate);
+  const helpOf = (call: string[]) => spawnSync(process.execPath, [main, ...call, "--help-all"], { encoding: "utf8" });
+  const options = pages.flatMap((call) => optionsIn(helpOf(call).stdout));
+  expect(options.length).toBeGreaterThan(0);
+  return options;
+}
+
 export function interfaceOf({ folder }: Release): void {
   it("every verb takes the same flags", async () => {
     const sections = read(folder, "docs/reference/cli.md").split(/^## /m).slice(1);
@@ -40,7 +51,8 @@ export function interfaceOf({ folder }: Release): void {
         const pages = [[verb], ...(await subcommandsOf(verb)).map((subcommand) => [verb, subcommand])];
         const helps = await Promise.all(pages.map((call) => quorate([...call, "--help-all"])));
         const common = ["-f <", "--file <", "--json", "--no-color"];
-        released.push(...[...optionsIn(section), ...common].map((option) => `${verb} ${option}`));
+        const options = [...optionsIn(section), ...unlistedOptions(folder, pages), ...common];
+        released.push(...options.map((option) => `${verb} ${option}`));
         today.push(...helps.flatMap(({ out }) => optionsIn(out)).map((option) => `${verb} ${option}`));
       }
     }
