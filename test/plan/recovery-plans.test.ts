@@ -189,3 +189,10 @@ it("the fence keeps a start check that is set as a feature gate", () => {
   const settings = { "feature-gates": "InitialCorruptCheck=true" };
   expect(behindFence({ ...spec, etcd: { ...spec.etcd, settings } }).etcd.settings).not.toHaveProperty(startCheck);
 });
+
+it("counts only the survivor once it is a cluster of one", () => {
+  const { request, facts } = otherwise(lost());
+  const quorumAfter = new Map(converge(request, facts, []).stages.map(({ title, quorum }) => [title, quorum]));
+  expect(quorumAfter.get("stop all members")).toBe("0 of 3 voters run, 2 needed");
+  expect(quorumAfter.get("start a for clients")).toBe("1 of 1 voters run, 1 needed, 0 to spare");
+});

@@ -53,6 +53,17 @@ export function observedQuorum(facts: Facts): Quorum {
     : quorum(facts);
 }
 
+/** During a recovery, the survivor's new data lists it alone, before any member can return that list. */
+export function recoveringQuorum(facts: Facts): Quorum {
+  const { recovery, members } = facts;
+  if (recovery?.phase !== "alone") return quorum(facts);
+  return quorum(
+    Object.keys(members)
+      .filter((name) => name !== recovery.survivor)
+      .reduce(without, facts),
+  );
+}
+
 /** Whether the other voters are a quorum without this member. */
 export function canSpare(facts: Facts, name: string): boolean {
   const member = facts.members[name];

@@ -4,7 +4,7 @@
  */
 import type { Connection } from "../../cluster-file/connection.js";
 import { invariant } from "../../base/errors/errors.js";
-import { quorum, formatQuorum } from "../observe/quorum.js";
+import { quorum, formatQuorum, recoveringQuorum } from "../observe/quorum.js";
 import type { Facts } from "../observe/facts.js";
 import { effectOf } from "../steps/kinds.js";
 import { goalFor } from "./goals/goals.js";
@@ -43,6 +43,7 @@ export function simulate<C extends Connection>(
 ): Plan {
   const stages: Stage[] = [];
   const isRefused = problems.some(({ severity }) => severity === "refuse");
+  const quorumIn = request.goal === "recovered" ? recoveringQuorum : quorum;
   let now = before;
   if (!isRefused) {
     for (;;) {
@@ -50,7 +51,7 @@ export function simulate<C extends Connection>(
       if (proposed === undefined) break;
       invariant(stages.length !== stageLimit, `planning does not end; the last stage was "${proposed.title}"`);
       now = proposed.steps.reduce((facts, step) => effectOf(step, facts), now);
-      stages.push({ ...proposed, quorum: formatQuorum(quorum(now)) });
+      stages.push({ ...proposed, quorum: formatQuorum(quorumIn(now)) });
     }
   }
   const { spec, goal, version, clusterId } = request;
