@@ -49,6 +49,8 @@ describe("`up` through sudo", () => {
     const refused = await withoutPassword.quorate(["up", "--yes"]);
     expect(refused.code, said(refused)).toBe(1);
     expect(said(refused)).toContain("E_SUDO_PASSWORD_NEEDED");
+    const look = await withoutPassword.quorate(["adopt", "--look", `opspw@${lab.host("etcd-host0").address}`]);
+    expect(said(look)).toContain("--become sudo-password");
 
     const operator = await Operator.of(lab, { user: "opspw", become: "sudo-password" });
     const file = join(operator.folder, "password");

@@ -12,19 +12,25 @@ import { wordsOf } from "./from-flags.js";
 import { isUnderSudo } from "./sudo.js";
 import { flagTarget } from "./target.js";
 
+interface RunOptions extends VaultOptions {
+  /** `adopt --look` may run beside a cluster file, which it does not read. */
+  readonly look?: boolean;
+}
+
 /** Gives the remedies of what a verb has thrown their words. */
-export function adviseOn(thrown: unknown, session: Session, options: VaultOptions): void {
+export function adviseOn(thrown: unknown, session: Session, options: RunOptions): void {
   const site = siteOfRun(session, options);
   for (const error of thrown instanceof QuorateErrors ? thrown.problems : [thrown])
     if (error instanceof QuorateError) error.putInWords((remedies) => instructionsFor(remedies, site));
 }
 
-function siteOfRun(session: Session, { vault = [], signingKey }: VaultOptions): Site {
+function siteOfRun(session: Session, { vault = [], signingKey, look = false }: RunOptions): Site {
   const key = signingKey === undefined ? [] : ["--signing-key", signingKey];
   const vaultWords = [...vault.flatMap((url) => ["--vault", url]), ...key];
   const cluster = clusterOfRun(session);
   if (cluster !== undefined) return { ...siteOfCluster(cluster), vaultWords };
-  const usesFile = flagTarget(session.access) === undefined && existsSync(resolve(session.terminal.cwd, session.file));
+  const usesFile =
+    !look && flagTarget(session.access) === undefined && existsSync(resolve(session.terminal.cwd, session.file));
   return {
     access: usesFile ? "cluster-file" : "connection",
     quorateWords: [...(usesFile ? fileWords(session) : []), ...wordsOf(session.access)],
