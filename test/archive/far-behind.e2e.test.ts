@@ -1,16 +1,29 @@
 import { join } from "node:path";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
 import { farBehind } from "../../src/data/archive/catch-up.js";
 import type { ArchiveEvent } from "../../src/data/archive/events.js";
 import { connect } from "../../src/index.js";
 import { op, openClient } from "../etcd-client/client.js";
 import { etcdFolder } from "../support/etcd-binaries.js";
 import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
+import { smallDisk } from "../support/small-disk.js";
 
 const version = "3.5.30";
 let etcd: RealEtcd;
 beforeAll(async () => void (etcd = await realEtcd({ version, tls: false, args: ["--unsafe-no-fsync"] })));
 afterAll(() => etcd?.remove());
+
+/** Ends the writer at its first warning, and so before its watch. */
+async function warningWithoutRoom(cluster: Awaited<ReturnType<typeof connect>>) {
+  const disk = await smallDisk(1 << 20);
+  onTestFinished(() => disk.unmount());
+  vi.stubEnv("TMPDIR", disk.path);
+  const stop = new AbortController();
+  const onEvent = (event: ArchiveEvent) => (event.type === "archive-problem" ? stop.abort(event) : undefined);
+  await Promise.allSettled([cluster.archive({ once: true, signal: stop.signal, onEvent })]);
+  vi.unstubAllEnvs();
+  return JSON.stringify(stop.signal.reason);
+}
 
 it("archives a long backlog without a watch of it, and the next writer continues from there", async () => {
   const url = etcd.members[0]!.clientUrl;
@@ -31,6 +44,7 @@ it("archives a long backlog without a watch of it, and the next writer continues
   await client.kv.txn({ success: [op.deleteRange("gone"), op.put("last", "1")] });
   await client.close();
 
+  expect(await warningWithoutRoom(cluster)).toContain("a snapshot needs");
   expect(await once()).toEqual(["archive-catching-up"]);
   const metrics = await (await fetch(`${url}/metrics`)).text();
   expect(Number(/^etcd_debugging_mvcc_events_total (\S+)$/m.exec(metrics)?.[1])).toBeLessThan(100);

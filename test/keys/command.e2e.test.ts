@@ -1,8 +1,9 @@
 /** `quorate keys` and its neighbours on a real etcd, which etcdctl writes to. The tests build on each other. */
-import { execFileSync, spawn } from "node:child_process";
+import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { BackupSite } from "../backup/site.js";
 import { etcdFolder } from "../support/etcd-binaries.js";
+import { smallDisk } from "../support/small-disk.js";
 
 let site: BackupSite;
 let variables: string;
@@ -54,6 +55,26 @@ test("a history joins the backup to the present, across a compaction", async () 
     "created 2, deleted 3, created 4, changed 5, compacted 5, changed 6, deleted 7, end 7",
   );
   await site.ends(0, "`quorate keys history /app/a` reaches the present", "backup", "history", "/app/a");
+});
+
+test("a history that is read without a cluster advises no command", () => {
+  const words = ["keys", "history", "/app/a", "--from", "./backups", "--signing-key", "signing/key.pem"];
+  const options = { cwd: site.at(".quorate/trial"), env: site.env, encoding: "utf8" } as const;
+  const { stdout, stderr } = spawnSync(process.execPath, [site.main, ...words], options);
+  expect(stdout + stderr).toContain("The cluster may have gone on");
+  expect(stdout + stderr).not.toContain("`quorate");
+});
+
+test.each([
+  ["keys history /app/a", "a snapshot with the history needs"],
+  ["keys get /app/a --from latest", "reading backup 0001"],
+])("%s does not fill the disk of TMPDIR", async (words, subject) => {
+  const disk = await smallDisk(16 << 10);
+  onTestFinished(() => disk.unmount());
+  const options = { cwd: site.folder, env: { ...site.env, TMPDIR: disk.path }, encoding: "utf8" } as const;
+  const { stderr } = spawnSync(process.execPath, [site.main, ...words.split(" ")], options);
+  expect(stderr).toContain("E_NO_SPACE");
+  expect(stderr).toContain(subject);
 });
 
 test("keys are restored from a file, and never without a prefix", async () => {

@@ -12,6 +12,7 @@ import { Event_EventType } from "../../adapters/etcd/proto/kv.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { inWorkFolder } from "../../base/files/work-folder.js";
 import { stopIfAborted } from "../backup/failure.js";
+import { demandScratchRoom } from "../backup/scratch-room.js";
 import { readInPlace } from "../backup/unpack/read-in-place.js";
 import { watchedSnapshot } from "../backup/watched-snapshot.js";
 import { follow, type Writer } from "./follow.js";
@@ -20,6 +21,7 @@ import type { Position } from "./position.js";
 /** Revisions. The time for which a watch holds up writes grows with the square of its backlog. */
 export const farBehind = 100_000n;
 
+const requestMs = 10_000;
 const batchEvents = 1_000;
 const batchBytes = 4 << 20;
 
@@ -30,10 +32,13 @@ export function catchUp(writer: Writer, member: Member, position: Position, behi
   return inWorkFolder(async (folder) => {
     const path = join(folder, "snapshot.db");
     try {
+      const { dbSize } = await member.status(requestMs);
+      demandScratchRoom(folder, Number(dbSize), { code: "E_NO_SPACE", subject: "a snapshot" });
       await writeFile(path, watchedSnapshot(member, { signal }), { mode: 0o600 });
     } catch (error) {
       stopIfAborted(signal);
-      const { message } = error instanceof Error && "syscall" in error ? error : asEtcdError(error);
+      const isOfDisk = error instanceof QuorateError || (error instanceof Error && "syscall" in error);
+      const { message } = isOfDisk ? error : asEtcdError(error);
       const warning = `a watch over ${behind} revisions may slow etcd's writes, and no snapshot can take its place`;
       return writer.warn(new QuorateError("E_ARCHIVE_WATCH", `${warning}: ${message}`));
     }

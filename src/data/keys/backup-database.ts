@@ -6,10 +6,11 @@ import { QuorateError } from "../../base/errors/errors.js";
 import { inWorkFolder } from "../../base/files/work-folder.js";
 import type { Backup } from "../backup/backup.js";
 import { fetchSnapshot, type Transfer } from "../backup/fetch.js";
+import { demandScratchRoom } from "../backup/scratch-room.js";
 import type { Store } from "../backup/store.js";
 import type { OpenDatabase } from "./open-database.js";
 
-/** @param work also gets the work folder @throws like `fetchSnapshot`; the errors of `work` */
+/** @param work also gets the work folder @throws like `fetchSnapshot`; E_NO_SPACE; the errors of `work` */
 export const withBackupDatabase = <T>(
   store: Store,
   backup: Backup,
@@ -18,6 +19,8 @@ export const withBackupDatabase = <T>(
 ): Promise<T> =>
   inWorkFolder(async (folder) => {
     const path = join(folder, "snapshot.db");
+    const { plainSize } = backup.manifest.parts.snapshot;
+    demandScratchRoom(folder, plainSize, { code: "E_NO_SPACE", subject: `reading backup ${backup.name}` });
     await fetchSnapshot(store, backup, path, transfer);
     let file: BoltFile | undefined;
     try {

@@ -9,6 +9,7 @@ import { readCatalogue } from "../../data/backup/catalogue.js";
 import { chooseBackup } from "../../data/backup/choose.js";
 import { asFailure } from "../../data/backup/failure.js";
 import type { Transfer } from "../../data/backup/fetch.js";
+import { demandScratchRoom } from "../../data/backup/scratch-room.js";
 import { identityInManifest } from "../../data/backup/succession.js";
 import type { HistoryEntry } from "../../data/keys/history-entry.js";
 import { historyOfDatabase } from "../../data/keys/key-history.js";
@@ -28,7 +29,7 @@ export interface HistoryRequest extends Transfer {
 
 const requestMs = 10_000;
 
-/** @throws QuorateError E_NO_QUORUM, E_KEYS_READ, E_SNAPSHOT, E_INTERRUPTED */
+/** @throws QuorateError E_NO_QUORUM, E_KEYS_READ, E_NO_SPACE, E_SNAPSHOT, E_INTERRUPTED */
 export async function* historyToPresent(
   connection: Connection,
   world: ConnectedWorld,
@@ -48,7 +49,10 @@ export async function* historyToPresent(
   }
   yield* await inWorkFolder(async (directory) => {
     const path = join(directory, "snapshot.db");
-    await readHistoryOf(member, request, (snapshot) => writeFile(path, snapshot()));
+    await readHistoryOf(member, request, (snapshot, { bytes }) => {
+      demandScratchRoom(directory, Number(bytes), { code: "E_NO_SPACE", subject: "a snapshot with the history" });
+      return writeFile(path, snapshot());
+    });
     const entries: HistoryEntry[] = [];
     await withSavedHistory(path, async (database) => {
       for await (const entry of historyOfDatabase(database, request.key, known, exists)) entries.push(entry);
