@@ -14,17 +14,17 @@ export interface RehearseFlags {
 
 function declareRehearse(command: Command): void {
   command.addOption(
-    new Option("--rehearse", "try all that it needs, and stage its data; no member stops").conflicts([
+    new Option("--rehearse", "check that the repair can work; no member stops").conflicts([
       "dryRun",
       "skipHostChecks",
       "stealLock",
     ]),
   );
-  command.option("--skip-host-checks", "try nothing on the hosts before the first member stops");
+  command.option("--skip-host-checks", "repair without checking the hosts first");
 }
 
 export function declareTrials(command: Command): void {
-  underHeading(command, "Try it first", declareRehearse);
+  underHeading(command, "Checks before the repair", declareRehearse);
 }
 
 /** @returns the exit code */

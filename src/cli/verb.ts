@@ -80,7 +80,7 @@ export interface ChangeOptions {
 }
 
 export const declareChange = (command: Command): Command =>
-  command.option("-y, --yes", "do not ask").option("--steal-lock", "take over the lock; the holder's run is aborted");
+  command.option("-y, --yes", "do not ask").option("--steal-lock", "abort another run, and take the cluster's lock");
 
 /** Parser of an option that may be given more than once. */
 export const collect = (value: string, before: readonly string[] = []): string[] => [...before, value];

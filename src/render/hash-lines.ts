@@ -10,7 +10,7 @@ export function hashLines(compared: HashComparison, width: number, { hasHosts = 
   const rows = members.map(({ name, hash, compactRevision, own, why }) => [
     name,
     hash === undefined ? "-" : hash.toString(16).padStart(8, "0"),
-    compactRevision?.toString() ?? "-",
+    compactRevision === -1n ? "never" : (compactRevision?.toString() ?? "-"),
     ...(hasRevisions ? [own?.revision.toString() ?? "-"] : []),
     why ?? (odd.includes(name) ? "differs from the majority" : ""),
   ]);

@@ -46,7 +46,7 @@ describe("interactive use", () => {
     expect(run.child.exitCode, run.text()).toBe(130);
     expect(run.text()).toContain("press Ctrl-C again to stop at once");
     expect(run.text()).toMatch(/^ {2}etcd-2 {2}install certificates/m);
-    expect(run.text()).not.toContain("start etcd for the first time: done");
+    expect(run.text()).not.toContain("start etcd as a new member: done");
     const again = await operator.quorate("up", "--yes");
     expect(again.code, said(again)).toBe(0);
     expect(again.stdout).not.toContain("prepare the hosts");

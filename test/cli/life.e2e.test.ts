@@ -104,7 +104,7 @@ describe.each(onVersion("3.5.30"))("three members of etcd %s on this machine", (
     expect(local.runs.map(({ outcome, command }) => `${command}: ${outcome}`)).toEqual(["quorate up --yes: done"]);
     expect(onHosts.runs.map(({ outcome }) => outcome)).toEqual(["done"]);
     const run = await operator.quorate("log", onHosts.runs[0]?.run.slice(0, 20) ?? "");
-    expect(run.stdout, said(run)).toContain("start etcd for the first time: done");
+    expect(run.stdout, said(run)).toContain("start etcd as a new member: done");
   });
 
   test("`certs issue` issues a certificate that etcd accepts", async () => {

@@ -132,7 +132,7 @@ describe("planning and applying", () => {
     const terminal = fakeTerminal();
     expect((await runPlan(terminal)).code).toBe(1);
     const reported = terminal.err();
-    expect(reported).toMatch(/^✗ c {2}start etcd for the first time +E_MEMBER_FAILED$/m);
+    expect(reported).toMatch(/^✗ c {2}start etcd as a new member +E_MEMBER_FAILED$/m);
     expect(reported).toMatch(/^ {2}log {6}etcd: error while loading shared libraries/m);
     expect(reported).toMatch(/^ {2}cluster {2}2 of 3 members healthy; a leads; later stages were not started$/m);
     expect(reported).toMatch(/^ {2}next {5}/m);

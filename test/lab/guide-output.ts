@@ -77,7 +77,7 @@ export const guideOutput: Readonly<Record<string, readonly string[]>> = {
     "etcd-host1 differs from the majority; `quorate rebuild etcd-host1` takes its data from the others.",
   ],
   "Rebuild it from the others": [
-    "remove etcd-host1, whose data is lost or wrong",
+    "remove etcd-host1 so that it can join again, empty",
     "stop etcd-host1, and keep its data under another name",
     "etcd-host1 joins as a learner",
     "etcd-host1 becomes a voter",

@@ -65,7 +65,7 @@ describe("progressLines", () => {
     });
     const progress = progressAt(events, (event) => event.type === "step-failed");
     expect(progressLines(progress, progress.since, layout).find((line) => line.startsWith("  b"))).toMatch(
-      /^ {2}b {2}✗ start etcd for the first time: /,
+      /^ {2}b {2}✗ start etcd as a new member: /,
     );
   });
 
@@ -90,7 +90,7 @@ describe("eventLines", () => {
       "3 start the other members together",
       "4 confirm that every member serves",
     ]);
-    expect(lines.filter((line) => line.includes("start etcd for the first time: done in"))).toHaveLength(3);
+    expect(lines.filter((line) => line.includes("start etcd as a new member: done in"))).toHaveLength(3);
     expect(lines.at(-1)).toBe("  3 of 3 voters serve and are connected, 2 needed, 1 to spare");
   });
 });

@@ -20,7 +20,7 @@ export const verb: Verb = {
   declare(command) {
     declareName(command)
       .option("--remove <member>", "finish although this member's host is gone for good; repeatable", collect)
-      .option("--steal-lock", "take over the lock; the holder's run is aborted");
+      .option("--steal-lock", "abort another run, and take the cluster's lock");
     declareSecrets(command);
     examples(command, [
       ["quorate destroy", "asks for the cluster's name to be typed"],

@@ -24,18 +24,21 @@ export const verb: Verb = {
   declare(command) {
     command
       .argument("<member>", "its name, as `quorate status` shows it")
-      .option("--force", "even if its data is not known to be wrong")
-      .option("--name <cluster>", "name of the cluster; --yes needs it where writes may be lost");
+      .option("--force", "rebuild even a healthy member")
+      .option(
+        "--name <cluster>",
+        "confirm the cluster's name; --yes needs that if the member may have writes that the others lack",
+      );
     declareUpkeep(command);
     declareTrials(command);
     declareWorkload(command);
     examples(command, [
-      ["quorate rebuild etcd2", "remove it, keep its data under another name, add it again"],
-      ["quorate hash-check", "find out which member it is"],
+      ["quorate hash-check", "find the member whose data differs"],
+      ["quorate rebuild etcd2", "remove etcd2, set its data directory aside, and add it again, empty"],
     ]);
     notes(
       command,
-      "It needs a reason: a CORRUPT alarm, a different hash, or a member that does not serve. The others must agree on their data.",
+      "Without --force, the member must have a CORRUPT alarm or a different hash, or must not be serving. The other members must agree on their data.",
     );
   },
 

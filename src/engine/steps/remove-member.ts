@@ -20,7 +20,7 @@ export const removeMember: RequestKind<RemoveMember> = {
   guardedBy: ["cluster"],
   timeoutMs: 30_000,
   title: (step) => `remove it from the cluster (${step.peerUrl})`,
-  final: () => "its member ID: if it is added again, it gets a new one",
+  final: () => "its member ID, which etcd never uses again",
   guard(step, now) {
     if (step.goneId !== undefined && now.members[step.member]?.serving === "yes")
       return { code: "E_NOT_GONE", message: `${step.member} is not gone: it answers again` };

@@ -30,7 +30,7 @@ export const startMember: StepKind<StartMember> = {
   timeoutMs: 90_000,
   confirmLater: true,
   initialDelayMs: ({ together }) => (together === true ? 150 : 0),
-  title: (step) => titleWithNotes(step, step.bootstrap === undefined ? "start etcd" : "start etcd for the first time"),
+  title: (step) => titleWithNotes(step, step.bootstrap === undefined ? "start etcd" : "start etcd as a new member"),
   guard(step, now) {
     const member = now.members[step.member];
     if (member?.data === "foreign")

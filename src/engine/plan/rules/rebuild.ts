@@ -20,7 +20,7 @@ export const removeCorruptMember: Rule = (request, now) => {
   if (!isBad(facts) && !isStuck) return undefined;
   const isSound = (other: MemberSpec): boolean => factsAbout(now, other).corrupt !== true;
   const step = { kind: "remove-member" as const, member: name, peerUrl: factsAbout(now, member).listedPeerUrl };
-  const removal = { title: `remove ${name}, whose data is lost or wrong`, steps: [step] };
+  const removal = { title: `remove ${name} so that it can join again, empty`, steps: [step] };
   // With such data it can only lead another cluster, in which no member of this one can take over.
   if (facts.data === "foreign") return removal;
   return transferFirst(request.spec.members, now, name, "before it is removed", isSound) ?? removal;
