@@ -36,7 +36,11 @@ describe("a broken member", () => {
 
   test("that was removed with etcdctl joins again", async () => {
     const { stdout } = await operator.quorate("export", "etcdctl");
-    const remove = 'id=$("$0" member list | grep etcd-1 | cut -d, -f1); "$0" member remove $id';
+    // A member that gets the request for its own removal may end before it answers, so the list decides.
+    const remove = [
+      'id=$("$0" member list | grep etcd-1 | cut -d, -f1); "$0" member remove $id',
+      'list=$("$0" member list) && ! echo "$list" | grep etcd-1',
+    ].join("\n");
     // etcd refuses to remove a member for some seconds after the last one has joined.
     await until(() => {
       try {

@@ -83,7 +83,14 @@ test("a damaged database", async () => {
 test("a removed member", async () => {
   const listed = (await cluster.etcdctl("member", "list")).split("\n").find((line) => line.includes(", etcd-1, "));
   // etcd refuses to remove a member for some seconds after the last one has joined.
-  await until(() => cluster.etcdctl("member", "remove", listed?.split(",")[0] ?? "").then(Boolean, () => false));
+  // A member that gets the request for its own removal may end before it answers, so the list decides.
+  await until(async () => {
+    await Promise.allSettled([cluster.etcdctl("member", "remove", listed?.split(",")[0] ?? "")]);
+    return cluster.etcdctl("member", "list").then(
+      (list) => !list.includes(", etcd-1, "),
+      () => false,
+    );
+  });
   await until(async () => (await cluster.quorate("health")).code === 1);
   await expectRepairedAsAdvised("permanently removed");
 });
