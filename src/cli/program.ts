@@ -33,7 +33,7 @@ export async function run(argv: readonly string[], terminal: Terminal): Promise<
       } catch (error) {
         quiet?.release();
         const { adviseOn } = await import("./connection/site-of-run.js");
-        adviseOn(error, session, command.optsWithGlobals());
+        adviseOn(error, session, verb, command.optsWithGlobals());
         throw error;
       }
     });

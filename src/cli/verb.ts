@@ -4,6 +4,8 @@ import { parseDuration } from "../cluster-file/quantities.js";
 import type { Session } from "./session.js";
 
 export interface Verb {
+  /** It may run beside a cluster file, so its advice must name flags and not the settings of that file. */
+  readonly readsNoClusterFile?: true;
   /** Arguments, options and examples. Called right before the verb is parsed, so that no other verb is loaded. */
   declare(command: Command): void;
   /** @returns the exit code */

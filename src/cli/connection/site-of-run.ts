@@ -7,30 +7,28 @@ import { siteOfCluster } from "../../platforms/of-cluster.js";
 import type { Site } from "../../platforms/site.js";
 import type { Session } from "../session.js";
 import type { VaultOptions } from "../vault-options.js";
+import type { Verb } from "../verb.js";
 import { clusterOfRun, fileWords } from "./access.js";
 import { wordsOf } from "./from-flags.js";
 import { isUnderSudo } from "./sudo.js";
 import { flagTarget } from "./target.js";
 
-interface RunOptions extends VaultOptions {
-  /** `adopt --look` may run beside a cluster file, which it does not read. */
-  readonly look?: boolean;
-}
-
 /** Gives the remedies of what a verb has thrown their words. */
-export function adviseOn(thrown: unknown, session: Session, options: RunOptions): void {
-  const site = siteOfRun(session, options);
+export function adviseOn(thrown: unknown, session: Session, verb: Verb, options: VaultOptions): void {
+  const site = siteOfRun(session, verb, options);
   for (const error of thrown instanceof QuorateErrors ? thrown.problems : [thrown])
     if (error instanceof QuorateError) error.putInWords((remedies) => instructionsFor(remedies, site));
 }
 
-function siteOfRun(session: Session, { vault = [], signingKey, look = false }: RunOptions): Site {
+function siteOfRun(session: Session, { readsNoClusterFile }: Verb, { vault = [], signingKey }: VaultOptions): Site {
   const key = signingKey === undefined ? [] : ["--signing-key", signingKey];
   const vaultWords = [...vault.flatMap((url) => ["--vault", url]), ...key];
   const cluster = clusterOfRun(session);
   if (cluster !== undefined) return { ...siteOfCluster(cluster), vaultWords };
   const usesFile =
-    !look && flagTarget(session.access) === undefined && existsSync(resolve(session.terminal.cwd, session.file));
+    readsNoClusterFile !== true &&
+    flagTarget(session.access) === undefined &&
+    existsSync(resolve(session.terminal.cwd, session.file));
   return {
     access: usesFile ? "cluster-file" : "connection",
     quorateWords: [...(usesFile ? fileWords(session) : []), ...wordsOf(session.access)],

@@ -15,6 +15,8 @@ import { demandFitTrust } from "../world.js";
 import { createClusterFile, demandNoClusterFile } from "../write-cluster-file.js";
 
 export const verb: Verb = {
+  readsNoClusterFile: true,
+
   declare(command) {
     command
       .argument("[host...]", "hosts of the members: HOST, USER@HOST or USER@HOST:PORT, as for ssh; none: this machine")
