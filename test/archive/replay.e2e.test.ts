@@ -1,11 +1,13 @@
 import { execFileSync } from "node:child_process";
+import { readdirSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { snapshotAt } from "../../src/data/archive/snapshot-at.js";
 import { compareWithManifest } from "../../src/data/backup/proof.js";
 import { op } from "../../src/adapters/etcd/keys/txn.js";
 import { etcdFolder } from "../support/etcd-binaries.js";
 import { onVersion } from "../support/matrix.js";
+import { smallDisk } from "../support/small-disk.js";
 import { until } from "../support/until.js";
 import { archivedCluster, rangeAt, type ArchivedCluster } from "./archived-cluster.js";
 
@@ -42,6 +44,22 @@ describe.each(onVersion("3.5.30"))("a replay of etcd %s", (version) => {
     expect(await cluster.revision()).toBe(12n);
     for (let revision = 1n; revision <= 12n; revision += 1n)
       expect(await cluster.keysAt({ revision })).toEqual(await rangeAt(cluster.kv, revision));
+  });
+
+  it("does not begin a snapshot for which there is no room", async () => {
+    const disk = await smallDisk(1 << 20);
+    onTestFinished(() => disk.unmount());
+    const writing = snapshotAt(cluster.store, { revision: beforeExpiry }, join(disk.path, "replayed.db"));
+    await expect(writing).rejects.toThrow("the replayed snapshot needs");
+    expect(readdirSync(disk.path)).toEqual([]);
+  });
+
+  it("ends before its changes fill the disk of TMPDIR", async () => {
+    const disk = await smallDisk(1 << 20);
+    onTestFinished(() => disk.unmount());
+    vi.stubEnv("TMPDIR", disk.path);
+    onTestFinished(() => void vi.unstubAllEnvs());
+    await expect(cluster.keysAt({ revision: beforeExpiry })).rejects.toThrow("replaying the archive needs more room");
   });
 
   it.each([0n, 2n])("is a snapshot that etcd serves, changes and defragments (%i after a deletion)", async (later) => {

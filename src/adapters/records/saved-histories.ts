@@ -4,7 +4,8 @@ import { link, mkdir, rm } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { invariant, QuorateError } from "../../base/errors/errors.js";
 import { makeRecordsFolder, replaceFile } from "../../base/files/durable-file.js";
-import { freeBytesIn } from "../../base/files/free-space.js";
+import { roomIn } from "../../base/files/free-space.js";
+import { size } from "../../base/files/size-text.js";
 import { saveIn, savedIn } from "./folder-ledger.js";
 
 /** They have every value of the cluster, unencrypted. */
@@ -31,13 +32,14 @@ export async function saveHistory(
   await makeRecordsFolder(records);
   for (const { label: other, at, path } of await savedIn(folder))
     if (other.startsWith("history-") && now - at > keptMs) await forgetHistory(path);
-  // This may be the disk of a member.
-  const free = freeBytesIn(records);
-  if (free < 2n * bytes)
+  // The file stays for a day, in which a member on this disk may need room for a defragmentation.
+  const needed = Number(bytes);
+  const room = roomIn(records, needed);
+  if (room < needed)
     throw new QuorateError("E_JOURNAL", "there is too little room to save etcd's history", {
       where: records,
-      expected: `${2n * bytes} free bytes`,
-      found: `${free}`,
+      expected: `room for ${size(needed)}, with as much left free`,
+      found: `room for ${size(room)}`,
       next: "run `etcdctl snapshot save FILE` on another disk now, and add `--snapshot FILE`",
     });
   await saveIn(folder, label, snapshot());

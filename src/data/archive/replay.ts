@@ -8,6 +8,7 @@ import type { Pair } from "../../adapters/etcd/database/bolt-writer.js";
 import { nameOf, placeOf, record, type KeyIndex, type Place } from "../../adapters/etcd/database/key-index.js";
 import { leaseEntry, leasesIn } from "../../adapters/etcd/database/leases.js";
 import { changesIn, revisionKey, storeState } from "../../adapters/etcd/database/mvcc.js";
+import { elementBytes } from "../../adapters/etcd/database/pages.js";
 import { compactedMeta, sortedByKey, writeSnapshot } from "../../adapters/etcd/database/snapshot-writer.js";
 import { Event_EventType, KeyValue } from "../../adapters/etcd/proto/kv.js";
 import { endedLeaseTtl } from "../keys/key-set.js";
@@ -81,10 +82,18 @@ export class Replay {
     });
   }
 
+  /** The size of the keys and values that `write` writes. The file has unused ends of pages besides. */
+  keyBytes(): number {
+    const bytesPerEntry = elementBytes + revisionKey(this.revision, 0).length;
+    return this.#places().reduce((sum, { length }) => sum + bytesPerEntry + length, 0);
+  }
+
+  #places(): Place[] {
+    return [...this.index.values()].filter((place) => !this.#newest.has(place)).concat([...this.#newest.keys()]);
+  }
+
   *#changes(): Generator<Pair> {
-    const places = [...this.index.values()]
-      .filter((place) => !this.#newest.has(place))
-      .concat([...this.#newest.keys()]);
+    const places = this.#places();
     for (const place of places.sort((one, other) => Number(one.revision - other.revision) || one.order - other.order)) {
       const key = revisionKey(place.revision, place.order, this.#newest.get(place));
       yield { key, value: place.file.read(place.position, place.length) };

@@ -18,7 +18,7 @@ const progressEveryMs = 100;
 
 type Work<T> = (replay: Replay, reached: Reached) => Promise<T>;
 
-/** @throws like `findMoment`, `fetchSnapshot` and `fromAnySegment` */
+/** @throws like `findMoment`, `fetchSnapshot` and `fromAnySegment`; E_NO_SPACE */
 export const withReplay = async <T>(store: Store, moment: Moment & Transfer, work: Work<T>): Promise<T> =>
   replayTo(store, await findMoment(store, moment), moment, work);
 
@@ -27,7 +27,7 @@ function replayTo<T>(store: Store, { chain, ...found }: Found, transfer: Transfe
   const { revision } = found;
   const start = revision < BigInt(backup.manifest.revision) ? revision : BigInt(backup.manifest.revision);
   return withBackupDatabase(store, backup, transfer, async ({ file }, folder) => {
-    const spool = new Spool(folder);
+    const spool = new Spool(folder, "replaying the archive");
     try {
       const replay = new Replay(file, spool, start);
       let seenAt = Date.parse(backup.manifest.takenAt);

@@ -1,5 +1,7 @@
+import { dirname } from "node:path";
 import type { Transfer } from "../backup/fetch.js";
 import type { Manifest } from "../backup/manifest.js";
+import { demandScratchRoom } from "../backup/scratch-room.js";
 import type { Store } from "../backup/store.js";
 import { withBoltFile } from "../../adapters/etcd/database/bolt-file.js";
 import { hashKvOf } from "../../adapters/etcd/database/hash-kv.js";
@@ -16,6 +18,7 @@ export interface Replayed extends Reached {
 /** Write a snapshot of any moment to a new file with mode 0600. @throws like `withReplay` */
 export const snapshotAt = (store: Store, moment: Moment & Transfer, path: string): Promise<Replayed> =>
   withReplay(store, moment, async (replay, reached) => {
+    demandScratchRoom(dirname(path), replay.keyBytes(), { code: "E_NO_SPACE", subject: "the replayed snapshot" });
     await replay.write(path);
     return withBoltFile(path, (file) => {
       const [revision, compactRevision] = [`${reached.revision}`, `${storeState(file).compactRevision}`];

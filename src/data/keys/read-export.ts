@@ -21,7 +21,7 @@ const tooManyKeys = (source: string, count: number): QuorateError =>
 
 /**
  * @param options source: the name of the input. partial: accept it without its first or last line, or with fewer keys
- * @throws QuorateError E_KEYS_FILE
+ * @throws QuorateError E_KEYS_FILE, E_NO_SPACE
  */
 export const withExportedKeys = <T>(
   lines: AsyncIterable<string> | Iterable<string>,
@@ -29,7 +29,7 @@ export const withExportedKeys = <T>(
   work: (keys: KeySet) => Promise<T>,
 ): Promise<T> =>
   inWorkFolder(async (folder) => {
-    const spool = new Spool(folder);
+    const spool = new Spool(folder, `reading ${source}`);
     const index: KeyIndex = new Map();
     const leases = new Map([[0n, 0n]]);
     let header: Pick<KeySet, "revision" | "scope"> | undefined;

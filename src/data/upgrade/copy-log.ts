@@ -10,7 +10,8 @@ import { firstSegment, Segment } from "../../adapters/etcd/wal/write-log.js";
 import { cutOffEntry, isCutOffEntry } from "../salvage/cut-off.js";
 import { partOf } from "../salvage/data-folder.js";
 import type { StoredFiles } from "../salvage/member-files.js";
-import { demandRoom } from "./room.js";
+import { demandScratchRoom } from "../backup/scratch-room.js";
+import { copyOfMember } from "./room.js";
 
 export interface LogCopying {
   readonly files: Pick<StoredFiles, "readLog">;
@@ -47,7 +48,7 @@ export async function copyLog({ files, identity, snapshot, applied, data }: LogC
     unchecked += frame.length;
     if (unchecked < bytesPerRoomCheck) return;
     unchecked = 0;
-    demandRoom(dirname(data), bytesPerRoomCheck);
+    demandScratchRoom(dirname(data), bytesPerRoomCheck, copyOfMember);
   }
   function copy(entry: LogEntry): void {
     if (entry.index <= start) return;

@@ -25,7 +25,8 @@ import { contentOf, copyAtRest } from "../salvage/gather.js";
 import type { MemberFiles, StoredFiles } from "../salvage/member-files.js";
 import { copyLog } from "./copy-log.js";
 import type { StoredDatabase, StoredLog } from "./member-data.js";
-import { demandRoom } from "./room.js";
+import { demandScratchRoom } from "../backup/scratch-room.js";
+import { copyOfMember } from "./room.js";
 
 type CopiedFiles = StoredFiles & Pick<MemberFiles, "readHead">;
 
@@ -119,7 +120,7 @@ interface CopiedDatabase {
 
 async function copyDatabase(source: DatabaseSource, data: string): Promise<CopiedDatabase> {
   await rm(data, { recursive: true, force: true });
-  demandRoom(dirname(data), source.bytes);
+  demandScratchRoom(dirname(data), source.bytes, copyOfMember);
   await makeDataFolder(data);
   const path = databaseIn(data);
   await source.save(path);

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { pipeline, type Readable } from "node:stream";
 import { createGunzip } from "node:zlib";
 import { writeStream } from "../../../base/files/write-stream.js";
-import { roomIn } from "../scratch-room.js";
+import { roomIn } from "../../../base/files/free-space.js";
 import { visitTar, visitZip, type ArchiveEntry } from "./archive-entries.js";
 import { formOf, peek } from "./form.js";
 import { hasEtcdName, readHead, Unusable, type FoundFile } from "./found-file.js";
