@@ -24,7 +24,13 @@ test("the plan names the lack of room, and etcdctl shows the crash", async () =>
   const before = await pid();
 
   const planned = await operator.quorate(["defrag", "--force", "--accept-downtime"]);
-  expect(said(planned).replaceAll(/\s+/g, " ")).toContain("has 1 MiB free, and a defragmentation needs up to 4 MiB");
+  // The size that etcd reports for the same keys differs from run to run.
+  const [{ Status }] = JSON.parse((await etcdctl(["endpoint", "status", "-w", "json"])).stdout);
+  const inUse = Math.round(Status.dbSizeInUse / 2 ** 20);
+  expect(inUse).toBeGreaterThanOrEqual(4);
+  expect(said(planned).replaceAll(/\s+/g, " ")).toContain(
+    `has 1 MiB free, and a defragmentation needs up to ${inUse} MiB`,
+  );
   expect(await pid()).toBe(before);
 
   await etcdctl(["defrag"]);
