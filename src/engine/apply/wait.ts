@@ -1,4 +1,5 @@
 /** Waits until a guard allows a step, and until the effect of a step is observed. */
+import { supervisorOf } from "../../adapters/host/places/supervisors.js";
 import { specBehind } from "../../cluster-file/connection.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { hasHosts } from "../../world/upkeep-world.js";
@@ -146,7 +147,8 @@ function throwIfGivenUp(member: string, watcher: Watcher): void {
   const spec = specBehind(watcher.spec);
   if (service === undefined || spec === undefined) return;
   const { state, restarts } = service;
-  if (state !== "failed" && restarts < restartsTolerated) return;
+  const keepsFailing = restarts >= restartsTolerated && supervisorOf(spec).countsEarlierRestarts !== true;
+  if (state !== "failed" && !keepsFailing) return;
   const what =
     state === "failed"
       ? `etcd on ${member} exited right after its start`
