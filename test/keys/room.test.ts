@@ -1,3 +1,4 @@
+import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { Readable } from "node:stream";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
@@ -5,10 +6,13 @@ import { saveHistory } from "../../src/adapters/records/saved-histories.js";
 import { roomIn } from "../../src/base/files/free-space.js";
 import { demandScratchRoom } from "../../src/data/backup/scratch-room.js";
 import { withExportedKeys } from "../../src/data/keys/read-export.js";
+import { copyLog } from "../../src/data/upgrade/copy-log.js";
 import { copyOfMember } from "../../src/data/upgrade/room.js";
 import { smallDisk, type SmallDisk } from "../support/small-disk.js";
 
 const diskBytes = 409_600;
+/** A Raft request that puts 1 MiB under the key "k". */
+const largePut = Buffer.concat([Buffer.from("228780400a016b12808040", "hex"), Buffer.alloc(2 ** 20, "v")]);
 let disk: SmallDisk;
 
 beforeEach(async () => {
@@ -49,4 +53,24 @@ test("a history is not saved unless as much room stays free", async () => {
 
 test("the copy for an upgrade check names the room that it leaves free", () => {
   expect(() => demandScratchRoom(disk.path, 4096, copyOfMember)).toThrow(/if 1(\.0)? GiB is to stay free/);
+});
+
+test("the copy of a long WAL ends when the room does, and names no size that it does not know", async () => {
+  vi.unstubAllEnvs();
+  await disk.unmount();
+  disk = await smallDisk(80 * 2 ** 20);
+  const data = join(disk.path, "data");
+  mkdirSync(join(data, "member", "wal"), { recursive: true });
+  const copying = copyLog({
+    files: {
+      async readLog(_from, onEntry) {
+        for (let index = 1n; ; index += 1n) onEntry?.({ term: 1n, index, isChange: false, data: largePut });
+      },
+    },
+    identity: { clusterId: "c1", memberId: "a1" },
+    snapshot: undefined,
+    applied: 0n,
+    data,
+  });
+  await expect(copying).rejects.toThrow("its copy needs more room in TMPDIR");
 });

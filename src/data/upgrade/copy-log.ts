@@ -10,7 +10,8 @@ import { firstSegment, Segment } from "../../adapters/etcd/wal/write-log.js";
 import { cutOffEntry, isCutOffEntry } from "../salvage/cut-off.js";
 import { partOf } from "../salvage/data-folder.js";
 import type { StoredFiles } from "../salvage/member-files.js";
-import { demandScratchRoom } from "../backup/scratch-room.js";
+import { roomIn } from "../../base/files/free-space.js";
+import { noScratchRoom } from "../backup/scratch-room.js";
 import { copyOfMember } from "./room.js";
 
 export interface LogCopying {
@@ -48,7 +49,8 @@ export async function copyLog({ files, identity, snapshot, applied, data }: LogC
     unchecked += frame.length;
     if (unchecked < bytesPerRoomCheck) return;
     unchecked = 0;
-    demandScratchRoom(dirname(data), bytesPerRoomCheck, copyOfMember);
+    const room = roomIn(dirname(data), copyOfMember.reserveBytes);
+    if (room < bytesPerRoomCheck) throw noScratchRoom(dirname(data), { room }, copyOfMember);
   }
   function copy(entry: LogEntry): void {
     if (entry.index <= start) return;
