@@ -28,6 +28,7 @@ test("the plan names the lack of room, and etcdctl shows the crash", async () =>
   const [{ Status }] = JSON.parse((await etcdctl(["endpoint", "status", "-w", "json"])).stdout);
   const inUse = Math.round(Status.dbSizeInUse / 2 ** 20);
   expect(inUse).toBeGreaterThanOrEqual(4);
+  expect(inUse).toBeLessThanOrEqual(5);
   expect(said(planned).replaceAll(/\s+/g, " ")).toContain(
     `has 1 MiB free, and a defragmentation needs up to ${inUse} MiB`,
   );
