@@ -3,11 +3,9 @@ import type { Emit, EventBody } from "../../src/engine/apply/events.js";
 import type { Watcher } from "../../src/engine/apply/watcher.js";
 import type { World } from "../../src/world/world.js";
 import type { Facts } from "../../src/engine/observe/facts.js";
-import type { Spec } from "../../src/cluster-file/spec.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 
 export interface Lookup {
-  readonly spec?: Spec;
   /** Called for each observation. */
   readonly facts: () => Facts;
   readonly hosts?: Readonly<Record<string, { readonly service?: object; readonly [key: string]: unknown }>>;
@@ -28,12 +26,12 @@ export interface Stubs {
   readonly notes: string[];
 }
 
-export function stubs({ spec = sampleSpec(), facts, hosts = {}, etcd = {}, tlsError, refusal }: Lookup): Stubs {
+export function stubs({ facts, hosts = {}, etcd = {}, tlsError, refusal }: Lookup): Stubs {
   const notes: string[] = [];
   const clock = { now: 0 };
   const note = async (line: string): Promise<void> => void notes.push(line);
   const watcher = {
-    spec,
+    spec: sampleSpec(),
     connectTimeout: 30_000,
     ...{ facts, host: (name: string) => hosts[name], observation: () => ({ etcd, hosts }), forget: () => undefined },
     service: (name: string) => hosts[name]?.service,

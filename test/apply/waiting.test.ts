@@ -6,7 +6,6 @@ import { missing, waitForEffect, waitForGuard } from "../../src/engine/apply/wai
 import { QuorateError } from "../../src/base/errors/errors.js";
 import { withMember, type Facts, type MemberFacts } from "../../src/engine/observe/facts.js";
 import type { Step } from "../../src/engine/steps/kinds.js";
-import { kubeadmSpec } from "../fake/kubeadm/kubeadm-world.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 import { stepOf } from "../properties/arbitrary/step.js";
 import { otherwise, type Otherwise } from "../plan/world-of.js";
@@ -176,12 +175,6 @@ describe("an effect", () => {
     ]);
     expect((await failure({ state: "failed" })).details).not.toHaveProperty("next");
     expect((await failure({ state: "failed" }, step("trust-cas"))).code).toBe("E_NO_EFFECT");
-  });
-
-  it("does not take a static pod's earlier restarts for failures of this start", async () => {
-    const kubeadm = { spec: kubeadmSpec() };
-    expect((await failure({ state: "running", restarts: 3 }, start, kubeadm)).code).toBe("E_NO_EFFECT");
-    expect((await failure({ state: "failed", restarts: 3 }, start, kubeadm)).code).toBe("E_MEMBER_FAILED");
   });
 
   it("fails after the timeout with the facts that differ", async () => {

@@ -1,7 +1,7 @@
 /** The contract of places, on the static pod of a single node of kubeadm. */
 import { join } from "node:path";
-import { afterAll } from "vitest";
-import { placeContract } from "../places/contract.js";
+import { afterAll, expect, test } from "vitest";
+import { eventually, placeContract } from "../places/contract.js";
 import { data, digestsOf, etcdctlIn, onHost, version } from "../places/on-host.js";
 import { needClients } from "../recovery/real-clients.js";
 import { createKubeadmLab } from "./by-kubeadm.js";
@@ -12,7 +12,7 @@ needClients();
 let lab: Lab;
 afterAll(() => lab?.destroy());
 
-placeContract(async () => {
+const { inRun } = placeContract(async () => {
   lab = await createKubeadmLab(version, tutorialHosts.slice(0, 1));
   const host = lab.host("etcd-host0");
   const url = `https://${host.address}:2379`;
@@ -33,3 +33,20 @@ placeContract(async () => {
     definition: () => digestsOf(host, "/etc/kubernetes"),
   };
 });
+
+test("one crash is one restart, however often kubelet has started the pod before", async () => {
+  const host = lab.host("etcd-host0");
+  const pid = async () => (await host.exec("pgrep -x etcd")).stdout.trim();
+  await inRun(async (run) => {
+    await run.stop();
+    await run.start();
+    await eventually(pid).not.toBe("");
+    expect((await run.observe()).service).toMatchObject({ state: "running", restarts: 0 });
+
+    const crashed = await pid();
+    await host.must(`kill -9 ${crashed}`);
+    await eventually(pid).toSatisfy((now: string) => now !== "" && now !== crashed);
+    const logs = await host.must("ls /var/log/pods/kube-system_etcd-*/etcd");
+    expect((await run.observe()).service, logs).toMatchObject({ state: "running", restarts: 1 });
+  });
+}, 600_000);

@@ -1,5 +1,4 @@
 /** Waits until a guard allows a step, and until the effect of a step is observed. */
-import { supervisorOf } from "../../adapters/host/places/supervisors.js";
 import { specBehind } from "../../cluster-file/connection.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { hasHosts } from "../../world/upkeep-world.js";
@@ -147,8 +146,7 @@ function throwIfGivenUp(member: string, watcher: Watcher): void {
   const spec = specBehind(watcher.spec);
   if (service === undefined || spec === undefined) return;
   const { state, restarts } = service;
-  const keepsFailing = restarts >= restartsTolerated && supervisorOf(spec).countsEarlierRestarts !== true;
-  if (state !== "failed" && !keepsFailing) return;
+  if (state !== "failed" && restarts < restartsTolerated) return;
   const what =
     state === "failed"
       ? `etcd on ${member} exited right after its start`

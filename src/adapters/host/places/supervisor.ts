@@ -18,11 +18,6 @@ export interface Supervisor {
   readonly startsAtBoot: boolean;
   /** It learns when etcd is ready. Otherwise only etcd's log shows that. */
   readonly knowsReadiness: boolean;
-  /**
-   * Its count of restarts outlives a stop, and so says nothing about one start. A crash loop shows as the state
-   * `failed` during the back-off.
-   */
-  readonly countsEarlierRestarts?: true;
   /** About how long it takes to stop an etcd and to start it again, without what etcd itself needs. Default: 2. */
   readonly restartSeconds?: number;
   /** The file at `paths.unit`. Another text restarts the member. @throws QuorateError E_HOST_VALUE */

@@ -11,6 +11,7 @@
 . ../../observe/scripts/lib/data-age.sh
 . ../../observe/scripts/lib/describe-process.sh
 . ./pods.sh
+. ./restarts.sh
 
 manifest=$1
 stopped_manifest=$2
@@ -21,10 +22,6 @@ failure_lines=$6
 requested_lines=$7
 wants_streams=$8
 
-# kubelet counts the starts of a pod in the names of its logs, over its whole life. They count as failures only if
-# the start before this one has just ended, and this one has not lasted yet.
-lasting_seconds=30
-
 # print_pod_log LINES
 # Without the runtime's prefix of time, stream and flag.
 print_pod_log() {
@@ -32,14 +29,7 @@ print_pod_log() {
 }
 
 find_pod_state etcd "$manifest" "$stopped_manifest" 2>/dev/null
-restarts=0
-if [ -n "$pod_log" ] && { [ -z "$pod_pid" ] || [ "$(print_process_age "$pod_pid")" -lt "$lasting_seconds" ]; }; then
-  start_number=$(basename "$pod_log" .log)
-  case $start_number in *[!0-9]* | 0) start_number= ;; esac
-  if [ -n "$start_number" ] && is_recent_log "${pod_log%/*}/$((start_number - 1)).log" "$manifest"; then
-    restarts=$start_number
-  fi
-fi 2>/dev/null
+count_restarts "$manifest" 2>/dev/null
 
 section pod
 echo "state $pod_state"

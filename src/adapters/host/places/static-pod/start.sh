@@ -11,6 +11,7 @@
 set -eu
 . ./end-back-off.sh
 . ./manifests.sh
+. ./restarts.sh
 
 manifest=$1
 stopped_manifest=$2
@@ -39,6 +40,7 @@ write_bootstrap() {
 
 [ -f "$manifest" ] || [ -f "$stopped_manifest" ] || fail "there is no $manifest"
 prepare_start etcd "$manifest" "$stopped_manifest"
+record_first_start etcd
 [ -n "$is_parked" ] || exit 0
 if [ -f "$bootstrap_file" ]; then
   write_bootstrap "$stopped_manifest"

@@ -16,7 +16,6 @@ export const staticPod: Supervisor = {
   switchesUser: true,
   startsAtBoot: false,
   knowsReadiness: false,
-  countsEarlierRestarts: true,
   restartSeconds: 30,
   render: () => ({ mode: "0600", text: "" }),
   unmetNeeds: ({ name }, { root }) =>
