@@ -156,6 +156,17 @@ test("a claim whose volume is gone is a shortfall with both choices, also in a s
   expect((await plan(shop, emptied)).shortfalls).toEqual([]);
 });
 
+test.each([
+  [{ origin: { file: "my snapshot.db" } }, " --snapshot 'my snapshot.db'"],
+  [{ origin: { backup: "nightly" } }, " --from nightly"],
+  [{}, ""],
+])("the advice for a lost volume reads it where the restore did: %j", async (from, flags) => {
+  const living = keysOf(only(emptied, (key) => !key.includes("/persistentvolumes/")));
+  const source = { ...keysOf(shop), ...from, revision: 77n };
+  const { shortfalls } = await planNamespace(source, living, { namespace: "shop" }, Date.parse("2030-01-01"));
+  expect(shortfalls[0]?.next).toContain(`/persistentvolumes/disk -o yaml --revision 77${flags}\``);
+});
+
 test("an object that cannot be decoded is a shortfall", async () => {
   const { shortfalls } = await plan(new Map(shop).set("/registry/configmaps/shop/odd", Buffer.from("?")), emptied);
   expect(shortfalls.map(({ message }) => message)).toEqual([

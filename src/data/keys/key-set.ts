@@ -2,9 +2,14 @@
 import type { KeyValue } from "../../adapters/etcd/keys/api.js";
 import type { Bytes } from "../../adapters/etcd/keys/bytes.js";
 
+/** A snapshot file or a backup, as a command names it. */
+export type KeyOrigin = { readonly file: string } | { readonly backup: string };
+
 export interface KeySet {
   /** Where the keys are from, in words: "backup NAME". */
   readonly source: string;
+  /** For advice that reads them again, if they are from one file or backup. */
+  readonly origin?: KeyOrigin;
   readonly revision: bigint;
   /** Only keys with this prefix were exported. */
   readonly scope?: Uint8Array;

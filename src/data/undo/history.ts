@@ -1,5 +1,6 @@
 /** What one source knows about some keys over time. Keys are named with one character per byte. */
 import type { KeyValue } from "../../adapters/etcd/keys/api.js";
+import type { KeyOrigin } from "../keys/key-set.js";
 
 export interface HistorySource {
   /** history: etcd's own, up to the last compaction. wal: a member's write-ahead log. */
@@ -63,7 +64,7 @@ export interface KeyHistory {
   /** TTLs in seconds by lease ID. */
   readonly leases: ReadonlyMap<bigint, bigint>;
   /** A restore of one of its revisions names this snapshot file or backup. A WAL has none. */
-  readonly origin?: { readonly file: string } | { readonly backup: string } | undefined;
+  readonly origin?: KeyOrigin | undefined;
   /** Of a database: the last Raft entry that it has. */
   readonly index?: bigint | undefined;
 }

@@ -16,5 +16,7 @@ export function readKeysOfFile<T>(
   work: (keys: KeySet) => Promise<T>,
 ): Promise<T> {
   const at = options.revision === "latest" ? undefined : options.revision;
-  return withSnapshotFile(reader, path, options, (database) => work(storedKeys(database, at)));
+  return withSnapshotFile(reader, path, options, (database) =>
+    work({ ...storedKeys(database, at), origin: { file: path } }),
+  );
 }

@@ -27,7 +27,7 @@ export async function readKeys<T>(
     return context.inVaults(async (world) =>
       withBackupKeys(await world.backups(), { name: backup, revision, time }, (keys, reached) => {
         options.onEvent?.({ type: "moment-reached", reached });
-        return work(keys);
+        return work({ ...keys, origin: { backup: reached.backup.name } });
       }),
     );
   return context.inConnection(async (connection, world) => {

@@ -3,7 +3,9 @@
  * would start them on a new, empty volume.
  */
 import { advised } from "../../../base/errors/instructions.js";
-import { adviceWord, byHand, onVaults } from "../../../base/errors/advice.js";
+import { adviceWord, byHand, onVaults, quorate } from "../../../base/errors/advice.js";
+import type { Command } from "../../../base/errors/remedy.js";
+import type { KeySet } from "../../keys/key-set.js";
 import { textAt } from "../json.js";
 import { keyOf } from "../object-key.js";
 import { deletionOf, readItem, uidOf, type Item, type Sides } from "./item.js";
@@ -22,8 +24,7 @@ export async function checkVolumes(items: readonly Item[], present: readonly Ite
     if (loss === undefined) continue;
     const deletion = `kubectl -n ${adviceWord(item.namespace ?? "")} delete pvc ${adviceWord(item.name)}`;
     const anew = `for a new, empty volume, run \`${deletion}\` and create the claim again`;
-    const cat = onVaults("keys", "get", key, "-o", "yaml", "--from", "latest");
-    const again = byHand`if the storage still exists, give ${cat}, with this restore's source in --from, to \`kubectl apply -f -\`; or, ${anew}`;
+    const again = byHand`if the storage still exists, give ${printCommand(key, source)} to \`kubectl apply -f -\`; or, ${anew}`;
     const canReturn = volume === undefined && (await source.get(key)) !== undefined;
     item.notes.push(loss);
     item.shortfall = {
@@ -31,6 +32,13 @@ export async function checkVolumes(items: readonly Item[], present: readonly Ite
       ...(canReturn ? advised(again) : { next: anew }),
     };
   }
+}
+
+/** Keys without an origin are from the running cluster's own history. */
+function printCommand(key: string, { origin, revision }: KeySet): Command {
+  const get = ["keys", "get", key, "-o", "yaml", "--revision", String(revision)];
+  if (origin === undefined) return quorate(...get);
+  return "file" in origin ? quorate(...get, "--snapshot", origin.file) : onVaults(...get, "--from", origin.backup);
 }
 
 function lossOf(claim: Item, name: string, volume: Item | undefined): string | undefined {
