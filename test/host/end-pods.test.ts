@@ -43,3 +43,12 @@ it("goes on when kubelet deletes a log while it is looked at", () => {
   const ask = `is_recent_log ${folder}/log ${folder}/manifest || echo "not recent"`;
   expect(run(`kubelet_pid=1; ${deletesLog}; ${ask}`)).toEqual({ status: 0, stdout: "not recent\n", stderr: "" });
 });
+
+it("goes on when kubelet ends the process just after it was found", () => {
+  const endedPod = `find_pod_process() { pod_pid=$ended; ended=; }; ended=$(cat /proc/sys/kernel/pid_max)`;
+  expect(run(`set -eu; ${endedPod}; end_pods 10 /stopped etcd:etcd.yaml`)).toEqual({
+    status: 0,
+    stdout: "",
+    stderr: "",
+  });
+});

@@ -10,9 +10,9 @@ print_pids() {
 }
 
 # print_pod_uid PID
-# The UID of a static pod has no dashes. Prints nothing for any other process.
+# The UID of a static pod has no dashes. Prints nothing for any other process, or for one that has just ended.
 print_pod_uid() {
-  sed -nE '/kubepods/{s,.*pod([0-9a-f]{32})[./].*,\1,p;T;q;}' "/proc/$1/cgroup" 2>/dev/null
+  sed -nE '/kubepods/{s,.*pod([0-9a-f]{32})[./].*,\1,p;T;q;}' "/proc/$1/cgroup" 2>/dev/null || :
 }
 
 # has_argument ARGUMENT
