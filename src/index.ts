@@ -119,7 +119,7 @@ export type { ArchiveEvent, ChainRow, Reached } from "./data/archive/events.js";
 export type { Moment } from "./data/archive/moment.js";
 export { withBackupKeys } from "./data/archive/replayed.js";
 export { snapshotAt } from "./data/archive/snapshot-at.js";
-export type { KeySet } from "./data/keys/key-set.js";
+export type { KeyOrigin, KeySet } from "./data/keys/key-set.js";
 export { keyDifferences, type KeyDifference } from "./data/keys/differences.js";
 export type { HistoryEntry } from "./data/keys/history-entry.js";
 export { listObjects, type ListedObject } from "./data/kubernetes/list-objects.js";
