@@ -53,6 +53,8 @@ test("a pod whose volume is emptied gets the data of the others, with the writes
   await clients.control(2_000);
   const meanwhile = await clients.during("change", async () => {
     await place.emptyVolume("etcd-1");
+    // It may have been the leader. This read waits for the next one, since etcd fails a write during an election.
+    expect(await place.keysOf("etcd-0")).toMatchObject(before);
     const written = await place.putKeys(5, "meanwhile");
     await serving.logged("healing is done: rebuild etcd-1");
     return written;
