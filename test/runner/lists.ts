@@ -4,29 +4,64 @@ const e2e = (name: string): string => `test/${name}.e2e.test.ts`;
 const unit = (name: string): string => `test/${name}.test.ts`;
 const lab = (name: string): string => `test/lab/${name}.lab.test.ts`;
 
-/** Unit tests for which `npm test` has no time, or no program. */
-const unitFilesOfGate = [
+/** Unit tests that take long or need a program. They run in the gate, and `npm test` leaves them out. */
+export const slowUnitFiles: readonly string[] = [
   "apply/executor",
+  "archive/long-chains",
   "archive/merge",
+  "backup/age",
+  "backup/unpack",
   "doctor/recorded",
   "doctor/repair",
   "heal/healing",
+  "heal/killed",
+  "heal/simulations",
   "heal/timelines",
+  "host/data-elsewhere",
   "host/local-host",
+  "host/other-coreutils",
   "host/shell-script",
+  "host/static-pod-readyz",
+  "metrics/promtool",
   "monitor/monitor",
+  "pki/content",
+  "pki/issue-client",
+  "pki/killed",
+  "pki/own-ca",
   "pki/supplied",
+  "proof/proof",
+  "proof/upkeep",
+  "properties/small-worlds",
+  "properties/worlds",
+  "records/state-file",
+  "repairs/dead-hosts",
+  "repairs/recorded",
+  "repo/imports",
   "repo/shellcheck",
   "scenarios/bad-luck",
+  "scenarios/changes",
+  "scenarios/during-a-roll",
+  "scenarios/faults",
+  "scenarios/killed",
+  "scenarios/killed-changes",
+  "scenarios/kubeadm/killed",
+  "scenarios/kubeadm/repairs",
+  "scenarios/kubeadm/upkeep",
   "scenarios/kubeadm/whose-data",
+  "scenarios/lost-host",
+  "scenarios/not-connected",
   "scenarios/restarted",
+  "scenarios/restore",
+  "scenarios/served-elsewhere",
   "scenarios/shared-files",
   "trust/expired",
+  "trust/phases",
   "trust/revoked",
+  "vault/s3",
   "vault/ssh",
 ].map(unit);
 
-/** With `npm test`, this is CI. test/runner/budget.test.ts adds up their durations. */
+/** With `npm test`, this is CI. */
 export const gateFiles: readonly string[] = [
   // The client's contracts
   e2e("etcd/cluster-contract"),
@@ -61,7 +96,7 @@ export const gateFiles: readonly string[] = [
   lab("journey-docker"),
   lab("journey-pods"),
   lab("tutorial"),
-  ...unitFilesOfGate,
+  ...slowUnitFiles,
 ];
 
 /** Files with a control plane, and files whose faults are delays. Nothing else runs beside one of these. */
@@ -100,44 +135,3 @@ export const aloneFiles: readonly string[] = [
 
 /** Files that test a download itself, and so stay in this machine's network. They listen on no port. */
 export const downloadingFiles: readonly string[] = [e2e("release/downloads")];
-
-/** Unit tests that take long or need a program. `npm test` leaves them out. */
-export const slowUnitFiles: readonly string[] = [
-  "archive/long-chains",
-  "backup/age",
-  "backup/unpack",
-  "heal/killed",
-  "heal/simulations",
-  "host/data-elsewhere",
-  "host/other-coreutils",
-  "host/static-pod-readyz",
-  "metrics/promtool",
-  "pki/content",
-  "pki/issue-client",
-  "pki/killed",
-  "pki/own-ca",
-  "proof/proof",
-  "proof/upkeep",
-  "properties/small-worlds",
-  "properties/worlds",
-  "records/state-file",
-  "repairs/dead-hosts",
-  "repairs/recorded",
-  "repo/imports",
-  "scenarios/during-a-roll",
-  "scenarios/changes",
-  "scenarios/faults",
-  "scenarios/killed",
-  "scenarios/killed-changes",
-  "scenarios/kubeadm/killed",
-  "scenarios/kubeadm/repairs",
-  "scenarios/kubeadm/upkeep",
-  "scenarios/lost-host",
-  "scenarios/not-connected",
-  "scenarios/restore",
-  "scenarios/served-elsewhere",
-  "trust/phases",
-  "vault/s3",
-]
-  .map(unit)
-  .concat(unitFilesOfGate);
