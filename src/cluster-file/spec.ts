@@ -195,6 +195,8 @@ export type KeyAlgorithm = "ecdsa-p256" | "ecdsa-p384" | "rsa-2048" | "rsa-3072"
 
 export interface TlsSpec {
   readonly algorithm: KeyAlgorithm;
+  /** Whether the file names the algorithm. Only then does a renewal replace keys of another one. */
+  readonly hasExplicitAlgorithm?: boolean | undefined;
   /** Distinguished-name fields besides CN, as in a cfssl request. */
   readonly subject: {
     readonly C?: string;

@@ -97,7 +97,7 @@ function credentialsOf({
 function tlsOf(tls: TlsSpec): DraftTls {
   const ca = tls.ca.kind === "given" ? { ca: { cert: tls.ca.cert, ...defined({ key: tls.ca.key }) } } : {};
   return {
-    algorithm: tls.algorithm,
+    ...(tls.hasExplicitAlgorithm === true && { algorithm: tls.algorithm }),
     subject: { ...tls.subject },
     sans: [...tls.sans],
     validity: { ca: formatDays(tls.caDays), leaf: formatDays(tls.leafDays) },

@@ -51,10 +51,16 @@ test("a member's own unit overrides `service.unit`", () => {
   expect(read(own).members.map(({ unit }) => unit)).toEqual(["etcd-host0", "etcd", "etcd"]);
 });
 
+test("the example shows the default algorithm, which is enforced only when it is written", () => {
+  expect(example).toContain("  #algorithm: ecdsa-p256");
+  const usual = read(example);
+  const written = read(`${example}\ntls:\n  algorithm: ecdsa-p256\n`);
+  expect(written).toEqual({ ...usual, tls: { ...usual.tls, hasExplicitAlgorithm: true } });
+});
+
 test.each([
   "hosts: ssh",
   "etcd.token: k8s-etcd",
-  "tls.algorithm: ecdsa-p256",
   "tls.validity.ca: 10y",
   "tls.validity.leaf: 365d",
   "tls.renew-at: 0.33",

@@ -1,5 +1,5 @@
 /** Certificates are renewed while clients continuously open TLS connections. */
-import { X509Certificate } from "node:crypto";
+import { createPublicKey, X509Certificate } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, describe, expect, it } from "vitest";
@@ -58,6 +58,35 @@ describe.each(onVersion("3.7.3"))("three members of etcd %s", (version) => {
     expect(await site.pids()).toEqual(pids);
     expect(await leadersOf(site)).toEqual(leaders);
     expect((await site.plan()).stages).toEqual([]);
+  });
+
+  it.each(["operator", "host"])("get keys of a changed algorithm at a renewal, made on the %s", async (keys) => {
+    site = await TrustSite.of(version, `{ keys: ${keys} }`);
+    await site.up();
+    const spec = await site.spec();
+    const pids = await site.pids();
+    const renew = async (): Promise<string[]> => {
+      await new Promise((resolve) => setTimeout(resolve, 1_000)); // certificates have their times in whole seconds
+      const members = spec.members.map(({ name }) => name);
+      await site.up({ goal: "renewed" }, { renew: { members, before: Date.now() } });
+      return members.map((_, index) => publicKeyOf(serverOf(spec, index)));
+    };
+    const notices = async (): Promise<unknown[]> =>
+      (await site.plan()).problems.filter(({ code }) => code === "E_KEY_ALGORITHM");
+
+    site.write(`{ keys: ${keys}, algorithm: rsa-2048 }`);
+    expect((await site.plan()).stages).toEqual([]);
+    expect(await notices()).toMatchObject([{ severity: "warn", limits: true }]);
+    const renewed = await renew();
+    expect(renewed.map((pem) => createPublicKey(pem).asymmetricKeyType)).toEqual(["rsa", "rsa", "rsa"]);
+    expect(await notices()).toEqual([]);
+    expect((await site.plan()).stages).toEqual([]);
+
+    site.write(`{ keys: ${keys} }`);
+    expect(await notices()).toEqual([]);
+    expect(await renew()).toEqual(renewed);
+    expect(await site.pids()).toEqual(pids);
+    expect(await leadersOf(site)).toHaveLength(3);
   });
 });
 

@@ -149,6 +149,8 @@ export interface CertificateCheck {
   readonly forced?: true;
   /** Set when the cluster file supplies another certificate than the installed one: who issued the new one. */
   readonly superseded?: "same-ca" | "other-ca";
+  /** The kind of the keys, such as "ECDSA P-256", when the cluster file names another algorithm. */
+  readonly otherKeys?: string;
   /** One line for each reason; empty when ok. */
   readonly reasons: readonly string[];
   /** Whether the set belongs to another CA. Replacing the set would change what a running member trusts. */

@@ -1,10 +1,11 @@
 /** Why a valid set of certificates on a host has to be installed again. */
 import type { X509Certificate } from "node:crypto";
-import type { SuppliedPair } from "../../cluster-file/spec.js";
+import type { SuppliedPair, TlsSpec } from "../../cluster-file/spec.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { sha256Of } from "../../base/files/digest.js";
 import type { CertificateCheck, InstalledSet } from "./authority.js";
 import { chainTo } from "./chain.js";
+import { describeKey, hasAlgorithm } from "./keys.js";
 import { certificatesIn, fingerprintOf } from "./pem.js";
 import { certificatesOnly, countKeys, hasStrayContent, readBytes, readCertificateFile } from "./supplied-pem.js";
 
@@ -50,6 +51,15 @@ export function checkSuperseded(
     superseded: isSameCa ? "same-ca" : "other-ca",
     reasons: [...checked.reasons, `the certificate on the host is not the one in ${supplied.cert}`],
   };
+}
+
+/** Adds to a check that the set's keys are not of the algorithm that the cluster file names. */
+export function checkAlgorithm(checked: CertificateCheck, installed: InstalledSet, tls: TlsSpec): CertificateCheck {
+  if (checked.state === "wrong" || tls.hasExplicitAlgorithm !== true) return checked;
+  const other = [installed.server, installed.peer]
+    .flatMap((pem) => certificatesIn(pem, "the host").slice(0, 1))
+    .find(({ publicKey }) => !hasAlgorithm(publicKey, tls.algorithm));
+  return other === undefined ? checked : { ...checked, otherKeys: describeKey(other.publicKey) };
 }
 
 /** The check of supplied files reports those that cannot be used; observing a host does not need them. */

@@ -71,6 +71,18 @@ export function describeKey(key: KeyObject): string {
   }
 }
 
+const descriptions: Readonly<Record<KeyAlgorithm, string>> = {
+  "ecdsa-p256": "ECDSA P-256",
+  "ecdsa-p384": "ECDSA P-384",
+  "rsa-2048": "RSA 2048",
+  "rsa-3072": "RSA 3072",
+  "rsa-4096": "RSA 4096",
+  ed25519: "Ed25519",
+};
+
+export const hasAlgorithm = (key: KeyObject, algorithm: KeyAlgorithm): boolean =>
+  describeKey(key) === descriptions[algorithm];
+
 /** Current TLS libraries refuse RSA keys of less than 2048 bits. */
 export const isWeak = ({ asymmetricKeyType, asymmetricKeyDetails }: KeyObject): boolean =>
   asymmetricKeyType === "rsa" && (asymmetricKeyDetails?.modulusLength ?? 0) < 2048;

@@ -7,7 +7,7 @@ import type { Authority, CertificateCheck, InstalledSet, MemberTrust } from "./a
 import { nowOf } from "./ca.js";
 import type { TrustContext } from "./ca-succession.js";
 import { checkLeaf, memberNeeds } from "./check-given.js";
-import { checkContent, checkSuperseded } from "./installed-set.js";
+import { checkAlgorithm, checkContent, checkSuperseded } from "./installed-set.js";
 import { verdictOn, type Requirement, missingNames } from "./judge.js";
 import { certifyMember, issueMember } from "./member-leaves.js";
 import { certificatesIn, alternativeNames, joinPem } from "./pem.js";
@@ -80,7 +80,8 @@ export function memberSets(context: TrustContext): MemberPart {
   function fit({ name }: MemberSpec, files: SetFiles): boolean {
     if (isSupplied(name)) return true;
     const [ca = "", server = "", peer = ""] = ["ca.pem", "server.pem", "peer.pem"].map((file) => files[file]);
-    const { state } = judge(name, { ca, server, peer, peerCa: files["peer-ca.pem"] }, nowOf(options));
+    const { state, otherKeys } = judge(name, { ca, server, peer, peerCa: files["peer-ca.pem"] }, nowOf(options));
+    if (otherKeys !== undefined && cas.signing().canSign()) return false;
     return state === "ok" || (state === "renewal-due" && !cas.signing().canSign());
   }
 
@@ -104,7 +105,8 @@ export function memberSets(context: TrustContext): MemberPart {
     const measure = { trusted, now, renewAt: tls.renewAt, revoked: revokedSerials(context.folder) };
     const usual = verdictOn(pairs, pair.ca, measure, peerPart);
     const asked = renewBefore === undefined ? usual : verdictOn(pairs, pair.ca, { ...measure, renewBefore }, peerPart);
-    const checked = usual.state === "ok" && asked.state !== "ok" ? { ...asked, forced: true as const } : asked;
+    const dated = usual.state === "ok" && asked.state !== "ok" ? { ...asked, forced: true as const } : asked;
+    const checked = checkAlgorithm(dated, pair, tls);
     const supplied = tls.supplied?.[name];
     if (supplied === undefined)
       return checkContent({ ...checked, renewable: cas.signing().canSign() }, pair, undefined);

@@ -155,6 +155,7 @@ export const catalogue = define({
   E_CA_KEY_ABSENT: { title: "a certificate must be signed but the CA's key is not available", next: "put the CA's key in place for this run, or provide signed certificates" },
   E_CA_PASSPHRASE: { title: "the CA's key is encrypted and could not be opened", next: "run the command again and give the right passphrase" },
   E_KEY_MISMATCH: { title: "a key does not match its certificate", next: "give the key that the certificate was issued for" },
+  E_KEY_ALGORITHM: { title: "members have keys of another algorithm than the cluster file names", next: "renew their certificates, or remove `tls.algorithm`" },
   E_KEY_KIND: { title: "quorate cannot sign with this kind of key", next: "use an RSA, ECDSA or Ed25519 key" },
   E_KEY_ENCRYPTED: { title: "a member's key is encrypted", next: "decrypt it with `openssl pkey -in OLD -out NEW`" },
   E_KEY_MODE: { title: "a private key can be read by others", next: "make the key file readable by its owner alone: chmod 0600" },

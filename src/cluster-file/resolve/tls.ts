@@ -27,6 +27,7 @@ export function resolveTls(written: WrittenTls, members: readonly string[], cont
   const client = written.client ?? shared;
   return {
     algorithm: written.algorithm ?? "ecdsa-p256",
+    ...(written.algorithm !== undefined && { hasExplicitAlgorithm: true }),
     subject: { ...written.subject },
     sans: (written.sans ?? []).map(canonical),
     caDays: days(written.validity?.ca ?? "10y"),

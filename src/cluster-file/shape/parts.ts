@@ -176,7 +176,10 @@ const keyAlgorithms = ["ecdsa-p256", "ecdsa-p384", "rsa-2048", "rsa-3072", "rsa-
 const pair = z.strictObject({ cert: one("path", "Certificate in PEM."), key: one("path", "Its key in PEM.") });
 
 export const tlsShape = z.strictObject({
-  algorithm: choice(keyAlgorithms, "Kind and size of every key. Default: ecdsa-p256."),
+  algorithm: choice(
+    keyAlgorithms,
+    "Kind and size of new keys. Members with other keys get new ones at their next renewal. Default: ecdsa-p256, and existing keys stay.",
+  ),
   subject: optional(
     z.strictObject({
       C: text("text", "Country, two letters."),

@@ -180,6 +180,7 @@ type HostFacts = Pick<
   | "adopted"
   | "drift"
   | "superseded"
+  | "otherKeys"
   | "trustedCas"
   | "issuer"
   | "list"
@@ -200,6 +201,7 @@ function reachableFacts(context: FactsContext, member: MemberSpec, host: Reachab
     ...(others.length > 0 && { sharedWith: others }),
     trust: trustFact(spec, host, member, certificates),
     ...(certificates?.superseded !== undefined && { superseded: certificates.superseded }),
+    ...(certificates?.otherKeys !== undefined && certificates.renewable !== false && { otherKeys: true }),
     ...(certificates?.trustedCas !== undefined && { trustedCas: joinCas(certificates.trustedCas) }),
     ...(certificates?.issuers !== undefined && { issuer: issuerFact(certificates.issuers, observation) }),
     list: observation.lists?.[member.name],

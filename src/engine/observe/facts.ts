@@ -114,6 +114,8 @@ export interface MemberFacts {
   readonly trust: "none" | "ok" | "renewal-due" | "renewal-forced" | "outdated" | "wrong" | "unknown";
   /** The cluster file supplies another certificate than the outdated one on the host: who issued the new one. */
   readonly superseded?: "same-ca" | "other-ca" | undefined;
+  /** The keys are not of the algorithm that the cluster file names, and quorate can certify new ones. */
+  readonly otherKeys?: true | undefined;
   /** CAs in the file of trusted CAs on the host, joined with "+"; absent when unknown. */
   readonly trustedCas?: string | undefined;
   /** Whether the desired CA or a former one issued the member's certificates; absent when unknown. */

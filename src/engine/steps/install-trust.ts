@@ -31,10 +31,12 @@ export const installTrust: StepKind<InstallTrust, MemberTrust | undefined> = {
   title: (step) => `install certificates (${step.why})`,
   // With a very short lifetime, a new certificate is due for renewal at once. That does not fail the step.
   effect(step, now) {
-    const due = now.members[step.member]?.trust === "renewal-due";
+    const facts = now.members[step.member];
+    const due = facts?.trust === "renewal-due" && facts.otherKeys !== true;
     return withMember(now, step.member, {
       trust: due ? "renewal-due" : "ok",
       superseded: undefined,
+      otherKeys: undefined,
       ...(step.cas !== undefined && { trustedCas: joinCas(step.cas) }),
       ...(step.issuer !== undefined && { issuer: step.issuer }),
     });

@@ -4,7 +4,7 @@ import { listHazards, tlsOffHazards, trustHazards } from "../hazards/trust.js";
 import { listNext } from "../rules/revoke.js";
 import type { GoalKind } from "./goal.js";
 import type { Rule } from "../request.js";
-import { trustSteps } from "../rules/trust.js";
+import { getsNewKeys, trustSteps } from "../rules/trust.js";
 
 /** Renews certificates that are due, and nothing else: `quorate certs renew`. */
 const renew: Rule = ({ spec, only }, now) => {
@@ -12,6 +12,7 @@ const renew: Rule = ({ spec, only }, now) => {
     const facts = now.members[member.name];
     if (facts?.reachable !== "yes" || only?.includes(member.name) === false) return [];
     const steps = trustSteps(spec, member, facts);
+    if (getsNewKeys(spec, facts)) return steps;
     // Supplied certificates that have expired count as wrong.
     const isReplaced = facts.superseded === "same-ca" || (facts.trust === "wrong" && facts.issuer === "desired");
     const isSupplied = spec.tls?.supplied?.[member.name] !== undefined;

@@ -1,6 +1,7 @@
 import { authHazards, deniedHazards } from "../hazards/auth.js";
 import { changeHazards, dataHazards } from "../hazards/data.js";
 import { replacementHazards } from "../hazards/expiry.js";
+import { keyAlgorithmHazards } from "../hazards/key-algorithm.js";
 import { machineHazards } from "../hazards/machine.js";
 import { membershipHazards, removedHazards, unlistedHazards } from "../hazards/membership.js";
 import { networkHazards } from "../hazards/network.js";
@@ -94,6 +95,7 @@ export const running: GoalKind<"running"> = {
     clientHazards,
     tlsHazards,
     settingsHazards,
+    keyAlgorithmHazards,
     writeLimitHazards,
     deniedHazards,
     authHazards,

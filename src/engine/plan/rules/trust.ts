@@ -15,6 +15,10 @@ const reasons: Partial<Record<MemberFacts["trust"], string>> = {
 const isSuperseded = ({ tls }: Spec, { superseded }: MemberFacts): boolean =>
   superseded === "same-ca" || (superseded === "other-ca" && tls?.phase?.changing !== true);
 
+/** Whether a renewal replaces the member's keys. They stay while its names or the CA change. */
+export const getsNewKeys = ({ tls }: Spec, { otherKeys, trust }: MemberFacts): boolean =>
+  otherKeys === true && (trust === "renewal-due" || trust === "renewal-forced") && tls?.phase?.changing !== true;
+
 export function trustSteps(spec: Spec, member: MemberSpec, facts: MemberFacts): Step[] {
   const { tls, service } = spec;
   if (tls === undefined) return [];
@@ -32,6 +36,7 @@ export function trustSteps(spec: Spec, member: MemberSpec, facts: MemberFacts): 
   const others = phase?.renew === true && facts.issuer === "former";
   if (others && isSupplied) return install("the present ones are of another CA");
   if (isSuperseded(spec, facts)) return install("the supplied ones have changed");
+  if (getsNewKeys(spec, facts)) return install(`with new ${tls.algorithm} keys`);
   const why = others ? "of the new CA" : isSupplied ? undefined : reasons[facts.trust];
   const stray = phase !== undefined && facts.trustedCas !== joinCas(phase.cas);
   return [
