@@ -1,11 +1,25 @@
 /** A run has its own copy of quorate, so that the checkout can be built again meanwhile. */
 import { mkdirSync, mkdtempSync, renameSync, rmSync, symlinkSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { buildIfStale } from "../../scripts/ready.mjs";
 import { must } from "../lab/execute.js";
-import { labFolder } from "../lab/folders.js";
-import { quickMain } from "../releases/bundle-release.js";
+import { labFolder, project } from "../lab/folders.js";
+import { releaseFolder } from "../releases/build-release.js";
+import { bundleRelease, quickMain } from "../releases/bundle-release.js";
+import { buildReleases } from "../releases/releases.js";
 
 export const packageParts: readonly string[] = ["dist", "schema", "package.json"];
+
+/** @returns the directory of the quorate that is judged */
+export async function buildSubject(release: string | undefined): Promise<string> {
+  if (release === undefined) {
+    buildIfStale();
+    return project;
+  }
+  await buildReleases([release]);
+  await bundleRelease(releaseFolder(release));
+  return releaseFolder(release);
+}
 
 /** @param source a checkout or a release that is built @returns a directory that the caller removes */
 export async function copyBuild(source: string): Promise<string> {

@@ -1,15 +1,10 @@
 /** `npm run test:repairs`: runs the chosen cases, prints a line for each, and counts the outcomes. */
 import { rmSync } from "node:fs";
 import { labLacks } from "../../scripts/lab-needs.mjs";
-import { buildIfStale } from "../../scripts/ready.mjs";
 import { installClients } from "../../scripts/test-clients.mjs";
 import { testEtcdLacks } from "../../scripts/test-etcd.mjs";
-import { project } from "../lab/folders.js";
-import { releaseFolder } from "../releases/build-release.js";
-import { bundleRelease } from "../releases/bundle-release.js";
-import { buildReleases } from "../releases/releases.js";
 import { placeOf } from "./case.js";
-import { copyBuild } from "./copy-build.js";
+import { buildSubject, copyBuild } from "./copy-build.js";
 import { describeTraits } from "./generate.js";
 import { optionsOf, usage, type Options } from "./options.js";
 import { recordRepaired } from "./recordings.js";
@@ -28,17 +23,6 @@ function readOptions(args: readonly string[]): Options {
   } catch (error) {
     return exitWith(2, `${(error as Error).message}\n${usage}`);
   }
-}
-
-/** @returns the directory of the quorate that is judged */
-async function buildSubject(release: string | undefined): Promise<string> {
-  if (release === undefined) {
-    buildIfStale();
-    return project;
-  }
-  await buildReleases([release]);
-  await bundleRelease(releaseFolder(release));
-  return releaseFolder(release);
 }
 
 async function runDue(options: Options): Promise<void> {

@@ -46,7 +46,7 @@ const flags = {
 
 type Values = ReturnType<typeof parseArgs<{ options: typeof flags }>>["values"];
 
-function wholeNumber(name: string, given: string): number {
+export function wholeNumber(name: string, given: string): number {
   if (!/^[1-9]\d{0,8}$/.test(given)) throw new Error(`--${name} needs a whole number above 0, not "${given}"`);
   return Number(given);
 }
@@ -64,7 +64,7 @@ function chosenCases(values: Values, earlier: readonly RepairCase[] | undefined)
   return Array.from({ length: wholeNumber("cases", values.cases ?? "10") }, (_, at) => drawnCase(from + at, place));
 }
 
-function releaseNamed(commit: string): string {
+export function releaseNamed(commit: string): string {
   const found = releasedCommits.find((known) => commit !== "" && known.startsWith(commit));
   if (found !== undefined) return found;
   throw new Error(`--release takes one of ${releasedCommits.map((known) => known.slice(0, 8)).join(", ")}`);

@@ -15,9 +15,9 @@ export interface Result extends Verdict {
 
 export const isPass = ({ outcome }: Verdict): boolean => outcome !== "failed" && outcome !== "error";
 
-export function readResults(path: string): Result[] {
+export function readResults<Line = Result>(path: string): Line[] {
   const lines = existsSync(path) ? readFileSync(path, "utf8").split("\n").filter(Boolean) : [];
-  return lines.map((line) => JSON.parse(line) as Result);
+  return lines.map((line) => JSON.parse(line) as Line);
 }
 
 export const latestResults = (results: readonly Result[]): Result[] => [

@@ -3,7 +3,7 @@
  * path where that was built. Otherwise each builds its cluster on free ports. A case with healing has a lab.
  */
 import { execFile, spawnSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync } from "node:fs";
+import { mkdirSync, mkdtempSync, renameSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
@@ -11,6 +11,7 @@ import prepareLabs from "../lab/before-all.js";
 import { freePorts } from "../support/free-ports.js";
 import { dropsTraffic, type Layout, type TruthCase } from "./case.js";
 import { tryOnHosts } from "./hosts/trial.js";
+import { binaries, Cores, inNamespaces, namespaces } from "./isolation.js";
 import { portsPerSite } from "./site.js";
 import type { Judgement } from "./trial.js";
 import type { Order } from "./worker.js";
@@ -24,24 +25,7 @@ export interface Result extends Omit<Judgement, "outcome"> {
   readonly folder?: string;
 }
 
-const namespaces = ["--net", "--pid", "--mount-proc", "--kill-child"];
-
-/** bash stays as the first process, which collects the members that have ended. */
-const inNamespaces = 'ip link set lo up && mount --bind "$1" "$2" && "${@:3}"; exit $?';
-
 const caseLimitMs = 600_000;
-
-/** Large folders, which the copies of a prepared cluster share by links. */
-const binaries = [".quorate/trial/bin", "cache"];
-
-/** The cores that this process may use. */
-function ownCores(): number[] {
-  const list = /^Cpus_allowed_list:\s*(.*)/m.exec(readFileSync("/proc/self/status", "utf8"))?.[1] ?? "0";
-  return list.split(",").flatMap((range) => {
-    const [first = 0, last = first] = range.split("-").map(Number);
-    return Array.from({ length: last - first + 1 }, (_, index) => first + index);
-  });
-}
 
 export class Runner {
   readonly isIsolated: boolean = spawnSync("unshare", [...namespaces, "ip", "link", "set", "lo", "up"]).status === 0;
@@ -52,8 +36,7 @@ export class Runner {
   readonly #prepared = new Map<string, Promise<string>>();
   #labs: Promise<void> | undefined;
 
-  /** Each case stays on one core. Node and Go then start fewer threads, which saves a third of their time. */
-  readonly #cores = ownCores().map((core) => ({ core, cases: 0 }));
+  readonly #cores = new Cores();
 
   /** @param main the script of the build that is judged @param keepsAll also the folders of cases that pass */
   constructor(main: string, keepsAll = false) {
@@ -91,7 +74,7 @@ export class Runner {
     const { act } = one;
     if (one.heals === true && act.verb === "repair") {
       await (this.#labs ??= prepareLabs());
-      return this.#onCore((core) => tryOnHosts(one, act, { folder, main: this.#main, core }));
+      return this.#cores.onIdlest((core) => tryOnHosts(one, act, { folder, main: this.#main, core }));
     }
     if (this.isIsolated) await this.#copyPrepared(one, folder);
     return JSON.parse(
@@ -138,23 +121,13 @@ export class Runner {
       process.execPath,
       ...worker,
     ];
-    const ended = await this.#onCore((core) => {
+    const ended = await this.#cores.onIdlest((core) => {
       const onCore = ["--cpu-list", String(core)];
       return isIsolated
         ? run("taskset", [...onCore, "unshare", ...isolated], { timeout: caseLimitMs, killSignal: "SIGKILL" })
         : run("taskset", [...onCore, process.execPath, ...worker]);
     });
     return ended.stdout;
-  }
-
-  async #onCore<T>(work: (core: number) => Promise<T>): Promise<T> {
-    const idlest = this.#cores.toSorted((one, other) => one.cases - other.cases)[0]!;
-    idlest.cases += 1;
-    try {
-      return await work(idlest.core);
-    } finally {
-      idlest.cases -= 1;
-    }
   }
 }
 

@@ -7,9 +7,6 @@ import { etcdFolder } from "../support/etcd-binaries.js";
 import { plainOutput } from "../support/plain-output.js";
 import { nameOf, type Layout } from "./case.js";
 
-/** A command that still runs then is killed. */
-const commandLimitMs = 120_000;
-
 export abstract class Subject {
   readonly members: readonly number[];
   /** The verb and the exit code of each call of quorate, with the code of a refusal. */
@@ -18,6 +15,8 @@ export abstract class Subject {
   readonly acknowledgedLater: string[] = [];
   /** The members whose data is on a disk of its own. */
   readonly disks = new Map<number, "mounted" | "missing">();
+  /** A command that still runs then is killed. */
+  protected readonly commandLimitMs: number = 120_000;
 
   /** @param main the script of the build that is judged */
   constructor(
@@ -91,7 +90,7 @@ export abstract class Subject {
 
   run(program: string, args: readonly string[], input = ""): Promise<Ended> {
     const [first = program, ...rest] = [...this.entrance(), program, ...args];
-    const limits = { maxBuffer: 64 << 20, timeout: commandLimitMs, killSignal: "SIGKILL" } as const;
+    const limits = { maxBuffer: 64 << 20, timeout: this.commandLimitMs, killSignal: "SIGKILL" } as const;
     const options = { cwd: this.folder, env: this.environment(), ...limits };
     return new Promise((resolve) => {
       const child = execFile(first, rest, options, (error, stdout, stderr) =>

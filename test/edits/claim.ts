@@ -1,0 +1,46 @@
+/** Reads from the output of `quorate up --json` how quorate says that the run has ended. */
+import type { Ended } from "../cli/quorate.js";
+import type { End } from "./edit.js";
+
+interface Problem {
+  /** A deviation has none. */
+  readonly code?: string;
+  readonly message: string;
+}
+
+interface Line {
+  readonly type?: string;
+  readonly problems?: readonly Problem[];
+  readonly plan?: { readonly problems: readonly Problem[] };
+  readonly failure?: Problem;
+  readonly deviations?: readonly Problem[];
+}
+
+export interface Claim {
+  readonly end: End | "failed";
+  /** The codes and messages of its problems. */
+  readonly said: readonly string[];
+  readonly hasSteps: boolean;
+}
+
+/** The manual has these two pauses, in which clients must change. */
+const pauses = ["E_PLAINTEXT", "E_CA_WAITS"];
+
+export function claimOf({ code, stdout, stderr }: Ended): Claim {
+  const lines = `${stdout}\n${stderr}`
+    .split("\n")
+    .filter((line) => line.startsWith("{"))
+    .map((line) => JSON.parse(line) as Line);
+  const planned = lines.find(({ plan }) => plan !== undefined)?.plan?.problems ?? [];
+  const problems = lines
+    .flatMap((line) => [line.problems, line.plan?.problems, line.failure, line.deviations].flatMap((one) => one ?? []))
+    .filter((problem) => problem.code !== "E_VERSION_RISKY");
+  const said = [...new Set(problems.map((problem) => `${problem.code ?? "deviation"}: ${problem.message}`))];
+  const hasSteps = lines.some(({ type }) => type === "step-started");
+  const isRefusal = !lines.some(({ type }) => type === "run-started" || type === "nothing-to-do");
+  const isExplained = problems.length > 0 && problems.every((problem) => problem.code !== "E_BUG");
+  if ((code === 0 || code === 3) && planned.some((problem) => pauses.includes(problem.code ?? "")))
+    return { end: "paused", said, hasSteps };
+  if (code === 1 && isRefusal && isExplained) return { end: "refused", said, hasSteps };
+  return { end: code === 0 ? "done" : "failed", said, hasSteps };
+}
