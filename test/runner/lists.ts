@@ -86,6 +86,7 @@ export const gateFiles: readonly string[] = [
   e2e("releases/last-formats"),
   e2e("releases/last-healing"),
   e2e("releases/last-histories"),
+  e2e("releases/last-catalogue"),
   lab("last-release-here"),
   lab("last-release-docker"),
   // The package
