@@ -13,6 +13,8 @@ data:
     state: /backups/records
     backup:
       to: [/backups/vault]
+      # Shortly before each job. With a schedule here, a backup by hand takes the place of none of the job's.
+      at: "15 * * * *"
       keep: { last: 24, daily: 7, weekly: 4 }
     # The image has the etcd for the proof, so nothing is downloaded.
     release: { sources: [given], from: /usr/local/bin }
@@ -33,10 +35,11 @@ metadata:
   name: quorate-backup
 spec:
   schedule: "17 * * * *"
+  timeZone: Etc/UTC
   concurrencyPolicy: Forbid
   jobTemplate:
     spec:
-      # A backup that is stored but not proven fails the job too. Another try would only store one more.
+      # A backup that is stored but not proven fails the job too. The next job is the next try.
       backoffLimit: 0
       activeDeadlineSeconds: 3000
       template:
@@ -53,7 +56,7 @@ spec:
           containers:
             - name: backup
               image: registry.example/quorate:0.2.0
-              args: [backup, --file, /config/connection.yaml, --signing-key, /secrets/signing-key.pem]
+              args: [backup, --if-due, --file, /config/connection.yaml, --signing-key, /secrets/signing-key.pem]
               securityContext:
                 allowPrivilegeEscalation: false
                 readOnlyRootFilesystem: true

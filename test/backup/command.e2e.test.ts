@@ -6,6 +6,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSy
 import { readlink } from "node:fs/promises";
 import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import { afterAll, expect, test } from "vitest";
+import { parse, parseAllDocuments } from "yaml";
 import { until } from "../support/until.js";
 import { BackupSite } from "./site.js";
 
@@ -45,6 +46,31 @@ test("what is overdue is in status, advise and the exit code, and --if-due catch
   await site.ends(0, "provenAt", "status", "--json");
   await site.ends(0, "OnUnitInactiveSec=300s", "backup", "schedule", "--dry-run", "--json");
   await site.ends(0, "last proven", "backup", "prune", "--json");
+});
+
+test("the nightly backup stays in every location, whatever is taken by hand", async () => {
+  site.configure({ to: ["near", { url: "far", keep: { daily: 30 } }], at: "02:00", keep: { daily: 7 }, verify: false });
+  for (const flags of [["--if-due"], ["--allow-stale"], ["--pin", "mistake"], []]) await site.must("backup", ...flags);
+  const { backups } = await site.list();
+  expect(backups.map(({ extra }) => extra)).toEqual([true, true, true, undefined]);
+  expect(backups.map(({ copies }) => copies.length)).toEqual([2, 2, 2, 2]);
+  await site.ends(0, "recent extra, daily extra", "backup", "prune", "--dry-run");
+});
+
+test("without a schedule, only --pin and --allow-stale make a backup extra", async () => {
+  site.configure({ to: ["plain"], keep: { last: 1 }, verify: false });
+  for (const flags of [[], [], ["--allow-stale"], ["--pin", "mistake"]]) await site.must("backup", ...flags);
+  expect((await site.list()).backups.map(({ name }) => name.slice(0, 4))).toEqual(["0004", "0003", "0002"]);
+});
+
+test("the example CronJob's backup is a regular one, and one by hand with its file is extra", async () => {
+  const example = readFileSync(new URL("../../examples/kubernetes/backup-cronjob.yaml", import.meta.url), "utf8");
+  const [configMap, , cronJob] = parseAllDocuments(example).map((document) => document.toJS());
+  const args: string[] = cronJob.spec.jobTemplate.spec.template.spec.containers[0].args;
+  site.configure({ ...parse(configMap.data["connection.yaml"]).backup, to: ["job"], verify: false });
+  await site.must(...args.slice(0, args.indexOf("--file")));
+  await site.must("backup");
+  expect((await site.list()).backups.map(({ extra }) => extra)).toEqual([true, undefined]);
 });
 
 test("each vault is reported by itself", async () => {

@@ -30,19 +30,74 @@ test.each<[Keep, number[]]>([
 });
 
 test("with any clock, the newest good and the last proven backup stay, and a second run removes nothing", () => {
-  const point = fc.record({ hour: fc.nat(3_000), state: fc.constantFrom("proven", "unproven", "damaged") });
+  const point = fc.record({
+    hour: fc.nat(3_000),
+    state: fc.constantFrom("proven", "unproven", "damaged"),
+    isExtra: fc.boolean(),
+  });
   const rules = fc.record({ last: fc.nat(2), daily: fc.integer({ min: 1, max: 3 }), monthly: fc.nat(2) });
   fc.assert(
     fc.property(fc.array(point), rules, (drawn, keep) => {
-      const points = drawn.map(({ hour, state }, index) => ({
+      const points = drawn.map(({ hour, state, isExtra }, index) => ({
         name: `${index}`,
         takenAt: new Date(hour * 3_600_000).toISOString(),
         state,
+        isExtra,
       }));
       const left = kept(points, keep);
       expect(left.find(({ state }) => state === "proven")).toBe(points.find(({ state }) => state === "proven"));
       expect(left.find(({ state }) => state !== "damaged")).toBe(points.find(({ state }) => state !== "damaged"));
       expect(kept(left, keep)).toEqual(left);
+    }),
+  );
+});
+
+test("the rules count extra backups separately, and neither a pin nor a stale copy takes a place among them", () => {
+  const extra = (name: string, day: number): RestorePoint => ({
+    name,
+    takenAt: `2026-03-0${day}T12:00:00Z`,
+    state: "proven",
+    isExtra: true,
+  });
+  const points = [
+    { ...extra("stale", 3), isStale: true },
+    { ...extra("pin", 3), isPinned: true },
+    ...["fourth", "third", "second", "first"].map((name) => extra(name, 3)),
+    { ...extra("nightly", 3), isExtra: false },
+    extra("yesterday", 2),
+    extra("older", 1),
+  ];
+  expect(Object.fromEntries(reasonsToKeep(points, { daily: 2 }))).toEqual({
+    stale: ["stale copy"],
+    pin: ["pinned", "last proven"],
+    fourth: ["recent extra", "daily extra"],
+    third: ["recent extra"],
+    second: ["recent extra"],
+    first: [],
+    nightly: ["daily", "last proven"],
+    yesterday: ["daily extra"],
+    older: [],
+  });
+});
+
+test("every regular backup that would stay without the extra ones stays with them, also around breaks", () => {
+  const point = fc.record({
+    state: fc.constantFrom("proven", "unproven"),
+    isExtra: fc.boolean(),
+    isAfterBreak: fc.boolean(),
+  });
+  const rules = fc.record({ last: fc.nat(2), daily: fc.integer({ min: 1, max: 3 }) });
+  fc.assert(
+    fc.property(fc.array(point, { maxLength: 30, size: "max" }), rules, (drawn, keep) => {
+      const points = drawn.map((one, index) => ({
+        ...one,
+        name: `${index}`,
+        takenAt: new Date((30 - index) * 5 * 3_600_000).toISOString(),
+        isStale: one.isAfterBreak,
+        history: `${Math.floor(index / 10)}`,
+      }));
+      const regular = points.filter(({ isExtra }) => !isExtra);
+      expect(kept(points, keep)).toEqual(expect.arrayContaining(kept(regular, keep)));
     }),
   );
 });

@@ -23,6 +23,7 @@ const row = z.strictObject({
   ...{ revision: text, bytes: number, databaseBytes: number, keys: number, encrypted: flag, signed: flag },
   ...{ provenAt: text.optional(), rtoMs: number.optional(), rpoMs: number.optional() },
   pin,
+  extra: flag.optional(),
   stale: text.optional(),
   breaksFrom: text.optional(),
   hasV2Keys: flag.optional(),

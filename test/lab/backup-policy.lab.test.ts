@@ -89,11 +89,13 @@ test.each([
   ["a backup", { every: "1s" }],
 ])("%s fills a disk that was not mounted, before retention removes the source", async (_, schedule) => {
   shell("rm -rf local disk hidden .quorate/trial/backup-notes");
-  site.configure({ ...schedule, verify: false, keep: { last: 1 }, to: ["local", { url: "disk", keep: { last: 9 } }] });
+  const policy = { verify: false, keep: { last: 1 }, to: ["local", { url: "disk", keep: { last: 9 } }] };
+  site.configure(policy);
   await site.must("backup");
   shell("mv disk unmounted");
   await site.ends(0, "is mounted there", "backup");
   shell("mv disk hidden; mv unmounted disk");
+  site.configure({ ...schedule, ...policy });
   if ("every" in schedule) await eventually(async () => (await site.list()).due).toBe("backup");
   await site.quorate("backup", "--if-due");
   expect(stored("disk")).toContain(stored("hidden")[0]);

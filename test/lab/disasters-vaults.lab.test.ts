@@ -120,7 +120,7 @@ disaster(
   "backups stay due, retention keeps the last ones, and the last one is restored",
   async (scene) => {
     await newVaults(scene, ["far"], { every: "1d", keep: { last: 2 } });
-    await backUp(scene);
+    await backUp(scene, { args: ["--if-due"] });
     const ahead = await backUp(scene, { args: ["--if-due"], env: clockOffBy(100) });
     await scene.fails("future", "status");
     const last = await backUp(scene, { args: ["--if-due"] });

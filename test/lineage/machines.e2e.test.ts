@@ -20,7 +20,7 @@ async function site() {
   const configure = (more: object = {}) =>
     desk.write("cluster.yaml", {
       endpoints: [endpointOf(etcd)],
-      backup: { to: ["./vault"], verify: false, every: "1h", keep: { last: 2 }, ...more },
+      backup: { to: ["./vault"], verify: false, keep: { last: 2 }, ...more },
     });
   configure();
   return {
@@ -30,7 +30,7 @@ async function site() {
     latest: (code = 0) => desk.ends(code, "backup", "cat", "/a"),
     numbers: () => desk.stored().map((name) => Number.parseInt(name, 10)),
     replaceMachine: () => renameSync(desk.at(".quorate"), desk.at("old")),
-    trustOldKey: () => configure({ trust: ["old/etcd/signing/key.pub"] }),
+    trustOldKey: (more: object = {}) => configure({ trust: ["old/etcd/signing/key.pub"], ...more }),
     async backUpByRelease(...values: readonly string[]) {
       for (const value of values) {
         await etcd.etcdctl("put", "/a", value);
@@ -101,7 +101,9 @@ test("a break between two series keeps both, and is reported until the operator 
   trustOldKey();
   expect(await desk.ends(3, "backup")).toContain(`does not continue backup ${lastWithData}`);
   expect(numbers()).toEqual([1, 2, 2, 3, 4]);
+  trustOldKey({ every: "1h" });
   expect(await desk.ends(3, "backup", "--if-due")).toContain("E_BACKUP_BREAK");
+  trustOldKey();
   expect(await latest(1)).toMatch(new RegExp(`E_BACKUP_BREAK.*0004-.*${lastWithData}.*--accept-break`));
   expect(await desk.ends(0, "backup", "cat", "/a", "--from", lastWithData)).toContain("precious");
   await desk.ends(0, "backup", "--accept-break");

@@ -115,6 +115,8 @@ function print(
     for (const { vault } of backup.copies)
       done(`stored in ${vault}: ${size(bytes)}, signed, ${encrypted ? "" : "not "}encrypted`);
     if (backup.pin !== undefined) done(pinText(backup.pin));
+    else if (backup.extra === true && stale === undefined)
+      done("an extra backup: it takes the place of no regular one");
   } else
     session.print(
       verified === undefined ? "No backup is due." : `No backup is due, but a test restore of ${verified.name}:`,

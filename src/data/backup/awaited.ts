@@ -1,13 +1,13 @@
 /** The backups that a location keeps beyond its rules, because another location is still to get them. Pure. */
 import type { Vault } from "../../adapters/vault/vault.js";
 import type { BackupSpec } from "../../cluster-file/backup-spec.js";
-import { soundCopies, type Backup, type Catalogue } from "./backup.js";
+import { isExtra, soundCopies, type Backup, type Catalogue } from "./backup.js";
 import { numberOf } from "./names.js";
 import { retainedIn } from "./restore-points.js";
 
 /** What a location's `keep` retains, and it is not known to have. The newest first. */
 export interface Awaited {
-  /** Those after the last backup that it has got. They become more for as long as it is away. */
+  /** Those after the last backup that it has got, the regular ones first. They become more for as long as it is away. */
   readonly missed: readonly string[];
   readonly earlier: readonly string[];
 }
@@ -28,7 +28,8 @@ export function awaitedBy(
   const last = retained.findIndex((backup) => isThere(backup) || numberOf(backup.name) <= lastStored);
   const missed = last < 0 ? retained : retained.slice(0, last);
   const earlier = retained.slice(missed.length).filter((backup) => !isThere(backup));
-  return { missed: missed.map(({ name }) => name), earlier: earlier.map(({ name }) => name) };
+  const regularFirst = missed.toSorted((a, b) => Number(isExtra(a)) - Number(isExtra(b)));
+  return { missed: regularFirst.map(({ name }) => name), earlier: earlier.map(({ name }) => name) };
 }
 
 const fewestHeld = 3;

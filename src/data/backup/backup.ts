@@ -77,6 +77,9 @@ export interface Catalogue {
 /** Whether it was taken with `--allow-stale` from a member that was not known to have the cluster's data. */
 export const isStale = ({ manifest }: Pick<Backup, "manifest">): boolean => manifest.stale !== undefined;
 
+/** Whether it was taken beside the regular backups, so that retention counts it separately. */
+export const isExtra = ({ manifest }: Pick<Backup, "manifest">): boolean => manifest.extra === true;
+
 /** Whether it is stale because the cluster's data did not continue the last backup, and nobody had accepted that. */
 export const isAfterBreak = ({ manifest }: Pick<Backup, "manifest">): boolean =>
   manifest.lineage?.breaksFrom !== undefined;

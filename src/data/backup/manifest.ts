@@ -45,6 +45,8 @@ export const manifestShape = z.object({
   compared: z.optional(z.object({ members: z.int(), voters: z.optional(z.int()) })),
   /** Present in a copy of `--allow-stale`: why its source was not known to have the cluster's data. */
   stale: z.optional(z.string()),
+  /** Present if it was taken beside the regular backups. Earlier releases neither write nor read this mark. */
+  extra: z.optional(z.boolean()),
   /** The series of numbers that it continues. Absent in backups of earlier releases, whose signing key stands for it. */
   series: z.optional(series),
   /** The backups of other series that were stored before this one. */

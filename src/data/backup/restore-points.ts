@@ -1,7 +1,7 @@
 /** The copies in one vault, with all that retention needs to know of them. Pure. */
 import type { Vault, VaultObject } from "../../adapters/vault/vault.js";
 import { keepIn, type BackupSpec } from "../../cluster-file/backup-spec.js";
-import { isAfterBreak, isStale, soundCopies, type Backup, type Catalogue } from "./backup.js";
+import { isAfterBreak, isExtra, isStale, soundCopies, type Backup, type Catalogue } from "./backup.js";
 import { historiesOf, withClaims } from "./histories.js";
 import { inOrder } from "./order.js";
 import { reasonsToKeep, type RestorePoint } from "./retention.js";
@@ -31,6 +31,7 @@ export function restorePointsIn(
       takenAt: backup.manifest.takenAt,
       zone,
       isPinned: backup.pin !== undefined,
+      isExtra: isExtra(backup),
       objects: copy.objects,
       state: copy.damage ? "damaged" : copy.proof ? "proven" : "unproven",
       isStale: isStale(backup),

@@ -9,6 +9,8 @@ export interface RestorePoint {
   /** The time zone in which its hour, day, week, month and year are counted. Default: UTC. */
   readonly zone?: string | undefined;
   readonly isPinned?: boolean;
+  /** It was taken beside the regular backups, and takes the place of none of them. */
+  readonly isExtra?: boolean;
   readonly state: "proven" | "unproven" | "damaged";
   /** A copy of `--allow-stale`. */
   readonly isStale?: boolean;
@@ -24,6 +26,7 @@ export interface RestorePoint {
 
 const dayMs = 86_400_000;
 const hourMs = 3_600_000;
+const recentExtras = 3;
 
 /** @returns a date whose UTC fields are those of the zone's clocks */
 function onClock({ takenAt, zone = "UTC" }: RestorePoint): Date {
@@ -54,8 +57,7 @@ export function reasonsToKeep(
   releaseOldHistory = false,
 ): Map<string, string[]> {
   const reasons = new Map(points.map(({ name }) => [name, keep === undefined ? ["no rules"] : []]));
-  const add = (point: RestorePoint | undefined, reason: string): void =>
-    void reasons.get(point?.name ?? "")?.push(reason);
+  const add = (point: RestorePoint, reason: string): void => void reasons.get(point.name)?.push(reason);
   for (const point of points.filter(({ isPinned }) => isPinned)) add(point, "pinned");
   // A stale copy may have writes that a recovery has lost since.
   const stale = points.filter(({ isStale, isAfterBreak }) => isStale === true && isAfterBreak !== true);
@@ -63,19 +65,16 @@ export function reasonsToKeep(
   // Neither such a copy nor a damaged backup must take the place of a good one.
   const backups = points.filter(({ isStale }) => isStale !== true);
   const good = backups.filter(({ state }) => state !== "damaged");
-  for (const side of sidesOf(good)) for (const [point, rule] of keptByRules(side, keep)) add(point, rule);
+  for (const side of sidesOf(good)) for (const [point, rule] of keptByKind(side, keep)) add(point, rule);
   const isDecided = releaseOldHistory && !good.some(({ isRival }) => isRival);
   if (!isDecided) for (const point of points.filter(({ showsBreak }) => showsBreak)) add(point, "first after a break");
   // The rules apply to those after a break among themselves, since nobody knows yet which history is the right one.
   const undecided = releaseOldHistory ? points.slice(0, good[0] && points.indexOf(good[0])) : points;
   const afterBreak = undecided.filter(({ isAfterBreak }) => isAfterBreak);
-  for (const point of new Set(keptByRules(afterBreak, keep).map(([kept]) => kept))) add(point, "after a break");
+  for (const point of new Set(keptByKind(afterBreak, keep).map(([kept]) => kept))) add(point, "after a break");
   for (const point of lastOfOldHistories(good))
-    if (!releaseOldHistory || point?.isRival === true) add(point, "last before a break");
-  add(
-    good.find(({ state }) => state === "proven"),
-    "last proven",
-  );
+    if (!releaseOldHistory || point.isRival === true) add(point, "last before a break");
+  for (const point of newestOf(good.filter(isProven))) add(point, "last proven");
   // These may have the only copy of recent writes. There is a limit, since a timer repeats a failed backup often.
   for (const point of backups.slice(0, 3)) {
     if (point.state !== "damaged") break;
@@ -88,6 +87,24 @@ export function reasonsToKeep(
 function sidesOf(good: readonly RestorePoint[]): RestorePoint[][] {
   const sideOf = ({ isRival, history }: RestorePoint): string | undefined => (isRival === true ? history : undefined);
   return [...new Set(good.map(sideOf))].map((side) => good.filter((point) => sideOf(point) === side));
+}
+
+const isRegular = ({ isExtra }: RestorePoint): boolean => isExtra !== true;
+const isProven = ({ state }: RestorePoint): boolean => state === "proven";
+
+/** An extra backup often follows a mistake, so the rules count the regular ones and the extra ones separately. */
+function keptByKind(points: readonly RestorePoint[], keep: Keep | undefined): [RestorePoint, string][] {
+  const kept: [RestorePoint, string][] = keptByRules(points.filter(isRegular), keep);
+  const extras = points.filter(({ isExtra, isPinned }) => isExtra === true && isPinned !== true);
+  for (const point of extras.slice(0, recentExtras)) kept.push([point, "recent extra"]);
+  for (const [point, rule] of keptByRules(extras, keep)) kept.push([point, `${rule} extra`]);
+  return kept;
+}
+
+/** @returns the newest backup and, if that is an extra one, the newest regular one too */
+function newestOf(points: readonly RestorePoint[]): RestorePoint[] {
+  const regular = points.find(isRegular);
+  return points.filter((point, index) => index === 0 || point === regular);
 }
 
 function keptByRules(points: readonly RestorePoint[], keep: Keep | undefined): [RestorePoint, keyof Keep][] {
@@ -106,12 +123,12 @@ function keptByRules(points: readonly RestorePoint[], keep: Keep | undefined): [
 }
 
 /** Of each history but the present one: its newest backup, and its newest proven one. */
-function lastOfOldHistories(good: readonly RestorePoint[]): Set<RestorePoint | undefined> {
+function lastOfOldHistories(good: readonly RestorePoint[]): Set<RestorePoint> {
   const histories = [...new Set(good.map(({ history }) => history))].slice(1);
   return new Set(
     histories.flatMap((old) => {
       const own = good.filter(({ history }) => history === old);
-      return [own[0], own.find(({ state }) => state === "proven")];
+      return [...newestOf(own), ...newestOf(own.filter(isProven))];
     }),
   );
 }

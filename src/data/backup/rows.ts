@@ -1,5 +1,5 @@
 /** Backups as plain JSON, for tables and for other programs. */
-import { isAfterBreak, isStale, isUsable, type Backup } from "./backup.js";
+import { isAfterBreak, isExtra, isStale, isUsable, type Backup } from "./backup.js";
 import type { Manifest } from "./manifest.js";
 import { offlineClassOf } from "./offline.js";
 
@@ -24,6 +24,8 @@ export interface BackupRow extends Pick<
   readonly signed: boolean;
   /** Present while it is pinned. */
   readonly pin?: Backup["pin"];
+  /** Present if it was taken beside the regular backups, so that retention counts it separately. */
+  readonly extra?: boolean | undefined;
   /** Present in a copy of `--allow-stale`: why it may not have the cluster's data. It never counts as proven. */
   readonly stale?: string | undefined;
   /** With `stale`: the backup that this one does not continue. */
@@ -64,6 +66,7 @@ export function rowsOf(backups: readonly Backup[], now: number): BackupRow[] {
       encrypted: parts.snapshot.name.endsWith(".age"),
       signed,
       ...(backup.pin && { pin: backup.pin }),
+      ...(isExtra(backup) && { extra: true }),
       ...(isStale(backup) && { stale: backup.manifest.stale }),
       ...(isAfterBreak(backup) && { breaksFrom: backup.manifest.lineage?.breaksFrom }),
       ...(backup.manifest.compared && { compared: backup.manifest.compared }),

@@ -20,7 +20,7 @@ import type { Store } from "./store.js";
 import type { V2Reading } from "./v2-part.js";
 
 export interface NewBackup
-  extends Transfer, Pick<Manifest, "cluster" | "takenAt" | "stale" | "lineage" | "series" | "follows"> {
+  extends Transfer, Pick<Manifest, "cluster" | "takenAt" | "stale" | "extra" | "lineage" | "series" | "follows"> {
   readonly name: string;
   readonly source: Source;
   /** The source's fingerprint at a revision from before the transfer; undefined when it has no HashKV. */
@@ -87,6 +87,7 @@ export async function writeBackup(
   const neededToken = await backup.neededToken;
   const manifest = {
     ...described(backup, position, measured),
+    ...(backup.extra === true && { extra: true }),
     ...(compared && { compared }),
     ...(v2Missing && { v2Missing }),
     ...(controlPlaneMissing && { controlPlaneMissing }),

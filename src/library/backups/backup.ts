@@ -16,6 +16,8 @@ export interface BackupOptions extends JobOptions {
   readonly acceptBreak?: boolean | undefined;
   /** Pin the backup under this label, which then names it. */
   readonly pin?: string | undefined;
+  /** The schedule has asked for this backup, so it is a regular one and no extra one. `ifDue` implies this. */
+  readonly scheduled?: boolean | undefined;
   /** After the backup, give each location the older ones that its `keep` retains. Default: as `ifDue`. */
   readonly fill?: boolean | undefined;
 }
@@ -23,12 +25,22 @@ export interface BackupOptions extends JobOptions {
 /** Store a backup in every vault, prove it, and prune. */
 export const backup = (context: Context, options: BackupOptions = {}): Promise<Round> =>
   context.inConnection(async (connection, world) => {
-    const { ifDue, verify, allowStale, acceptBreak, pin, fill } = options;
+    const { ifDue, verify, allowStale, acceptBreak, pin, scheduled, fill } = options;
     const reportKey = await watchSigningKey(world, (path) => options.onEvent?.({ type: "signing-key-created", path }));
     const onFailure = (done: Round): void => void options.onEvent?.({ type: "backup-failed", done });
     try {
       return await inTransfer(options, (transfer) =>
-        backupRound(connection, world, { ...transfer, ifDue, verify, allowStale, acceptBreak, pin, fill, onFailure }),
+        backupRound(connection, world, {
+          ...transfer,
+          ifDue,
+          verify,
+          allowStale,
+          acceptBreak,
+          pin,
+          scheduled,
+          fill,
+          onFailure,
+        }),
       );
     } finally {
       reportKey();

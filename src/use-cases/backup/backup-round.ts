@@ -50,7 +50,7 @@ export async function backupRound(connection: Connection, world: Needs, options:
     });
   const store = await world.backups();
   const schedule = demandSchedule(connection);
-  const scheduled = { ...options, fill: options.fill ?? true };
+  const scheduled = { ...options, scheduled: true, fill: options.fill ?? true };
   // Without the cluster's ID, it is unknown which backups count. Taking one reports why.
   if (store.connected?.failure !== undefined) return takeAndTidy(connection, world, scheduled);
   const { catalogue, state } = await readState(store, world.clock, { recent: true });

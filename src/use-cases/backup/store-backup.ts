@@ -37,6 +37,7 @@ export interface BackupJob {
   readonly destination: Destination;
   readonly caKeys: object | undefined;
   readonly transfer: Transfer;
+  readonly extra: boolean;
   /** As in `TakeOptions`. */
   readonly allowLone?: boolean | undefined;
   readonly acceptBreak?: boolean | undefined;
@@ -180,7 +181,7 @@ function takeNext(sources: readonly Source[], findings: Findings): Source | unde
 }
 
 async function copy(
-  { connection, world, destination, caKeys, transfer, makeRoom }: BackupJob,
+  { connection, world, destination, caKeys, transfer, extra, makeRoom }: BackupJob,
   from: Pick<NewBackup, "source" | "early" | "confirm" | "stale" | "lineage">,
   answering: readonly Source[],
 ): Promise<Backup> {
@@ -198,6 +199,7 @@ async function copy(
       series: destination.series,
       follows: destination.follows,
       takenAt: new Date(now).toISOString(),
+      extra,
       caKeys,
       neededToken: awaitedLater(neededToken(connection, from.source)),
       v2: awaitedLater(readV2Part(connection, from.source)),

@@ -7,6 +7,7 @@ import { problemIn, type VaultProblem } from "../../data/backup/failure.js";
 import type { Transfer } from "../../data/backup/fetch.js";
 import { demandLabel } from "../../data/backup/label.js";
 import { writePin } from "../../data/backup/pins.js";
+import { scheduleOf } from "../../data/backup/schedule.js";
 import type { PassedOver } from "../../data/backup/source.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { specBehind, type Connection } from "../../cluster-file/connection.js";
@@ -33,6 +34,8 @@ export interface TakeOptions extends Transfer {
   readonly acceptBreak?: boolean | undefined;
   /** Pin the backup under this label. */
   readonly pin?: string | undefined;
+  /** The schedule has asked for this backup. Where the file has a schedule, any other backup is an extra one. */
+  readonly scheduled?: boolean | undefined;
   /** Called before each attempt writes to these vaults, unless the cluster does not continue its last backup. */
   readonly makeRoom?: BackupJob["makeRoom"];
 }
@@ -75,7 +78,17 @@ export async function takeBackup(connection: Connection, world: Needs, options: 
   const destination = await prepareDestination(store, options.acceptBreak);
   const everyone = await withEveryMember(connection, world);
   const { allowLone, acceptBreak, makeRoom } = options;
-  const job = { connection: everyone, world, destination, caKeys, transfer: options, allowLone, acceptBreak, makeRoom };
+  const job = {
+    connection: everyone,
+    world,
+    destination,
+    caKeys,
+    transfer: options,
+    extra: takesExtra(connection, options),
+    allowLone,
+    acceptBreak,
+    makeRoom,
+  };
   const { backup, passedOver, unseen } = await storeBackup(job, options.allowStale === true).catch(
     async (error: unknown) => {
       throw await explainSilence(withAdviceFor(connection, error), connection, world);
@@ -96,6 +109,11 @@ export async function takeBackup(connection: Connection, world: Needs, options: 
     unseen,
     verified,
   };
+}
+
+function takesExtra({ backup }: Connection, { pin, allowStale, scheduled }: TakeOptions): boolean {
+  if (pin !== undefined) return true;
+  return scheduled !== true && (allowStale === true || scheduleOf(backup) !== undefined);
 }
 
 /** With `everyMember`, the members that answer at the URLs which they advertise are compared too. */

@@ -66,7 +66,7 @@ function failureOf({ problems: [problem], taken }: Round): QuorateError | undefi
 export const backup = taskOf(takeBackup);
 export const provenBackup = taskOf((context, options) => takeBackup(context, { ...options, verify: true }));
 export const dueBackup = taskOf(
-  (context, options) => takeBackup(context, { ...options, fill: true }),
+  (context, options) => takeBackup(context, { ...options, scheduled: true, fill: true }),
   ({ due }) => due === "backup",
 );
 export const dueCopies = taskOf(
