@@ -129,6 +129,35 @@ describe("`quorate init`", () => {
     ).toEqual(["a ops", "b ops", "c ops"]);
   });
 
+  it("asks again after a bad name, member or login, and keeps the other answers", async () => {
+    const bad = ["b=", "b=10.64.3.999", "a=10.64.3.8", "b=10.64.3.7", "b=127.0.0.1"];
+    const members = ["", "a=10.64.3.7", ...bad, "b=10.64.3.8", "", "n", "c=10.66.3.86", ""];
+    const { code, err } = await init([], { typed: ["my cluster", "mine", "ssh", ...members, "o p s", "ops"] });
+    expect(code, err).toBe(0);
+    const refused = [...err.matchAll(/"([^"\n]*)" is not possible here/g)].map(([, answer]) => answer);
+    expect(refused).toEqual(["my cluster", "", ...bad, "o p s"]);
+    expect(await written()).toMatchObject({
+      name: "mine",
+      members: [{ name: "a", host: { user: "ops" } }, { address: "10.64.3.8" }, { name: "c" }],
+    });
+  });
+
+  it.each([
+    [["2", "", "3"], 3],
+    [["4", "y"], 4],
+    [["1", "yes"], 1],
+  ])("asks whether a single member or an even number is meant: %j", async (answers, count) => {
+    expect((await init([], { typed: ["mine", "local", ...answers] })).code).toBe(0);
+    expect((await written()).members).toHaveLength(count);
+  });
+
+  it("reports a bad flag before the first question", async () => {
+    const { code, err } = await init(["--etcd", "banana"], { typed: [] });
+    expect(code).toBe(1);
+    expect(err).toContain("banana");
+    expect(err).not.toContain("Name of the cluster");
+  });
+
   it("fails instead of asking without a terminal", async () => {
     const { code, err } = await init([]);
     expect(code).toBe(1);
