@@ -5,7 +5,7 @@ import { eventLine, eventLines } from "../render/event-line.js";
 import { afterEvent, notBegun, progressLines, type Progress } from "../render/progress.js";
 import { eventJson } from "../render/run-json.js";
 import { spreadLines } from "../render/table.js";
-import { fitted } from "../render/wrap.js";
+import { cut, fitted } from "../render/wrap.js";
 import type { Survey } from "../use-cases/change/survey.js";
 import type { Session } from "./session.js";
 
@@ -29,8 +29,14 @@ export function viewOf(session: Session, surveyed?: Survey): View {
   return following((event) => {
     const text = line(event);
     const isShown = session.verbose || !details.includes(event.type);
-    if (text !== undefined && isShown) session.print(...fitted([text], session.layout.width));
+    if (text !== undefined && isShown) session.print(...linesOf(event, text, session));
   });
+}
+
+/** The journal and --verbose have the whole of an interim message, and a failure names its cause again. */
+function linesOf(event: RunEvent, text: string, { layout, verbose }: Session): string[] {
+  const isCut = event.type === "waiting" && event.isInterim === true && !verbose;
+  return isCut ? [cut(text.replaceAll("\n", " "), layout.width)] : fitted([text], layout.width);
 }
 
 function following(print: (event: RunEvent, progress: Progress) => void, end = (): void => undefined): View {
@@ -58,7 +64,7 @@ function liveView(session: Session): View {
     if (["step-warning", "quorum-lost", "quorum-restored", "waiting"].includes(event.type))
       session.live(
         progressLines(progress, Date.now(), layout),
-        fitted([eventLine(event, () => undefined) ?? ""], layout.width),
+        linesOf(event, eventLine(event, () => undefined) ?? "", session),
       );
     if (event.type !== "stage-done") return;
     const title = (progress.stages[event.stage]?.title ?? "").replaceAll("\n", " ");

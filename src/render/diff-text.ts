@@ -1,7 +1,8 @@
 /** Diffs for people: coloured, within the width, and each change only once. */
+import { changedWords } from "./diff.js";
 import type { TextLayout } from "./error-text.js";
 import { widthOf } from "./width.js";
-import { hanging, wrapAnywhere } from "./wrap.js";
+import { cut, hanging, wrapAnywhere } from "./wrap.js";
 
 /** Begins the later parts of a long line. */
 const continued = "… ";
@@ -24,7 +25,8 @@ export function memberDiffs(indent: string, layout: TextLayout): MemberDiffs {
   const firstWith = new Map<string, string>();
   return (member, diff) => {
     const earlier = new Set<string>();
-    const unseen = hunksOf(diff).filter((hunk) => {
+    const lines = layout.brief === true ? abridged(diff, layout.width - indent.length) : diff;
+    const unseen = hunksOf(lines).filter((hunk) => {
       const change = changeOf(hunk);
       if (change === "") return true;
       const first = firstWith.get(change) ?? member;
@@ -40,6 +42,17 @@ export function memberDiffs(indent: string, layout: TextLayout): MemberDiffs {
       ...(earlier.size > 0 ? hanging(indent, layout.style.dim(same), layout.width) : []),
     ];
   };
+}
+
+/** A unit has all flags on one line, with the member's name and addresses. Without those, the change is the same on all. */
+function abridged(diff: readonly string[], room: number): string[] {
+  const lines = diff.map((line) => (line.startsWith(" ") ? cut(line, room) : line));
+  const signs = diff.map((line) => line.charAt(0)).join("");
+  for (const { index } of signs.matchAll(/(?<!-)-\+(?!\+)/g)) {
+    const [before = "", after = ""] = diff.slice(index, index + 2);
+    if (widthOf(before) > room) lines.splice(index, 2, ...changedWords(before.slice(1), after.slice(1)));
+  }
+  return lines;
 }
 
 /** What a hunk changes. The lines around it, and the digest of the settings, differ from member to member. */

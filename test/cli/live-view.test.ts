@@ -104,3 +104,16 @@ it.each([
   view.show({ type: "stage-done", at, stage: 0, quorum: "3 of 3 voters serve" } as unknown as Event);
   expect(pipe.text().trimEnd().split("\n")).toEqual(lines);
 });
+
+it.each([
+  [{ interactive: true, verbose: false }, 1],
+  [{ interactive: false, verbose: false }, 1],
+  [{ interactive: false, verbose: true }, 3],
+])("with %j, a long interim message takes %i lines", ({ interactive, verbose }, lines) => {
+  const tty = collect();
+  const terminal = { ...fakeTerminal({ interactive }).session.terminal, out: tty.stream, err: tty.stream, width: 80 };
+  const view = viewOf(openSession(terminal, { verbose }));
+  view.show({ type: "waiting", at, run: "r", message: `still waiting: ${"word ".repeat(35)}`, isInterim: true });
+  view.end();
+  expect(screenOf(tty.text()).filter((line) => line.includes("word"))).toHaveLength(lines);
+});

@@ -249,7 +249,7 @@ export const events = [
   ofRun("member-put-back", { ...ofStep, healthy: z.boolean() }),
   ofRun("quorum-lost", { members: texts, waitsMilliseconds: z.number() }),
   ofRun("quorum-restored", {}),
-  ofRun("waiting", { message: z.string() }),
+  ofRun("waiting", { message: z.string(), isInterim: z.boolean().optional() }),
   ofRun("stage-done", { stage: z.number(), quorum: text.optional() }),
   ofRun("run-finished", {
     ...{ outcome: z.enum(["done", "degraded", "failed", "interrupted"]), milliseconds: z.number() },

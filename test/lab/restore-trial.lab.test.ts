@@ -68,7 +68,9 @@ test("a source address that the new certificates lack is advised, and found befo
 test("without the trial, the failure has its cause, no wait is silent, and --undo brings the old cluster back", async () => {
   const before = await units();
   const failed = said(await operator.quorate(["restore", "--yes", "--skip-host-checks"]));
-  expect(failed).toMatch(/still waiting: [^]*dials its peers from 10\.6\d\.3\.1\d\d[^]*quorate restore --undo/);
+  expect(failed.replaceAll(/\s+/g, " ")).toMatch(
+    /still waiting: [^]*dials its peers from 10\.6\d\.3\.1\d\d[^]*quorate restore --undo/,
+  );
   await dialFromSecondAddresses("del");
   await must("restore", "--undo", "--yes");
   expect(await units()).toEqual(before);

@@ -58,6 +58,18 @@ describe("the diffs of members", () => {
     expect(diffs("c", digest("c"))).toEqual(digest("c"));
   });
 
+  it("show only the changed flags of a long command, and those once, unless the layout is verbose", () => {
+    const start = (name: string, flag: string): string =>
+      `ExecStart=/bin/etcd --name=${name} ${flag}--listen-client-urls=https://${name}.example:2379 --data-dir=/var/lib/etcd`;
+    const removal = (name: string): string[] => unifiedDiff(start(name, "--snapshot-count=5000 "), start(name, ""));
+    const diffs = memberDiffs("", { ...layout, brief: true });
+    expect(["a", "b"].map((name) => diffs(name, removal(name)))).toEqual([
+      ["@@ -1,1 +1,1 @@", "-ExecStart=/bin/etcd … --snapshot-count=5000 …", "+ExecStart=/bin/etcd …"],
+      ["the same change as on a"],
+    ]);
+    expect(memberDiffs("", layout)("a", removal("a"))[1]).toContain("--name=a");
+  });
+
   it("show another change in full", () => {
     const diffs = memberDiffs("", layout);
     diffs("a", diffOf("a", 2));

@@ -71,6 +71,8 @@ export type RunEvent = { readonly at: string; readonly run: string } & (
       /** The run waits, for the reason in the message. */
       readonly type: "waiting";
       readonly message: string;
+      /** The message only fills a silence, so a view may cut it to one line. */
+      readonly isInterim?: true;
     }
   | {
       readonly type: "stage-done";

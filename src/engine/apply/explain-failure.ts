@@ -35,7 +35,7 @@ export async function causeNow(spec: Spec, world: World, awaited: readonly strin
   if (causes.length === 0) return undefined;
   if (causes.some(({ id }) => lasting.includes(id))) return explainCauses(causes, "MEMBER").text;
   // A log still ends with the fault that is being repaired, until its member has started.
-  return `Seen so far, perhaps from before this start: ${causesText(causes)}`;
+  return `Perhaps outdated: ${causesText(causes)}`;
 }
 
 /** Causes that no waiting ends, unlike a peer that does not answer while it reads a large database. */

@@ -63,7 +63,11 @@ export class Silence {
       const members = open.filter((step) => step.title === title).map(({ member }) => member);
       return `${title} (${members.join(", ")})`;
     });
-    this.#options.emit({ type: "waiting", message: `still waiting: ${parts.join("; ") || this.#subject}` });
+    this.#options.emit({
+      type: "waiting",
+      message: `still waiting: ${parts.join("; ") || this.#subject}`,
+      isInterim: true,
+    });
     if (this.#awaited.length > 0 && !this.#isAsking) void this.#reportCause();
   }
 
@@ -74,6 +78,6 @@ export class Silence {
     this.#isAsking = false;
     if (timer !== this.#timer || cause === undefined || cause === this.#cause) return;
     this.#cause = cause;
-    this.#options.emit({ type: "waiting", message: cause });
+    this.#options.emit({ type: "waiting", message: cause, isInterim: true });
   }
 }
