@@ -278,3 +278,15 @@ test.each(["--keep-uids", "--catch-up", "--etcd-prefix /a", "-n shop --undo", "-
     });
   },
 );
+
+test.each<[Partial<KeySet>, string]>([
+  [{}, "--revision 1`"],
+  [{ origin: { backup: "0007" } }, "--revision 1 --from 0007`"],
+  [{ origin: { file: "db", skipHashCheck: true } }, "--revision 1 --snapshot db --skip-hash-check`"],
+  [{ locate: async () => ({ origin: { file: "saved.db" }, revision: 9n }) }, "--revision 9 --snapshot saved.db`"],
+])("the advice for an object that is left out names its key and its source: %#", async (source, flags) => {
+  const key = "/registry/configmaps/shop/broken";
+  const keys = { ...keysOf(new Map(shop).set(key, Buffer.from("no object"))), ...source };
+  const { shortfalls } = await planNamespace(keys, keysOf(emptied), { namespace: "shop" }, 0);
+  expect(shortfalls).toMatchObject([{ next: expect.stringContaining(`quorate keys get ${key} ${flags}`) }]);
+});

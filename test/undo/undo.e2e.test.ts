@@ -154,3 +154,15 @@ it("takes the values from the archive, and lists the deletion once although the 
   expect(ended.deletions, said(ended)).toMatchObject([{ sources: [{ kind: "archive", keys: 1 }], mayBeOld: [] }]);
   expect(await keysBelow("/archived/")).toEqual({ "/archived/a": "1" });
 });
+
+it("advises a command that prints an object which it leaves out, also after a compaction", async () => {
+  const key = "/registry/configmaps/shop/broken";
+  await asApiServer(key, Buffer.from("no object"));
+  await asApiServer(key);
+  const ended = await restore("--namespace", "shop", "--deletion", String(await cluster.revision()));
+  const advised = /`quorate (keys get [^`]+)`/.exec(ended.stdout)?.[1]?.split(" ") ?? [];
+  expect(advised, said(ended)).toContain(key);
+  await compactAll();
+  await intoLive("/none/", "--before-deletion");
+  expect((await cluster.operator.quorate(...advised)).stdout).toBe("no object");
+});

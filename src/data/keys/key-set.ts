@@ -3,13 +3,17 @@ import type { KeyValue } from "../../adapters/etcd/keys/api.js";
 import type { Bytes } from "../../adapters/etcd/keys/bytes.js";
 
 /** A snapshot file or a backup, as a command names it. */
-export type KeyOrigin = { readonly file: string } | { readonly backup: string };
+export type KeyOrigin =
+  | { readonly file: string; readonly skipHashCheck?: boolean | undefined }
+  | { readonly backup: string };
 
 export interface KeySet {
   /** Where the keys are from, in words: "backup NAME". */
   readonly source: string;
   /** For advice that reads them again, if they are from one file or backup. */
   readonly origin?: KeyOrigin;
+  /** In place of `origin` and `revision`, where the keys are from several sources. undefined: no command reads it. */
+  locate?(kv: KeyValue): Promise<{ readonly origin: KeyOrigin; readonly revision: bigint } | undefined>;
   readonly revision: bigint;
   /** Only keys with this prefix were exported. */
   readonly scope?: Uint8Array;

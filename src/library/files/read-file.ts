@@ -17,6 +17,6 @@ export function readKeysOfFile<T>(
 ): Promise<T> {
   const at = options.revision === "latest" ? undefined : options.revision;
   return withSnapshotFile(reader, path, options, (database) =>
-    work({ ...storedKeys(database, at), origin: { file: path } }),
+    work({ ...storedKeys(database, at), origin: { file: path, skipHashCheck: options.skipHashCheck } }),
   );
 }

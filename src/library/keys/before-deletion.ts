@@ -16,6 +16,7 @@ import { searchDeletions, type FoundDeletions } from "../../use-cases/keys/searc
 import type { Context } from "../context.js";
 import { withSnapshotFile, type ReadingChoice } from "../files/snapshot-file.js";
 import { inTransfer, type JobOptions } from "../job.js";
+import { locateIn } from "./history-origin.js";
 import { withMemberPlaces } from "./member-places.js";
 import { noDeletion } from "./no-deletion.js";
 import type { DeletionChoice } from "./restore-source.js";
@@ -34,7 +35,7 @@ export function withKeysBeforeDeletion<T>(
   work: (keys: KeySet, undone: readonly Deletion[]) => Promise<T>,
 ): Promise<T> {
   const { subject, place } = target;
-  const { backup, snapshot, onEvent } = options;
+  const { backup, snapshot, skipHashCheck, onEvent } = options;
   return context.inConnection(async (connection, world) => {
     await demandClient(connection, world);
     const found = await inTransfer(options, (transfer) =>
@@ -43,7 +44,7 @@ export function withKeysBeforeDeletion<T>(
         subject,
         place,
         backup,
-        file: snapshot,
+        origin: snapshot === undefined ? undefined : { file: snapshot, skipHashCheck },
         withFile: snapshot === undefined ? undefined : (read) => withSnapshotFile(context, snapshot, options, read),
         withMembers: (read) => withMemberPlaces(context, read),
         onSaved: (path) => void onEvent?.({ type: "history-saved", path }),
@@ -68,7 +69,7 @@ export function withKeysBeforeDeletion<T>(
       onEvent?.({ type: "possible-values", path, keys: openKeys(possible, subject.kubernetesRoot) });
     }
     const present = place && (await clusterKeys(connection, world, undefined, place.root));
-    return work(undoingKeys(chosen, found.histories, present), undone);
+    return work({ ...undoingKeys(chosen, found.histories, present), locate: locateIn(found.histories) }, undone);
   });
 }
 

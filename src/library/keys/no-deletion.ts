@@ -1,10 +1,11 @@
 /** The error for a search that finds no deletion. Where values were lost in another way, it says how they come back. */
-import { keepHistory } from "../../adapters/records/saved-histories.js";
-import { byHand, onVaults, quorate } from "../../base/errors/advice.js";
+import { byHand } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { keyText } from "../../data/keys/key-text.js";
+import { commandOn } from "../../data/keys/origin-command.js";
 import type { KeyHistory } from "../../data/undo/history.js";
 import { lossesIn, type Loss } from "../../data/undo/other-losses.js";
+import { lastingOrigin } from "./history-origin.js";
 
 const textOf = (key: string): string => keyText(Buffer.from(key, "latin1"));
 
@@ -24,16 +25,7 @@ export async function noDeletion(
     const largest = losses.reduce((most, one) => (one.keys.size > most.keys.size ? one : most));
     const revision = String(largest.first - 1n);
     const choice = ["--prefix", textOf(prefix), "--revision", revision];
-    const restore =
-      "file" in origin
-        ? quorate(
-            "keys",
-            "restore",
-            ...choice,
-            "--snapshot",
-            history.source.kind === "history" ? await keepHistory(origin.file) : origin.file,
-          )
-        : onVaults("keys", "restore", "--from", origin.backup, ...choice);
+    const restore = commandOn(await lastingOrigin(origin, history), "keys", "restore", ...choice);
     return new QuorateError("E_NO_DELETION", message, {
       found: [...new Set([largest, newest])].map(lossText).join("\n"),
       remedies: [byHand`to get the values of revision ${revision} back, run ${restore}`],

@@ -34,8 +34,8 @@ export interface DeletionSearch extends Transfer {
   readonly backup: string | undefined;
   /** Opens a file that the operator has named, in place of backups. */
   readonly withFile: (<T>(work: (database: OpenDatabase) => Promise<T>) => Promise<T>) | undefined;
-  /** The operator has given that file this name. */
-  readonly file: string | undefined;
+  /** The operator has named that file in this way. */
+  readonly origin: KeyHistory["origin"];
   /** @throws QuorateError when the members' files cannot be reached */
   withMembers(work: (members: readonly MemberPlace[]) => Promise<ReadWal>): Promise<ReadWal>;
   onSaved(path: string): void;
@@ -101,7 +101,7 @@ async function readSnapshots(
   const named = await reading.withFile?.((database) =>
     snapshotHistory(database, { kind: "backup", name: database.source }, reading),
   );
-  const origin = reading.file === undefined ? undefined : { file: reading.file };
+  const { origin } = reading;
   if (saved instanceof QuorateError) {
     if (named === undefined) throw saved;
     histories.push({ ...named.history, origin });

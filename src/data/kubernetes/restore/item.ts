@@ -1,9 +1,10 @@
 /** An object while its restore is planned. */
 import type { ByHand } from "../../../base/errors/remedy.js";
-import { byHand, onVaults, withBlank } from "../../../base/errors/advice.js";
+import { byHand } from "../../../base/errors/advice.js";
 import { advised } from "../../../base/errors/instructions.js";
 import type { KeyValue } from "../../../adapters/etcd/keys/api.js";
 import type { KeySet } from "../../keys/key-set.js";
+import { printCommand } from "../../keys/origin-command.js";
 import { decodeObject } from "../decode/decode-object.js";
 import type { Edit } from "../decode/edit-value.js";
 import type { Encryption } from "../decode/stored-form.js";
@@ -21,7 +22,8 @@ export interface Item extends ObjectKey {
   action: RestoredObject["action"];
   readonly edits: Edit[];
   readonly notes: string[];
-  shortfall?: Shortfall;
+  /** Without `next`, the object has to be created by hand. */
+  shortfall?: Omit<Shortfall, "next"> & { readonly next: string | undefined };
 }
 
 /** Something of an object that the operator expects back, and will not get. */
@@ -83,12 +85,21 @@ export function leaveOut(item: Item, reason: string): void {
 /** Leaves out an object that nothing in Kubernetes makes again, so that the restore is incomplete. */
 export function giveUp(item: Item, reason: string, next?: string): void {
   leaveOut(item, reason);
-  item.shortfall = {
-    message: `${item.resource}/${item.name} is not restored: ${reason}`,
-    ...(next === undefined ? createByHand : { next }),
-  };
+  item.shortfall = { message: `${item.resource}/${item.name} is not restored: ${reason}`, next };
 }
 
-const createByHand = advised(
-  byHand`create it from your own manifest; ${withBlank(onVaults("keys", "get", "KEY", "--from", "BACKUP"))} prints the stored value`,
-);
+export async function shortfallsOf(items: readonly Item[], source: KeySet): Promise<Shortfall[]> {
+  const shortfalls: Shortfall[] = [];
+  for (const item of items) {
+    if (item.shortfall === undefined) continue;
+    const { next } = item.shortfall;
+    shortfalls.push({ ...item.shortfall, ...(next === undefined ? await createByHand(item, source) : { next }) });
+  }
+  return shortfalls;
+}
+
+async function createByHand({ kv, json }: Item, source: KeySet): Promise<Omit<Shortfall, "message">> {
+  const next = "create it from your own manifest";
+  const print = await printCommand(source, kv, ...(json === undefined ? [] : ["-o", "yaml"]));
+  return print === undefined ? { next } : advised(byHand`${next}; ${print} prints the stored value`);
+}

@@ -8,7 +8,7 @@ import { fitCronJobs } from "./cron-jobs.js";
 import { missingDefinitions } from "./definitions.js";
 import { releaseDevices } from "./devices.js";
 import { demandKeysInUse } from "./encryption-keys.js";
-import { giveUp, isRestored, leaveOut, type Item, type Shortfall, type Sides } from "./item.js";
+import { giveUp, isRestored, leaveOut, shortfallsOf, type Item, type Shortfall, type Sides } from "./item.js";
 import { leaveOutOrphans, ownersOf, referencesOf } from "./ownership.js";
 import type { PlannedKey } from "./planned-key.js";
 import { outerOwners, readNamespace } from "./read-namespace.js";
@@ -84,7 +84,7 @@ export async function planNamespace(
     ...wave.map((group) => group.map(writeOf)),
   ]);
   const allocations = reservations.map(({ kv }) => Buffer.from(kv.key).toString());
-  const shortfalls = all.flatMap(({ shortfall }) => shortfall ?? []);
+  const shortfalls = await shortfallsOf(all, source);
   return { report: { objects: all.map(reportOf), allocations, keepsUids }, waves, shortfalls };
 }
 

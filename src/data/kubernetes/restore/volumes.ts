@@ -3,9 +3,8 @@
  * would start them on a new, empty volume.
  */
 import { advised } from "../../../base/errors/instructions.js";
-import { adviceWord, byHand, onVaults, quorate } from "../../../base/errors/advice.js";
-import type { Command } from "../../../base/errors/remedy.js";
-import type { KeySet } from "../../keys/key-set.js";
+import { adviceWord, byHand } from "../../../base/errors/advice.js";
+import { printCommand } from "../../keys/origin-command.js";
 import { textAt } from "../json.js";
 import { keyOf } from "../object-key.js";
 import { deletionOf, readItem, uidOf, type Item, type Sides } from "./item.js";
@@ -24,21 +23,15 @@ export async function checkVolumes(items: readonly Item[], present: readonly Ite
     if (loss === undefined) continue;
     const deletion = `kubectl -n ${adviceWord(item.namespace ?? "")} delete pvc ${adviceWord(item.name)}`;
     const anew = `for a new, empty volume, run \`${deletion}\` and create the claim again`;
-    const again = byHand`if the storage still exists, give ${printCommand(key, source)} to \`kubectl apply -f -\`; or, ${anew}`;
-    const canReturn = volume === undefined && (await source.get(key)) !== undefined;
+    const stored = volume === undefined ? await source.get(key) : undefined;
+    const print = stored && (await printCommand(source, stored, "-o", "yaml"));
+    const again = print && byHand`if the storage still exists, give ${print} to \`kubectl apply -f -\`; or, ${anew}`;
     item.notes.push(loss);
     item.shortfall = {
       message: `the claim ${item.name} is Lost, and its pods cannot start: ${loss}`,
-      ...(canReturn ? advised(again) : { next: anew }),
+      ...(again === undefined ? { next: anew } : advised(again)),
     };
   }
-}
-
-/** Keys without an origin are from the running cluster's own history. */
-function printCommand(key: string, { origin, revision }: KeySet): Command {
-  const get = ["keys", "get", key, "-o", "yaml", "--revision", String(revision)];
-  if (origin === undefined) return quorate(...get);
-  return "file" in origin ? quorate(...get, "--snapshot", origin.file) : onVaults(...get, "--from", origin.backup);
 }
 
 function lossOf(claim: Item, name: string, volume: Item | undefined): string | undefined {

@@ -1,0 +1,24 @@
+/** Advised commands that read keys again from where they came. */
+import { onVaults, quorate } from "../../base/errors/advice.js";
+import type { Command } from "../../base/errors/remedy.js";
+import type { KeyValue } from "../../adapters/etcd/keys/api.js";
+import type { KeyOrigin, KeySet } from "./key-set.js";
+import { keyText } from "./key-text.js";
+
+/** @param origin undefined for the running cluster's own history */
+export function commandOn(origin: KeyOrigin | undefined, ...args: readonly string[]): Command {
+  if (origin === undefined) return quorate(...args);
+  if ("backup" in origin) return onVaults(...args, "--from", origin.backup);
+  return quorate(...args, "--snapshot", origin.file, ...(origin.skipHashCheck === true ? ["--skip-hash-check"] : []));
+}
+
+/** @returns undefined when no command prints this value, as for one that only a WAL has */
+export async function printCommand(
+  keys: KeySet,
+  kv: KeyValue,
+  ...flags: readonly string[]
+): Promise<Command | undefined> {
+  const place = keys.locate === undefined ? keys : await keys.locate(kv);
+  if (place === undefined) return undefined;
+  return commandOn(place.origin, "keys", "get", keyText(kv.key), ...flags, "--revision", String(place.revision));
+}
