@@ -48,6 +48,8 @@ const actions: { readonly [K in HostAction["do"]]: Perform<K> } = {
   ...faultActions((machine, action) => actions[action.do](machine, action as never, new Uint8Array())),
   "stop-control-plane": ({ kubelet }) => kubelet?.stopControlPlane(),
   "start-control-plane": ({ kubelet }) => kubelet?.startControlPlane(),
+  // The fake kubelet counts starts without a file.
+  "forget-starts": () => undefined,
   "make-user": ({ users }, { name }) => {
     users.add(name);
   },
@@ -247,6 +249,7 @@ export function describeAction(action: HostAction): string {
     case "register-node":
     case "stop-control-plane":
     case "start-control-plane":
+    case "forget-starts":
     case "read-lease":
     case "find-firewall":
     case "hold-port":

@@ -14,6 +14,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { commandsFor } from "../../src/adapters/host/commands/commands.js";
+import type { HostAction } from "../../src/adapters/host/host.js";
 import { etcdManifest } from "../fake/kubeadm/manifests.js";
 import { startIn } from "../../src/engine/observe/member-start.js";
 
@@ -24,9 +25,11 @@ let folder: string;
 let placed: string;
 let stopped: string;
 let bootstrap: string;
+let podLogs: string;
 
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), "quorate-pod-"));
+  podLogs = join(folder, "pods");
   placed = join(folder, "manifests", "etcd.yaml");
   stopped = join(folder, "manifests.stopped", "etcd.yaml");
   bootstrap = join(folder, "bootstrap.env");
@@ -42,12 +45,17 @@ const stop = (manifest: string): void => writeFileSync(stopped, manifest, { mode
 const askToJoin = (): void =>
   writeFileSync(bootstrap, `ETCD_INITIAL_CLUSTER=${members}\nETCD_INITIAL_CLUSTER_STATE=existing\n`);
 
-function start(): Pick<SpawnSyncReturns<string>, "status" | "stderr"> {
+/** The script gets a log folder of its own, since this machine may be a node with a real pod of etcd. */
+function act(action: HostAction): Pick<SpawnSyncReturns<string>, "status" | "stderr"> {
   const target = { service: { kind: "static-pod", unitPath: placed }, state: folder } as const;
-  const [command] = commandsFor([{ do: "start", unit: "etcd" }], target);
-  const { status, stderr } = spawnSync("sh", ["-c", command?.script ?? ""], { encoding: "utf8" });
+  const [command] = commandsFor([action], target);
+  const script = (command?.script ?? "").replaceAll(/^ *pod_logs=.*$/gm, `pod_logs=${podLogs}`);
+  expect(script).not.toContain("/var/log/pods");
+  const { status, stderr } = spawnSync("sh", ["-c", script], { encoding: "utf8" });
   return { status, stderr };
 }
+
+const start = (): ReturnType<typeof act> => act({ do: "start", unit: "etcd" });
 
 const succeeded = { status: 0, stderr: "" };
 
@@ -120,4 +128,15 @@ it("prefers a manifest that kubeadm has written since the stop", () => {
 
 it("fails without any manifest", () => {
   expect(start()).toEqual({ status: 1, stderr: expect.stringContaining(`there is no ${placed}`) });
+});
+
+it("records the start beside the pod's logs, and removes only that record on request", () => {
+  const logs = join(podLogs, `kube-system_etcd-node_${"a".repeat(32)}`, "etcd");
+  mkdirSync(logs, { recursive: true });
+  stop(manifestWith(alone));
+  expect(start()).toEqual(succeeded);
+  expect(readdirSync(logs)).toEqual([".quorate-first-start"]);
+  writeFileSync(join(logs, "0.log"), "a line\n");
+  expect([act({ do: "forget-starts" }), act({ do: "forget-starts" })]).toEqual([succeeded, succeeded]);
+  expect(readdirSync(logs)).toEqual(["0.log"]);
 });

@@ -66,4 +66,5 @@ test("destroy only gives the cluster back", async () => {
   await cluster.expectEverywhere(["kept", "later"]);
   for (const node of cluster.nodes)
     expect(await node.must("ls -d /var/lib/quorate/* /opt/etcd /etc/kubernetes/*.stopped 2>/dev/null || :")).toBe("");
+  for (const node of cluster.nodes) expect(await node.must("find /var/log/pods -name '.quorate*'")).toBe("");
 });

@@ -191,6 +191,8 @@ export type HostAction =
   | { readonly do: "stop-control-plane" }
   /** Start those of them that are stopped or keep failing, without waiting for readiness. */
   | { readonly do: "start-control-plane" }
+  /** Remove what "start" has recorded outside of quorate's folder. */
+  | { readonly do: "forget-starts" }
   | { readonly do: "append"; readonly path: string; readonly text: string }
   /**
    * Take or renew the lease of `quorate serve` in quorate's folder; 0 seconds release it. It is independent of the

@@ -1,7 +1,7 @@
 import { withMember } from "../observe/facts.js";
 import type { StepBase, StepKind } from "./step.js";
 
-/** Leave a node to kubeadm: manifests that quorate has moved return, and quorate's own folder is removed. */
+/** Leave a node to kubeadm: manifests that quorate has moved return, and quorate's own files are removed. */
 export interface GiveBack extends StepBase<"give-back"> {
   readonly unit: string;
   readonly state: string;
@@ -34,6 +34,7 @@ export const giveBack: StepKind<GiveBack> = {
       .act([
         ...(starts ? [{ do: "start", unit } as const] : []),
         { do: "start-control-plane" },
+        { do: "forget-starts" },
         { do: "remove", path: state, data: false },
       ]),
 };

@@ -162,6 +162,7 @@ function commandFor(
     case "revive":
     case "stop-control-plane":
     case "start-control-plane":
+    case "forget-starts":
     case "try-unit":
       invariant(service !== undefined && state !== undefined, `"${action.do}" needs a host with a supervisor`);
       return supervisorCommand(action, { service, state }, actions.slice(index + 1));

@@ -22,6 +22,7 @@ type SupervisorAction = ActionOf<
   | "try-stop"
   | "kill"
   | "revive"
+  | "forget-starts"
   | "try-unit"
   | "stop-control-plane"
   | "start-control-plane"
@@ -56,6 +57,8 @@ export function supervisorCommand(
       return commandOf(controls.kill(action, context));
     case "revive":
       return commandOf(controls.revive?.(action, context));
+    case "forget-starts":
+      return commandOf(controls.forgetStarts?.());
     case "stop-control-plane":
       return commandOf(controls.controlPlane?.stop(context));
     case "start-control-plane":

@@ -44,6 +44,8 @@ export interface Controls {
   kill?(action: ActionOf<"kill">, context: ControlContext): Control;
   /** Absent where the supervisor always does that by itself. */
   revive?(action: ActionOf<"revive">, context: ControlContext): Control;
+  /** Absent where a start records nothing outside of quorate's folder. */
+  forgetStarts?(): Control;
   /** Its hosts usually have systemd, which can keep a process of quorate's beyond the login. */
   readonly hasSystemd?: true;
   /** The script reads the action's text from its input. It prints "ready", or else the end of etcd's log. */

@@ -33,6 +33,7 @@ export const controls: Controls = {
     timeoutMs: timeoutAfter(graceSeconds),
   }),
   kill: (_action, { unitPath }) => ({ intent: "kill etcd", file: `${folder}/kill.sh`, args: [quotePath(unitPath)] }),
+  forgetStarts: () => ({ intent: "remove the record of etcd's starts", file: `${folder}/forget-starts.sh`, args: [] }),
   hasSystemd: true,
   trial() {
     invariant(false, "a static pod is not tried, since its manifest does not change");
