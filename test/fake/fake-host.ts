@@ -157,6 +157,7 @@ export class FakeHost implements Host {
       systemd: machine.systemd,
       root: machine.root,
       openssl: machine.openssl,
+      ...(!machine.hasUserNamespaces && { lacksUserNamespaces: true }),
       clockSkew: machine.clockSkew,
       memoryTotal: machine.memoryTotal,
       addresses: machine.addresses,

@@ -49,6 +49,7 @@ export class FakeMachine {
   systemd: number | undefined = 257;
   root = true;
   openssl = true;
+  hasUserNamespaces = true;
   machineId: string;
   clockSkew = 0;
   memoryTotal = 4 * 2 ** 30;

@@ -75,7 +75,6 @@ describe("the unit", () => {
       ProtectKernelLogs=yes
       ProtectControlGroups=yes
       ProtectProc=invisible
-      ProcSubset=pid
       NoNewPrivileges=yes
       CapabilityBoundingSet=
       AmbientCapabilities=

@@ -89,6 +89,31 @@ describe("a cluster that is managed as root", () => {
     }
   });
 
+  test("lets etcd read the host's listen backlog and its own start time", async () => {
+    const host = lab.hosts[0]!;
+    const backlogs = await host.must("ss -Hltn 'sport = :2379' | awk '{ print $3 }' | sort -u");
+    expect(backlogs).toBe(await host.must("cat /proc/sys/net/core/somaxconn"));
+    const metrics = await host.must(`cd /etc/etcd/ssl/*/live
+printf 'GET /metrics HTTP/1.0\\r\\n\\r\\n' |
+  openssl s_client -quiet -connect 127.0.0.1:2379 -cert peer.pem -key peer-key.pem 2>/dev/null | grep ^process_`);
+    expect(metrics).toContain("process_start_time_seconds ");
+  });
+
+  test("has no PrivateUsers on a host that allows no user namespaces", async () => {
+    const host = lab.hosts[0]!;
+    // The real limit is that of this whole machine, so only the host's view of it is changed.
+    const limit = "/proc/sys/user/max_user_namespaces";
+    const shown = (): Promise<string> => host.must("systemctl show -p MainPID -p PrivateUsers etcd");
+    const before = await shown();
+    expect(before).toContain("PrivateUsers=yes");
+    await host.must(`echo 0 >/run/zero; mount --bind /run/zero ${limit}`);
+    expect((await operator.quorate(["up", "--yes"])).code).toBe(0);
+    expect(await shown()).toBe(before.replace("=yes", "=no"));
+    await host.must(`umount ${limit}`);
+    expect((await operator.quorate(["up", "--yes"])).code).toBe(0);
+    expect(await shown()).toBe(before);
+  });
+
   test("rejects connections without a certificate or with TLS 1.1", async () => {
     const ca = (
       await operator.lab.run(["sh", "-c", "find . -name 'ca.pem' | head -n 1"], { cwd: operator.folder })

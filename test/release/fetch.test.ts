@@ -45,7 +45,7 @@ describe("fetching a release", () => {
       await fetchRelease(root, places, "3.6.14", "amd64", silent, (message) => messages.push(message));
       expect(messages).toEqual([]);
       await fetchRelease(root, places, "3.5.30", "amd64", silent, (message) => messages.push(message));
-      expect(messages).toEqual([expect.stringContaining("etcd 3.5.30 (amd64) was verified only with the checksum")]);
+      expect(messages).toEqual([expect.stringContaining("etcd 3.5.30 (amd64) is verified only with the checksum")]);
     }
   });
 

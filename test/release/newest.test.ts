@@ -2,6 +2,9 @@ import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { newestRelease, offeredVersions } from "../../src/adapters/release/fetch.js";
+import { parseSpec } from "../../src/cluster-file/load.js";
+import { attempt } from "../fake/attempt.js";
+import { FakeWorld } from "../fake/fake-world.js";
 import { failure } from "./support/failure.js";
 import { brokenSource, fakeSource } from "./support/fake-source.js";
 import { freshFolder } from "./support/folders.js";
@@ -20,13 +23,16 @@ describe("the newest release", () => {
     expect(distribution.calls).toEqual([]);
   });
 
-  test("has a warning when only the official site's checksum confirms it", async () => {
+  test("has a warning, and no known risk, when only the official site's checksum confirms it", async () => {
     const official = fakeSource("official", ["3.6.14", "3.6.99"]);
-    const { version, warnings } = await newestRelease(await freshFolder(), [official], "amd64");
-    expect([version, warnings]).toEqual([
-      "3.6.99",
-      [expect.stringContaining("quorate's own catalogue has no digest for it")],
-    ]);
+    const file = "name: c\nmembers: { a: 10.0.0.1, b: 10.0.0.2, c: 10.0.0.3 }\n";
+    const fake = new FakeWorld(parseSpec(file, { file: "/srv/cluster.yaml" }));
+    fake.operator.release.newest = async () => newestRelease(await freshFolder(), [official], "amd64");
+    const message = expect.stringContaining("quorate's own catalogue has no digest for it");
+    expect((await attempt(fake)).plan).toMatchObject({
+      version: "3.6.99",
+      problems: [{ code: "E_RELEASE_UNPINNED", severity: "warn", message }],
+    });
   });
 
   test("comes from the next source when one fails or offers only refused versions", async () => {

@@ -108,6 +108,8 @@ export interface Reachable {
   readonly machineId: string;
   /** systemd's version number; undefined when PID 1 is something else. */
   readonly systemd: number | undefined;
+  /** Present where user.max_user_namespaces is 0. */
+  readonly lacksUserNamespaces?: true;
   /** True when actions run as root. */
   readonly root: boolean;
   readonly openssl: boolean;

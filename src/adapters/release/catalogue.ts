@@ -47,7 +47,7 @@ export const archiveName = (version: string, arch: string, system: System = "lin
  */
 export function unpinnedWarning(source: string, version: string, arch: string): string | undefined {
   if (!/^official\b/.test(source) || digests[archiveName(version, arch)] !== undefined) return undefined;
-  return `etcd ${version} (${arch}) was verified only with the checksum of its download site; quorate's own catalogue has no digest for it`;
+  return `etcd ${version} (${arch}) is verified only with the checksum of its download site; quorate's own catalogue has no digest for it`;
 }
 
 /**

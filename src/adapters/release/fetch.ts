@@ -141,9 +141,9 @@ export async function newestRelease(
       const offered = await offersOf(root, place, arch);
       const chosen = choose(offered, arch);
       if (chosen !== undefined) {
-        const unpinned = unpinnedWarning(source, chosen.version, arch) ?? [];
-        const warnings = chosen.judgement.reasons.map(({ text }) => text).concat(unpinned);
-        return { version: chosen.version, source, warnings };
+        const unpinned = unpinnedWarning(source, chosen.version, arch);
+        const warnings = chosen.judgement.reasons.map(({ text }) => text);
+        return { version: chosen.version, source, warnings, unpinned };
       }
       said.push(
         `${source}: ${offered.length === 0 ? "nothing" : `only ${offered.join(", ")}, none of which is acceptable`}`,

@@ -12,6 +12,8 @@ export interface Release {
     source: string;
     /** Known problems of this version, one sentence each. */
     warnings: readonly string[];
+    /** Says that quorate has no digest of its own for the archive, which is no fault of the version. */
+    unpinned?: string | undefined;
   }>;
   /** Every version that any source offers, for planning an upgrade path. May use the network. */
   offers(arch: string): Promise<{

@@ -12,10 +12,9 @@ export interface Needs {
 }
 
 /**
- * V8 compiles code at run time. ssh checks that root owns its configuration. Observations read /proc/meminfo. The IPC
- * objects of the account may be those of a person. /tmp is always private here.
+ * V8 compiles code at run time. The IPC objects of the account may be those of a person. /tmp is always private here.
  */
-const leftOut = /^(MemoryDenyWriteExecute|PrivateUsers|ProcSubset|RemoveIPC|PrivateTmp)=/;
+const leftOut = /^(MemoryDenyWriteExecute|RemoveIPC|PrivateTmp)=/;
 
 export const isTemporary = (path: string): boolean => /^\/(var\/)?tmp\//.test(path);
 
@@ -24,7 +23,8 @@ export function sandboxOf({ writable, readable, port, hasLocalMembers }: Needs):
   const bound = (setting: string, paths: readonly string[]): string[] =>
     [...new Set(paths)].filter(isTemporary).map((path) => `${setting}=${unitPath(path)}`);
   return [
-    ...hardening(writable, []).filter((line) => !leftOut.test(line)),
+    // ssh checks that root owns its configuration, which a user namespace may hide.
+    ...hardening(writable, [], { privateUsers: false }).filter((line) => !leftOut.test(line)),
     ...["PrivateTmp=yes", ...bound("BindPaths", writable)],
     ...bound(
       "BindReadOnlyPaths",

@@ -137,6 +137,7 @@ export const catalogue = define({
   E_RELEASE_VERSION: { title: "an etcd version is not exact", next: "write three numbers, for example 3.5.30" },
   E_RELEASE_REFUSED: { title: "an etcd version is known to be unsafe or is not supported", next: "take a newer patch; docs/reference/errors.md says where each fault is described" },
   E_RELEASE_DIGEST: { title: "a release file does not have the published checksum", next: "do not use the file; remove it or correct the mirror, and run the same command again" },
+  E_RELEASE_UNPINNED: { title: "quorate has no digest of its own for this etcd", next: "go on if you trust that site; or verify the archive yourself, and name it as `release.from`" },
   E_RELEASE_ARCHIVE: { title: "a release archive cannot be used", next: "fetch the archive again, or name another source" },
   E_RELEASE_ARCH: { title: "a binary is for another architecture", next: "give binaries for the architecture of the member's host" },
   E_RELEASE_BINARY: { title: "an etcd binary does not run, or is not the requested version", next: "give the binaries of the requested version, or another source" },

@@ -3,8 +3,19 @@ import { readMarker } from "./member-marker.js";
 import { reachableHost, type Observation } from "./observation.js";
 import { configIn } from "./unit-command.js";
 
+/** What the members' units depend on besides the cluster file. */
+export const observedForUnits = (
+  spec: Spec,
+  observation: Pick<Observation, "hosts">,
+): Pick<Spec, "presentConfigs" | "withoutUserNamespaces"> => ({
+  presentConfigs: presentConfigs(spec, observation),
+  withoutUserNamespaces: spec.members
+    .map(({ name }) => name)
+    .filter((name) => reachableHost(observation, name)?.lacksUserNamespaces === true),
+});
+
 /** The configuration digest of each member that has one: that of its process, or else of its unit or its adoption. */
-export function presentConfigs({ members }: Spec, observation: Pick<Observation, "hosts">): Record<string, string> {
+function presentConfigs({ members }: Spec, observation: Pick<Observation, "hosts">): Record<string, string> {
   const configs: Record<string, string> = {};
   for (const { name, paths } of members) {
     const host = reachableHost(observation, name);

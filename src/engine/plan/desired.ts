@@ -3,7 +3,7 @@ import type { OwnedPath, Owner } from "../../adapters/host/host.js";
 import { ownersConfig, supervisorOf } from "../../adapters/host/places/supervisors.js";
 import { platformKeeps } from "../../platforms/of-cluster.js";
 import type { Observation } from "../observe/observation.js";
-import { presentConfigs } from "../observe/present-configs.js";
+import { observedForUnits } from "../observe/present-configs.js";
 import { bootstrapPath, dataFolders, trustRoot } from "../observe/question.js";
 import { joinCas } from "../observe/trusted-cas.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
@@ -40,7 +40,7 @@ export function settledSpec(
 ): Spec {
   const { first = [], desired: cas = [] } = trustAnchors ?? {};
   const phase = { cas, reported: joinCas(cas) !== joinCas(first), renew: false, issuer: "desired" } as const;
-  return { ...spec, tls: spec.tls && { ...spec.tls, revokes, phase }, presentConfigs: presentConfigs(spec, { hosts }) };
+  return { ...spec, tls: spec.tls && { ...spec.tls, revokes, phase }, ...observedForUnits(spec, { hosts }) };
 }
 
 /** Cache: rules ask for the same desired state many times, and a spec never changes. */

@@ -24,6 +24,7 @@ interface VersionChoice {
   /** Where the version comes from, in words. */
   readonly source: string;
   readonly warnings: readonly string[];
+  readonly unpinned?: string | undefined;
 }
 
 /**

@@ -16,7 +16,7 @@ import type { Facts } from "../../engine/observe/facts.js";
 import type { HashComparison } from "../../engine/observe/hashes.js";
 import { reachableHost, type Observation, servingIn } from "../../engine/observe/observation.js";
 import { observe } from "../../engine/observe/observe.js";
-import { presentConfigs } from "../../engine/observe/present-configs.js";
+import { observedForUnits } from "../../engine/observe/present-configs.js";
 import type { Expectation } from "../../engine/conformance/expectation.js";
 import { deviationsFrom } from "../../engine/conformance/judge.js";
 import { problemsOf } from "../../engine/conformance/problems.js";
@@ -65,6 +65,8 @@ export interface Survey<C extends Connection = Spec> {
   /** Labels of the snapshots saved within the last hour. */
   readonly saved: readonly string[];
   readonly warnings: readonly string[];
+  /** Says that quorate has no digest of its own for the version that it has chosen. */
+  readonly unpinned?: string | undefined;
   /** Warnings about the upgrade path. */
   readonly pathWarnings: readonly Problem[];
   /** @deprecated Use `pathWarnings`. */
@@ -132,7 +134,7 @@ export async function survey(fileSpec: Spec, world: World, goal: Goal = "running
   const pods = platformKeeps(spec, "versions")
     ? podsIn(spec, observation, remembered, await savedManifest(world, observation))
     : undefined;
-  const { version, source, warnings } =
+  const { version, source, warnings, unpinned } =
     (pods && versionNamed(pods.version, pods.source)) ??
     versionNamed(fileSpec.etcd.version, "the cluster file") ??
     versionNamed(running.at(-1), "what the cluster runs") ??
@@ -151,7 +153,7 @@ export async function survey(fileSpec: Spec, world: World, goal: Goal = "running
   const present = {
     ...(await withStartScripts(spec, world, latest)),
     etcd,
-    presentConfigs: presentConfigs(spec, latest),
+    ...observedForUnits(spec, latest),
   };
   return {
     spec: withUnexpected(clears ? withVacated(present, factsOf(spec, latest, versions, formed)) : present, latest),
@@ -165,6 +167,7 @@ export async function survey(fileSpec: Spec, world: World, goal: Goal = "running
     ...{ formed, from },
     saved: [...new Set(saved)].sort(),
     warnings,
+    unpinned,
     later: await laterRun(spec, world, observation),
   };
 }
@@ -206,6 +209,8 @@ export function planOf(surveyed: Survey, options: PlanOptions = {}): Plan {
   }));
   const { fulfilsFile, unmended } = goalFor(spec, goal);
   if (fulfilsFile === true) pathWarnings.push(...surveyed.pathWarnings);
+  if (surveyed.unpinned !== undefined && fulfilsFile === true)
+    pathWarnings.push({ code: "E_RELEASE_UNPINNED", member: undefined, message: surveyed.unpinned, severity: "warn" });
   if (blocked !== undefined && fulfilsFile === true)
     pathWarnings.push({ code: "E_HOPS", member: undefined, ...blocked, severity: "refuse" });
   const listing = readListing(spec, observation);

@@ -227,3 +227,11 @@ describe("a client's log", () => {
     expect(JSON.stringify(answer)).not.toContain("secret");
   });
 });
+
+test.each([
+  "Failed to set up user namespacing: No space left on device",
+  "Failed at step USER spawning /usr/bin/etcd: No space left on device",
+])("%s is no missing user, and no full disk", async (message) => {
+  const log = [message, "Main process exited, code=exited, status=217/USER"].map(systemd).join("\n");
+  expect((await answerTo(log)).findings).toMatchObject([{ what: expect.stringContaining("allows no user namespace") }]);
+});

@@ -87,6 +87,7 @@ export function unitsOf({ folder, name }: Release): void {
     if (name === "b5d89d3") expect(first.report?.outcome).toBe("done");
     expect((await attempt(fake)).plan).toMatchObject({ stages: [], problems: [] });
     expect(fake.machines[0]!.files.text("/etc/systemd/system/etcd.service")).toContain("UnsetEnvironment=");
+    expect(fake.machines[0]!.files.text("/etc/systemd/system/etcd.service")).not.toContain("ProcSubset=");
   });
 
   it("is started again alone after it has stopped", async () => {

@@ -56,6 +56,7 @@ export function parseObservation(
     root: system["uid"] === "0",
     openssl: system["openssl"] === "yes",
     ...(system["logs-input"] === "yes" && { logsInput: true }),
+    ...(system["user-namespaces"] === "no" && { lacksUserNamespaces: true }),
     clockSkew: hostClock === undefined ? undefined : beyond(Number(hostClock), during),
     memoryTotal: (Number.parseInt(system["memory"] ?? "0", 10) || 0) * 1024,
     addresses: addressesOf(sections.text("net") ?? ""),

@@ -22,6 +22,9 @@ echo "boot $boot_id"
 echo "uid $user_id"
 echo "memory $memory_kib"
 if command -v openssl >/dev/null 2>&1; then echo openssl yes; fi
+user_namespaces=
+{ read -r user_namespaces </proc/sys/user/max_user_namespaces; } 2>/dev/null
+[ "$user_namespaces" != 0 ] || echo user-namespaces no
 
 . ../../scripts/observe-input-log.sh
 

@@ -22,6 +22,7 @@ export function unitText({ spec, member, argv, environment, bootstrapFile, boots
     logFileFolders: logFileFolders(spec),
     openFiles: service.openFiles,
     memoryMax: service.memoryMax,
+    lacksUserNamespaces: spec.withoutUserNamespaces?.includes(member.name),
   });
 }
 

@@ -23,12 +23,15 @@ export interface UnitValue {
   readonly openFiles: number;
   /** MemoryMax, bytes. */
   readonly memoryMax: number | undefined;
+  /** The host allows no user namespaces, so a unit with PrivateUsers= would not start. */
+  readonly lacksUserNamespaces?: boolean | undefined;
 }
 
 export function renderUnit(unit: UnitValue): string {
   const environment = Object.entries(unit.environment).map(
     ([name, value]) => `Environment=${unitAssignment(name, value)}`,
   );
+  const writable = [...unit.readWritePaths, ...unit.logFileFolders.map((path) => `-${path}`)];
   return `${[
     "[Unit]",
     `Description=${unitLine(unit.description)}`,
@@ -73,7 +76,7 @@ export function renderUnit(unit: UnitValue): string {
     "IOSchedulingClass=best-effort",
     "IOSchedulingPriority=0",
     "",
-    ...hardening([...unit.readWritePaths, ...unit.logFileFolders.map((path) => `-${path}`)], unit.execStart),
+    ...hardening(writable, unit.execStart, { privateUsers: unit.lacksUserNamespaces !== true }),
     "",
     "[Install]",
     "WantedBy=multi-user.target",
@@ -96,7 +99,11 @@ function unsetLines(names: readonly string[]): string[] {
  * unit at most 2.0, and the lab runs real clusters with it.
  * @param readWritePaths with a leading `-` where one may be missing
  */
-export const hardening = (readWritePaths: readonly string[], execStart: readonly string[]): string[] => [
+export const hardening = (
+  readWritePaths: readonly string[],
+  execStart: readonly string[],
+  { privateUsers }: { readonly privateUsers: boolean },
+): string[] => [
   "UMask=0077",
   // A folder that these two make read-only as a whole stays so, even if ReadWritePaths= names it.
   `ProtectSystem=${readWritePaths.some((path) => /^-?\/$/.test(path)) ? "full" : "strict"}`,
@@ -105,15 +112,15 @@ export const hardening = (readWritePaths: readonly string[], execStart: readonly
   // A private /tmp would hide data, programs and certificates that are in the real one.
   `PrivateTmp=${[...readWritePaths, ...execStart].some((path) => /(^-?|=)\/(var\/)?tmp(\/|$)/.test(path)) ? "no" : "yes"}`,
   "PrivateDevices=yes",
-  "PrivateUsers=yes",
+  ...(privateUsers ? ["PrivateUsers=yes"] : []),
   "ProtectHostname=yes",
   "ProtectClock=yes",
   "ProtectKernelTunables=yes",
   "ProtectKernelModules=yes",
   "ProtectKernelLogs=yes",
   "ProtectControlGroups=yes",
+  // ProcSubset=pid would hide the limit of the listen backlog and the boot time, both of which etcd reads.
   "ProtectProc=invisible",
-  "ProcSubset=pid",
   "NoNewPrivileges=yes",
   "CapabilityBoundingSet=",
   "AmbientCapabilities=",

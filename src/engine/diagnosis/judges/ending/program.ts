@@ -30,7 +30,8 @@ export const wrongArchitecture: Ending = {
 const failedSteps: Readonly<Record<string, string>> = {
   EXEC: "the program in ExecStart is missing, or may not be executed",
   CHDIR: "its WorkingDirectory is missing",
-  USER: "its User does not exist",
+  USER: "its User does not exist, or systemd cannot switch to it",
+  USER_NAMESPACE: "its unit has PrivateUsers, and its host allows no user namespace",
   GROUP: "its Group does not exist",
   "": "its program or its EnvironmentFile is missing, or may not be read",
 };
@@ -46,7 +47,12 @@ export const notExecuted: Ending = {
     return {
       clause: `systemd cannot run it: ${fault}`,
       what: `systemd cannot run ${member.name}: ${fault}`,
-      remedies: [byHand`create it, correct its mode or SELinux label, or correct the unit and reload systemd`, start],
+      remedies: [
+        step === "USER_NAMESPACE"
+          ? byHand`take PrivateUsers out of the unit and reload systemd, or raise user.max_user_namespaces`
+          : byHand`create it, correct its mode or SELinux label, or correct the unit and reload systemd`,
+        start,
+      ],
       restoreIsUseless: true,
     };
   },

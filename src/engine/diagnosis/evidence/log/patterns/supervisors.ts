@@ -17,6 +17,12 @@ function exitIn(message: string): LineFacts | undefined {
   return status === undefined || ["0", "15", "143"].includes(status) ? undefined : { fields: { status } };
 }
 
+/** systemd's step USER also makes the namespace of PrivateUsers=, for which the kernel may have "no space". */
+function failedStepIn(message: string): string {
+  if (/user namespacing|step USER .*No space left/.test(message)) return "USER_NAMESPACE";
+  return /Failed at step ([A-Z_]+)/.exec(message)?.[1] ?? "";
+}
+
 /** After each of these, no process runs. */
 export const supervisorEndings: readonly LogPattern[] = [
   {
@@ -39,12 +45,13 @@ export const supervisorEndings: readonly LogPattern[] = [
     kind: "not-executed",
     texts: [
       "Failed at step ",
+      "Failed to set up user namespacing",
       "Failed to locate executable",
       "Failed to load environment file",
       "failed to run 'start",
     ],
     label: "could not be started",
-    read: ifOfEtcd((message) => ({ fields: { step: /Failed at step ([A-Z_]+)/.exec(message)?.[1] ?? "" } })),
+    read: ifOfEtcd((message) => ({ fields: { step: failedStepIn(message) } })),
   },
   {
     kind: "not-executed",
