@@ -9,6 +9,7 @@ import { appOf } from "../../../src/serve/web/app.js";
 import { subcommandsOf } from "../../cli/calls.js";
 import { quorate } from "../../cli/memory-terminal.js";
 import { outputSchema } from "../../cli/output.js";
+import { quickMain } from "../bundle-release.js";
 import { schemaPaths } from "../json-keys.js";
 import { checkout, importBuilt, type Release } from "../releases.js";
 
@@ -34,7 +35,7 @@ function optionsIn(help: string): string[] {
 /** The reference of a release with `--help-all` has the shared flags only once, so its program is asked for them. */
 function unlistedOptions(folder: string, pages: readonly string[][]): string[] {
   if (!read(folder, "docs/reference/cli.md").includes("--help-all")) return [];
-  const main = join(folder, JSON.parse(read(folder, "package.json")).bin.quorate);
+  const main = quickMain(folder);
   const helpOf = (call: string[]) => spawnSync(process.execPath, [main, ...call, "--help-all"], { encoding: "utf8" });
   const options = pages.flatMap((call) => optionsIn(helpOf(call).stdout));
   expect(options.length).toBeGreaterThan(0);
