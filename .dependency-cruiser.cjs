@@ -10,7 +10,7 @@ const between = (name, comment, from, to, except = []) => ({
 /** From the ground up: the wings, and the layers inside of those that have some. */
 const floors = [
   "base/(errors|time)",
-  "base/(files|versions)",
+  "base/(files|tls|versions)",
   "cluster-file",
   "platforms",
   "adapters/http",

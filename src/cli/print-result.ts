@@ -43,6 +43,12 @@ function printFailure(session: Session, result: ChangeResult, view: View | undef
   session.note("", ...leftLines(members, undone, session.layout.width), `  ${session.command}`);
 }
 
+export function printWayBack(session: Session, { wayBack }: ChangeResult): void {
+  if (wayBack === undefined) return;
+  session.event({ type: "way-back", next: wayBack.next });
+  session.note("", ...fitted([`To go back, ${wayBack.next}.`], session.layout.width));
+}
+
 function printNoRun(session: Session, { plan, outcome }: ChangeResult, followsRun: boolean): void {
   const isRefused = outcome === "refused";
   session.event({ type: isRefused ? "refused" : "nothing-to-do", cluster: plan.cluster, problems: plan.problems });

@@ -233,6 +233,8 @@ export interface TlsSpec {
    * cluster needs this until all members have new certificates: the first changed member must accept the others.
    */
   readonly anyPeer?: boolean | undefined;
+  /** Whether the file says `peers: own`, which also holds for supplied certificates. */
+  readonly ownPeers?: boolean | undefined;
   /** Whether clients need no certificate, as in some adopted clusters. */
   readonly anyClient?: boolean | undefined;
   /** Common name of the certificates that members use among themselves. Default: NAME-peer. */

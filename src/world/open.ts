@@ -34,6 +34,7 @@ import type { ConnectedWorld, ConnectionWorld, World } from "./world.js";
 import { invariant } from "../base/errors/errors.js";
 import { milliseconds } from "../base/time/monotonic.js";
 import { SalvagedAhead } from "../data/salvage/salvage-ahead.js";
+import { mayRefuseProbe } from "../adapters/pki/names.js";
 
 export interface OpenOptions {
   /** Connect with the stored client certificate, and never issue one: for a world that stays open beside other runs. */
@@ -223,6 +224,7 @@ async function clusterApi(
   const open = openCluster({
     ...through,
     ...asClient,
+    mayRefuseProbe: mayRefuseProbe(spec),
     probe: async () => {
       const client = await authority[identity]();
       return client === undefined ? undefined : { ca: client.ca, ...(client.probe ?? client) };

@@ -17,7 +17,7 @@ const fail = (): Promise<never> => Promise.reject(new QuorateError("E_REFUSED", 
 function context() {
   const all = stubs({ facts: () => facts, hosts: { b: reachable, c: { reach: "unreachable" }, x: reachable } });
   const journal = { outstanding: () => [{ do: "append" }] } as unknown as Journal;
-  return { ...all, spec: all.watcher.spec, journal, keepsQuorum: false };
+  return { ...all, spec: all.watcher.spec, journal, keepsQuorum: false, replaced: new Map() };
 }
 
 async function perform(...steps: Step[]): Promise<string[]> {

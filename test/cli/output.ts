@@ -287,6 +287,7 @@ export const events = [
     command: text,
     members: z.array(z.strictObject({ name: text, process: text, role: text, data: text })),
   }),
+  answer({ type: z.literal("way-back"), next: text }),
   answer({ type: z.literal("restore-undoable"), command: text }),
   answer({ type: z.literal("adopted"), cluster: text, file: text }),
   answers.advise.extend({

@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { httpGet } from "../../src/adapters/etcd/transport/http-get.js";
-import { matchesName } from "../../src/cluster-file/certificate-names.js";
+import { matchesName } from "../../src/base/tls/names.js";
 import { testAuthority } from "../support/test-certificates.js";
 
 test.each([

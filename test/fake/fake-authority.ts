@@ -7,9 +7,11 @@ import type {
   MemberTrust,
   TrustFile,
   CertificateCheck,
+  InstalledSet,
 } from "../../src/adapters/pki/authority.js";
 import { digestOf, sha256Of } from "../../src/base/files/digest.js";
 import type { Spec } from "../../src/cluster-file/spec.js";
+import { describeSets, upcomingSets } from "./fake-leaves.js";
 
 /** Part of every key. Tests check that no output, plan or journal contains it. */
 export const keyCanary = "CANARY-KEY";
@@ -45,6 +47,7 @@ export class FakeAuthority implements Authority {
   #client: ClientIdentity | undefined;
   readonly #sets = new Map<string, Stored>();
   #places: ReadonlyMap<string, string> = new Map();
+  #spec: Spec | undefined;
   #hasTls = true;
   #expired: Record<string, string> | undefined;
   issued = 0;
@@ -92,7 +95,9 @@ export class FakeAuthority implements Authority {
    * Issues certificates for the addresses of these members from now on. For a file without TLS, there is no client
    * certificate.
    */
-  serve({ members, tls }: Pick<Spec, "members" | "tls">): void {
+  serve(spec: Spec): void {
+    const { members, tls } = spec;
+    this.#spec = spec;
     this.#hasTls = tls !== undefined;
     this.#places = new Map(members.map(({ name, address }) => [name, address]));
   }
@@ -158,6 +163,17 @@ export class FakeAuthority implements Authority {
     this.#trusted = this.#desired === undefined ? [] : [this.#desired];
     this.#client = undefined;
     await this.client();
+  }
+
+  describe(sets: Readonly<Record<string, InstalledSet>>) {
+    return describeSets(this.#spec, sets, (leaf) => {
+      const issuers = [tagOf(issuerIn(leaf))].filter((ca) => this.#expired?.[ca] === undefined);
+      return issuerIn(leaf) === "" ? undefined : { names: placesIn(leaf), issuers };
+    });
+  }
+
+  async upcoming(sets: Readonly<Record<string, InstalledSet>>) {
+    return upcomingSets(this.#spec, this.describe(sets));
   }
 
   async prove(): Promise<string[]> {

@@ -53,6 +53,9 @@ export function opensslLeaf(
     newkey?: readonly string[];
     sign?: readonly string[];
     ca?: boolean;
+    commonName?: string;
+    /** Further lines of the file of extensions. */
+    extensions?: readonly string[];
   } = {},
 ): CertificateFiles {
   const newkey = request.newkey ?? ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1"];
@@ -62,7 +65,7 @@ export function opensslLeaf(
     "-nodes",
     ...newkey,
     "-subj",
-    `/CN=${name}`,
+    `/CN=${request.commonName ?? name}`,
     "-keyout",
     `${name}-key.pem`,
     "-out",
@@ -72,6 +75,7 @@ export function opensslLeaf(
     `basicConstraints = ${request.ca === true ? "critical, CA:TRUE" : "CA:FALSE"}`,
     ...(request.usages === "" ? [] : [`extendedKeyUsage = ${request.usages ?? "serverAuth, clientAuth"}`]),
     ...(request.names === undefined ? [] : [`subjectAltName = ${request.names}`]),
+    ...(request.extensions ?? []),
   ];
   writeFileSync(join(folder, `${name}.ext`), `${lines.join("\n")}\n`);
   const signer = ["-CA", `${ca}.pem`, "-CAkey", `${ca}-key.pem`, "-CAcreateserial", "-days", request.days ?? "30"];

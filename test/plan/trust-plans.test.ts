@@ -165,7 +165,7 @@ it("plans for a change of the situation during the change of the CA or to TLS", 
   const { d = {} } = joining.facts.members;
   const one = plain({ members: "level (leads)", request: { downtime: true } });
   const two = otherwise({ ...changing, members: "level; level (leads)", request: { trustAnchors, downtime: true } });
-  const half = killedAfter(10, two);
+  const half = killedAfter(11, two);
   const off = ({ request, facts }: typeof one): typeof one => {
     const spec = sampleSpec({ tls: false, members: request.spec.members.length });
     return { request: { ...request, spec, downtime: false }, facts };
@@ -179,7 +179,7 @@ it("plans for a change of the situation during the change of the CA or to TLS", 
     ],
     [
       "another CA, and one member has no new certificate late in the change",
-      killedAfter(8, otherwise(changing), { c: fromOne }),
+      killedAfter(10, otherwise(changing), { c: fromOne }),
     ],
     [
       "another CA, and downtime is no longer accepted during the change",

@@ -37,13 +37,14 @@ export class TrustSite {
     return site;
   }
 
-  write(tls: string): void {
+  /** @param settings value of `etcd.settings`, in the same form */
+  write(tls: string, settings = "{}"): void {
     const members = [0, 1, 2].map(
       (index) =>
         `  m${index}: { client: { port: ${this.#ports[index]} }, peer: { port: ${this.#ports[index + 3]} } }\n`,
     );
     const release = `release: { sources: [given], from: ${etcdFolder(this.#version)} }\n`;
-    const text = `name: trust\nhosts: local\netcd: { version: ${this.#version} }\ntls: ${tls}\nmembers:\n${members.join("")}${release}`;
+    const text = `name: trust\nhosts: local\netcd: { version: ${this.#version}, settings: ${settings} }\ntls: ${tls}\nmembers:\n${members.join("")}${release}`;
     writeFileSync(this.file, text);
   }
 

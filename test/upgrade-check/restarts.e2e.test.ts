@@ -101,7 +101,7 @@ const traps: readonly Trap[] = [
     names: "clientAuth",
   },
   { title: "a CA file that was replaced", ...changedFiles, stage: makeCa, names: "issued by no CA in the file" },
-  // No rule knows the last two.
+  // No rule knows this one.
   {
     title: "a key that is not the certificate's",
     ...changedFiles,
@@ -113,7 +113,7 @@ const traps: readonly Trap[] = [
     ...changedFiles,
     flags: { "peer-cert-allowed-cn": "peer" },
     stage: (cluster) => issue(cluster, { commonName: "other" }),
-    names: "client certificate authentication failed",
+    names: 'peer.crt: it has the common name "other"',
   },
 ];
 

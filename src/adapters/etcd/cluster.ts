@@ -23,6 +23,8 @@ export interface Cluster {
   peerLinks(clientUrl: string, deadline: number): Promise<readonly PeerLink[] | undefined>;
   /** What listens at a client URL whose calls fail; undefined when that cannot be told. Never throws. */
   listenerAt?(clientUrl: string, deadline: number): Promise<Listener | undefined>;
+  /** Makes the next call to this member, or to each one, open a new connection. Calls under way go on. */
+  dialAnew?(clientUrl?: string): void;
   close(): Promise<void>;
 }
 

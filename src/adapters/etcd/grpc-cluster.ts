@@ -19,6 +19,8 @@ export interface ClusterOptions extends Pick<ConnectionOptions, "tls" | "through
   readonly metricsRoutesOf?: (clientUrl: string) => readonly MetricsRoute[];
   /** Certificate and CA for peer listeners; `tls` unless set. */
   readonly probe?: ConnectionOptions["tls"];
+  /** The peer listeners demand a name that this certificate may lack. */
+  readonly mayRefuseProbe?: boolean;
 }
 
 export interface MetricsRoute extends Pick<ConnectionOptions, "through"> {
@@ -46,7 +48,10 @@ export function openCluster(options: ClusterOptions): Cluster {
       }
       return known.member;
     },
-    ...openPeerProbe({ tls: options.probe ?? options.tls, through: options.through }),
+    ...openPeerProbe({ tls: options.probe ?? options.tls, through: options.through }, options.mayRefuseProbe),
+    dialAnew(clientUrl) {
+      for (const [url, { connection }] of members) if (url === (clientUrl ?? url)) connection.retire();
+    },
     async peerLinks(clientUrl, deadline) {
       const text = await metricsTextOf(clientUrl, options, deadline);
       return text === undefined ? undefined : linksIn(text);

@@ -5,6 +5,7 @@ import { EtcdError, type Cluster } from "./cluster.js";
 import type { ConnectionOptions } from "./transport/connection.js";
 import { httpGet } from "./transport/http-get.js";
 import { withLoadedIdentity } from "./transport/identity-time.js";
+import { isRefusalOfCertificate } from "../../base/tls/alerts.js";
 
 export type PeerProbe = Pick<Cluster, "peerServes" | "peerTlsError">;
 
@@ -13,11 +14,10 @@ type Options = Pick<ConnectionOptions, "tls" | "through">;
 /** Milliseconds after which a probe without a response is closed, so that the next one opens a new connection. */
 const timeoutMs = 1500;
 
+const codeOf = (error: unknown): string => (((error as Error).cause ?? error) as NodeJS.ErrnoException).code ?? "";
+
 /** Neither an HTTP response nor a TLS alert. */
-function isUnanswered(error: unknown): boolean {
-  const { code = "" } = ((error as Error).cause ?? error) as NodeJS.ErrnoException;
-  return ["ECONNRESET", "EPIPE", "ETIMEDOUT"].includes(code);
-}
+const isUnanswered = (error: unknown): boolean => ["ECONNRESET", "EPIPE", "ETIMEDOUT"].includes(codeOf(error));
 
 /**
  * A peer listener closes the connection after the handshake when the client's certificate names other hosts
@@ -32,8 +32,9 @@ async function hasNames({ tls }: Pick<ConnectionOptions, "tls">): Promise<boolea
 /**
  * A member accepts connections on its peer listener before it serves them, and responds once it does. So a probe
  * without a response stays open, and later calls for the same URL share it instead of opening more connections.
+ * @param mayBeRefused the listeners demand a name that the certificate may lack, so a refusal is an answer too
  */
-export function openPeerProbe(options: Options): PeerProbe {
+export function openPeerProbe(options: Options, mayBeRefused = false): PeerProbe {
   const underWay = new Map<string, Promise<boolean>>();
   const tlsErrors = new Map<string, string>();
 
@@ -43,7 +44,9 @@ export function openPeerProbe(options: Options): PeerProbe {
       await httpGet(peerUrl, "/members", loaded, timeoutMs, () => (isSecured = true));
     } catch (error) {
       if (error instanceof EtcdError && error.kind === "tls") tlsErrors.set(peerUrl, error.message);
-      if (!isSecured || !isUnanswered(error) || !(await hasNames(loaded).catch(() => false))) return false;
+      const isRefused = mayBeRefused && isRefusalOfCertificate(codeOf(error));
+      const isDropped = isSecured && isUnanswered(error) && (await hasNames(loaded).catch(() => false));
+      if (!isRefused && !isDropped) return false;
     }
     tlsErrors.delete(peerUrl);
     return true;

@@ -31,6 +31,7 @@ export function withOrWithoutTls(cluster: Cluster, plain: ReadonlyMap<string, st
         (plainUrl === undefined ? undefined : cluster.peerLinks(plainUrl, deadline))
       );
     },
+    dialAnew: (clientUrl) => cluster.dialAnew?.(clientUrl),
     close: () => cluster.close(),
   };
 }

@@ -1,3 +1,5 @@
+import type { LeafCertificate } from "../../base/tls/certificate.js";
+
 /** Issues and checks the certificates of one cluster. The CA key is never copied to a host. */
 export interface Authority {
   /**
@@ -58,6 +60,10 @@ export interface Authority {
   fingerprints?(pem: string): readonly string[];
   /** The names that the member's next peer certificate will have, if quorate issues it. */
   peerNames?(member: string): readonly string[];
+  /** The certificates on the hosts, for the rule of new connections. Absent where quorate installs none. */
+  describe?(sets: Readonly<Record<string, InstalledSet>>, now: number): InstalledCertificates;
+  /** The same for those that a plan would install. Never issues any. */
+  upcoming?(sets: Readonly<Record<string, InstalledSet>>, now: number): Promise<UpcomingCertificates>;
   /** Absent when this authority must not write to the records. */
   readonly memory?: TrustMemory;
 }
@@ -82,6 +88,42 @@ export interface InstalledSet {
   readonly clients?: Readonly<Record<string, string>> | undefined;
   /** SHA-256 of the key files, as far as they are known. */
   readonly keyDigests?: readonly string[];
+}
+
+/** A member's certificates. What is absent is unknown. */
+export interface InstalledLeaves {
+  readonly server?: LeafCertificate | undefined;
+  readonly peer?: LeafCertificate | undefined;
+  /** The CAs in `peer-ca.pem`, by fingerprint. */
+  readonly peerCas?: readonly string[] | undefined;
+}
+
+export interface InstalledCertificates {
+  readonly members: Readonly<Record<string, InstalledLeaves>>;
+  /** The serials that the records have as revoked. */
+  readonly revoked: readonly string[];
+}
+
+/** A certificate that is yet to be signed has no issuers here, since they depend on the stage of the plan. */
+export interface UpcomingLeaves {
+  /** The certificates of a whole new set. */
+  readonly installed: InstalledLeaves;
+  /** That set is supplied or stored. */
+  readonly isSigned: boolean;
+  /** The certificates for the member's present keys. */
+  readonly renewed: Readonly<Record<"server" | "peer", LeafCertificate>>;
+}
+
+export interface UpcomingCertificates {
+  readonly members: Readonly<Record<string, UpcomingLeaves>>;
+  /** quorate's own certificate. */
+  readonly client: LeafCertificate | undefined;
+  /** quorate's own certificate follows the CA that signs. */
+  readonly isClientIssued: boolean;
+  /** The CAs of `tls.peer-ca`, by fingerprint. */
+  readonly peerCas: readonly string[] | undefined;
+  /** The key of the CA that signs now is here. */
+  readonly canSign: boolean;
 }
 
 /** CAs by fingerprint: the first 12 hex digits of the SHA-256 of the certificate. Each list is sorted. */

@@ -4,7 +4,8 @@ import { isIP } from "node:net";
 import type { TlsSpec } from "../../cluster-file/spec.js";
 import type { SigningKey } from "./keys.js";
 import { x509, type X509Library } from "./library.js";
-import { usageIds, type Profile } from "./profile.js";
+import type { Profile } from "./profile.js";
+import { usageIds } from "../../base/tls/certificate.js";
 import type { Validity } from "./validity.js";
 
 /** A CA certificate, in PEM, and its key. */

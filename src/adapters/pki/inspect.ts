@@ -3,7 +3,7 @@ import type { X509Certificate } from "node:crypto";
 import type { CertificateFacts } from "./authority.js";
 import { describeKey } from "./keys.js";
 import { alternativeNames, subjectLine, validityOf } from "./pem.js";
-import { usageIds } from "./profile.js";
+import { usageIds } from "../../base/tls/certificate.js";
 import { daysLeft } from "./validity.js";
 
 const usageNames = new Map(Object.entries(usageIds).map(([name, id]) => [id, name]));

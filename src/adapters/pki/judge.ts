@@ -5,7 +5,7 @@ import type { Remedy } from "../../base/errors/remedy.js";
 import type { CertificateCheck } from "./authority.js";
 import { chainTo } from "./chain.js";
 import { certificatesIn, commonNameOf, fingerprintsOf, validityOf } from "./pem.js";
-import { usageIds, type Usage } from "./profile.js";
+import { usagesOf, type Usage } from "../../base/tls/certificate.js";
 import { daysLeft, issuedAt, shareLeft, wholeSecond, type Validity } from "./validity.js";
 import { isValidFor } from "../../cluster-file/certificate-names.js";
 
@@ -42,8 +42,6 @@ interface Finding {
   /** CAs in the CA file, or the trusted CA that the certificate chains up to. */
   cas: X509Certificate[];
 }
-
-const anyUsage = "2.5.29.37.0";
 
 /** A peer certificate that is of a CA of its own, with the file of that CA. */
 export interface PeerPart {
@@ -174,12 +172,8 @@ export const purposeFaults = (
   ...dateFaults(leaf, now),
 ];
 
-/** A certificate without extended key usages may be used for anything. */
-function missingUsages(certificate: X509Certificate, usages: readonly Usage[]): Usage[] {
-  const allowed: readonly string[] | undefined = certificate.keyUsage;
-  if (allowed === undefined || allowed.includes(anyUsage)) return [];
-  return usages.filter((usage) => !allowed.includes(usageIds[usage]));
-}
+const missingUsages = (certificate: X509Certificate, usages: readonly Usage[]): Usage[] =>
+  usages.filter((usage) => !usagesOf(certificate).includes(usage));
 
 /** The required IP addresses and host names that a certificate does not cover. The CN is ignored, as in Go. */
 export function missingNames(certificate: X509Certificate, names: readonly string[]): string[] {

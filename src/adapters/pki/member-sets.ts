@@ -18,10 +18,18 @@ import { publishSet, readLive, type SetFiles } from "./sets.js";
 import { keysDigest, keysFit, memberFilesOf, memberTrust } from "./trust-files.js";
 import { X509Certificate, type KeyObject } from "node:crypto";
 import { chainTo } from "./chain.js";
+import { readCertificateFile } from "./supplied-pem.js";
 
 type MemberPart = Pick<Authority, "stored" | "issue" | "sign" | "judge" | "renew" | "peerNames">;
 
-export function memberSets(context: TrustContext): MemberPart {
+/** What a member's next set of certificates is made of. */
+export interface NextSets {
+  profilesFor(this: void, member: string): readonly [server: Profile, peer: Profile];
+  /** The supplied or stored certificates that it would get, in PEM; undefined when new ones would be issued. */
+  readyFor(this: void, member: string): Promise<Partial<Shown> | undefined>;
+}
+
+export function memberSets(context: TrustContext): MemberPart & NextSets {
   const { spec, tls, cas, peerCa, options } = context;
   const underWay = new Map<string, Promise<MemberTrust>>();
   const folderOf = (name: string): string => join(context.folder, "members", name);
@@ -146,6 +154,15 @@ export function memberSets(context: TrustContext): MemberPart {
       return { generation: keysDigest(files), ca, server, peer, ...(ofPeers !== undefined && { peerCa: ofPeers }) };
     },
     judge,
+    profilesFor: (name) => profilesOf(memberOf(name)),
+    async readyFor(name) {
+      const supplied = tls.supplied?.[name];
+      const pem = supplied && readCertificateFile(supplied.cert);
+      if (pem !== undefined) return { server: pem, peer: pem };
+      const stored = tls.keysOn === "host" ? undefined : await storedFiles(name);
+      if (stored === undefined || !fit(memberOf(name), stored)) return undefined;
+      return { server: stored["server.pem"], peer: stored["peer.pem"] };
+    },
   };
 }
 
@@ -221,7 +238,7 @@ function renewal(context: RenewalContext): Authority["renew"] {
  * if either certificate lacks a name, both keep all names that they have. Both, because a killed run may have renewed
  * only one of them.
  */
-function withNamesOf(shown: readonly string[], profiles: readonly Profile[]): readonly Profile[] {
+export function withNamesOf(shown: readonly string[], profiles: readonly Profile[]): readonly Profile[] {
   const before = shown.map((pem) => new X509Certificate(pem));
   const isMoving = profiles.some(({ names }, index) => missingNames(before[index]!, names).length > 0);
   if (!isMoving) return profiles;

@@ -13,6 +13,7 @@ import { rootsIn } from "./pem.js";
 import { revocations } from "./revocations.js";
 import { proveListeners } from "./prove-listeners.js";
 import { removeStrayKeys, strayKeysWarning } from "./stray-keys.js";
+import { handshakeFacts } from "./handshake-facts.js";
 
 /** The CA that the cluster file specifies. Writes nothing. */
 export const caOf = (spec: Spec, tls: TlsSpec, options: AuthorityOptions): Ca =>
@@ -36,6 +37,7 @@ export function openAuthority(spec: Spec, options: AuthorityOptions = {}): Autho
   const peerCa = tls.peerCa && suppliedCa(tls.peerCa, options);
   const context = { spec, tls, cas, peerCa, folder: pkiFolder(spec), options };
   const client = clientIdentity(context);
+  const { profilesFor, readyFor, ...sets } = memberSets(context);
   let cleaning: Promise<void> | undefined;
   const clean = async (): Promise<void> => {
     if (await removeStrayKeys(context.folder)) options.warn?.(strayKeysWarning);
@@ -46,7 +48,8 @@ export function openAuthority(spec: Spec, options: AuthorityOptions = {}): Autho
     trustAnchors: () => cas.trustAnchors(),
     bundle: async (trustedCas) => cas.bundle(trustedCas),
     fingerprints,
-    ...memberSets(context),
+    ...sets,
+    ...handshakeFacts(context, { profilesFor, readyFor, storedClient: client.storedClient }),
     storedClient: client.storedClient,
     async client() {
       await (cleaning ??= clean());

@@ -3,13 +3,7 @@ import { isIP } from "node:net";
 import { isAnyAddress, isLoopback } from "../../cluster-file/address.js";
 import type { Endpoint, MemberSpec, Spec } from "../../cluster-file/spec.js";
 import { peerNameOf, rootCommonName } from "./names.js";
-
-export type Usage = "serverAuth" | "clientAuth";
-
-export const usageIds: Readonly<Record<Usage, string>> = {
-  serverAuth: "1.3.6.1.5.5.7.3.1",
-  clientAuth: "1.3.6.1.5.5.7.3.2",
-};
+import type { Usage } from "../../base/tls/certificate.js";
 
 export interface Profile {
   readonly commonName: string;

@@ -6,7 +6,9 @@ import type { AuthorityOptions } from "./ca.js";
 import type { TrustContext } from "./ca-succession.js";
 import { issueSet } from "./leaf.js";
 import { probeProfile, rootProfile } from "./profile.js";
-import { servedCertificate } from "./served.js";
+import { servedCertificate, type Dialler } from "./served.js";
+import { mayRefuseProbe } from "./names.js";
+import { isRefusalOfCertificate } from "../../base/tls/alerts.js";
 
 /** Milliseconds for one handshake and one answer. */
 const timeoutMs = 5_000;
@@ -20,16 +22,16 @@ export async function proveListeners(
   context: TrustContext,
   own: Pick<Authority, "client">,
 ): Promise<string[]> {
-  const { cas, peerCa, options } = context;
+  const { spec, cas, peerCa, options } = context;
   const pairs = await pairsOfDesiredCa(context, own);
   const usualCa = (shown ? cas.desired.trusted() : cas.trusted()) ?? "";
   if (peerCa !== undefined) pairs.peer = (await own.client())?.probe;
   const complaints = await Promise.all(
     listeners.map(async ({ url, kind }) => {
-      const pair = pairs[kind];
+      const pair = kind === "peer" && mayRefuseProbe(spec) ? undefined : pairs[kind];
       const ca = (kind === "peer" ? peerCa?.trusted() : undefined) ?? usualCa;
       const complaint = await (pair === undefined
-        ? checkShown(new URL(url), ca, options.through)
+        ? checkShown(new URL(url), { ca, cert: pairs.client?.cert, key: pairs.client?.key }, options.through)
         : shakeHands(new URL(url), { ca, cert: pair.cert, key: pair.key }, options.through));
       return complaint === undefined ? [] : [`${url} (${kind}): ${complaint}`];
     }),
@@ -55,10 +57,16 @@ async function pairsOfDesiredCa(
 const hostOf = (url: URL): string => url.hostname.replace(/^\[(.*)\]$/, "$1");
 
 /** @returns why the certificate that a listener presents is not trusted; undefined when it is */
-async function checkShown(url: URL, ca: string, through: AuthorityOptions["through"]): Promise<string | undefined> {
+async function checkShown(
+  url: URL,
+  dialler: Dialler,
+  through: AuthorityOptions["through"],
+): Promise<string | undefined> {
   const place = { host: hostOf(url), port: Number(url.port) };
   const socketPath = await through?.(place).catch(() => undefined);
-  return (await servedCertificate(place.host, place.port, { ca }, timeoutMs, socketPath)).reason;
+  const { reason, code } = await servedCertificate(place.host, place.port, dialler, timeoutMs, socketPath);
+  // Under TLS 1.2, a refusal of quorate's certificate ends the handshake before that of the listener is judged.
+  return isRefusalOfCertificate(code) ? undefined : reason;
 }
 
 /**

@@ -10,6 +10,8 @@ export interface Served {
   readonly chain: readonly string[];
   /** Why a client that trusts `ca` and dials this address rejects the listener, in one line; undefined: it does not. */
   readonly reason: string | undefined;
+  /** Node's code of the error that ended the handshake. */
+  readonly code?: string | undefined;
 }
 
 export interface Dialler {
@@ -37,14 +39,15 @@ export async function servedCertificate(
     ...(identity === undefined ? {} : { ca: identity.ca, cert: identity.cert, key: identity.key }),
   });
   // Before TLS 1.3, a listener that rejects the client certificate ends the handshake after it has sent its own.
-  socket.on("error", () => undefined);
+  let code: string | undefined;
+  socket.on("error", (error: NodeJS.ErrnoException) => (code ??= error.code));
   const reason = await once(socket, "secureConnect", { signal: AbortSignal.timeout(timeoutMs) }).then(
     () => (socket.authorized ? undefined : String(socket.authorizationError)),
     ({ name, message }: Error) => (name === "AbortError" ? `no TLS answer within ${timeoutMs} ms` : message),
   );
   const chain = chainOf(socket);
   socket.destroy();
-  return { chain, reason };
+  return { chain, reason, code };
 }
 
 /** Node links each certificate to its issuer and a root to itself. */

@@ -8,6 +8,7 @@ import { printProof } from "../prove.js";
 import { demandSavedPlan } from "../saved-plan.js";
 import { declareChange, examples, notes, type ChangeOptions, type Verb } from "../verb.js";
 import { contextOf } from "../world.js";
+import { printWayBack } from "../print-result.js";
 
 interface UpOptions extends PlanningFlags, ChangeOptions {
   readonly plan?: string;
@@ -45,6 +46,8 @@ export const verb: Verb = {
       return true;
     }
     const confirm = saved === undefined ? following.confirm : (question: Question) => confirmSaved(saved, question);
-    return printProof(session, await up(context, { ...options, ...following, confirm }));
+    const result = await up(context, { ...options, ...following, confirm });
+    printWayBack(session, result);
+    return printProof(session, result);
   },
 };

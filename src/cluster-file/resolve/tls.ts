@@ -42,6 +42,7 @@ export function resolveTls(written: WrittenTls, members: readonly string[], cont
     suppliedClient: client === undefined ? undefined : pair(client),
     keysOn: written.keys ?? "operator",
     ...(written.peers === "any" && { anyPeer: true }),
+    ...(written.peers === "own" && { ownPeers: true }),
     ...(written.clients === "any" && { anyClient: true }),
     ...(written["peer-name"] !== undefined && { peerName: written["peer-name"] }),
     ...(written.revocation !== undefined && { revocation: written.revocation === "true" }),

@@ -219,7 +219,7 @@ export const tlsShape = z.strictObject({
   ),
   peers: choice(
     ["own", "any"],
-    "Which certificates the peer port accepts: only those of members, recognized by their common name (default), or any of the CA.",
+    "Which certificates the peer port accepts: only those of members, recognized by their common name, or any of the CA. Default: own; with `certificates` and no `peer-name`, any.",
   ),
   clients: choice(
     ["certified", "any"],

@@ -1,10 +1,10 @@
 /** What a version of etcd rejects in the members' certificates. Most rules come with the Go of its official build. */
 import type { X509Certificate } from "node:crypto";
 import { weakSignaturesOf } from "../../adapters/pki/certificate-problems.js";
-import { chainTo } from "../../adapters/pki/chain.js";
-import { dateFaults, purposeFaults } from "../../adapters/pki/judge.js";
-import { certificatesIn } from "../../adapters/pki/pem.js";
-import { QuorateError } from "../../base/errors/errors.js";
+import { leafIn, readableCertificates } from "../../adapters/pki/leaf-certificate.js";
+import { fingerprintsOf } from "../../adapters/pki/pem.js";
+import { canDial } from "../../base/tls/can-dial.js";
+import { memberSide } from "../../base/tls/side.js";
 import type { Range } from "../../base/versions/known-hazards.js";
 import { within } from "../../base/versions/versions.js";
 import { addressIn } from "../../cluster-file/any-address.js";
@@ -36,15 +36,6 @@ export function certificateFaults(members: readonly MemberTls[], to: string, now
   });
 }
 
-function certificatesOf(text: string | undefined): X509Certificate[] {
-  try {
-    return certificatesIn(text ?? "", "");
-  } catch (error) {
-    if (error instanceof QuorateError) return [];
-    throw error;
-  }
-}
-
 function flawsAtLoad(flag: string, text: string, to: string): Flaw[] {
   if (flag.endsWith("crl-file")) {
     const isRefused = text.includes("-----BEGIN") && within(to, withOnlyDerLists);
@@ -52,7 +43,7 @@ function flawsAtLoad(flag: string, text: string, to: string): Flaw[] {
       ? [{ reason: "is in PEM, so every handshake with a certificate would fail", mend: "convert" }]
       : [];
   }
-  const certificates = certificatesOf(text);
+  const certificates = readableCertificates(text);
   const [first] = certificates;
   if (first === undefined) return [{ reason: "has no certificate that can be read", mend: "replace" }];
   const isCa = flag.endsWith("ca-file");
@@ -68,48 +59,31 @@ const hasShortKey = ({ publicKey }: X509Certificate): boolean =>
   (publicKey.asymmetricKeyDetails?.modulusLength ?? Infinity) < 1024;
 
 function flawsForPeers(member: MemberTls, flag: string, peers: readonly MemberTls[], to: string, now: number): Flaw[] {
-  const [leaf, ...between] = certificatesOf(member.files[flag]);
+  const [leaf, ...between] = readableCertificates(member.files[flag]);
   if (leaf === undefined || member.peerUrl === undefined) return [];
+  const host = addressIn(member.peerUrl).host;
   const serves = flag === "peer-cert-file";
   const dials = !serves || !member.settings["peer-client-cert-file"];
-  // Only a listener with a CA asks for the certificate of the peer that dials it.
-  const verifiers = peers.filter(({ files }) => "peer-trusted-ca-file" in files);
-  const usages = [
-    ...(serves ? (["serverAuth"] as const) : []),
-    ...(dials && verifiers.length > 0 ? (["clientAuth"] as const) : []),
-  ];
-  const names = serves ? [addressIn(member.peerUrl).host] : [];
+  const obstacles = peers.flatMap((peer) => {
+    const cas = readableCertificates(peer.files["peer-trusted-ca-file"]);
+    const trustedCas = cas.length === 0 ? undefined : fingerprintsOf(cas);
+    const own = memberSide(member.name, "peer", member.settings, { certificate: leafIn(member.files[flag], cas, now) });
+    const other = memberSide(peer.name, "peer", peer.settings, { trustedCas });
+    return [
+      ...(serves ? canDial({ dialler: other, listener: own, host }, now).obstacles : []),
+      ...(dials ? canDial({ dialler: own, listener: other, host: undefined }, now).obstacles : []),
+    ];
+  });
   return [
-    ...purposeFaults(leaf, { usages, names }, now).map(({ code, reason }): Flaw => ({
-      reason,
-      mend: code === "E_CERT_EXPIRED" ? "renew" : "replace",
-    })),
+    // doctor's findings, which the check has too, name settings that no certificate fits.
+    ...obstacles
+      .filter(({ certificateOf }) => certificateOf !== undefined)
+      .map(({ kind, reason }): Flaw => ({ reason, mend: kind === "expired" ? "renew" : "replace" })),
     ...(within(to, withGo119) ? [leaf, ...between] : []).flatMap((one) =>
       weakSignaturesOf(one).map((name): Flaw => ({
         reason: `is signed with ${name}`,
         mend: one === leaf ? "renew" : "replace",
       })),
     ),
-    ...verifiers.flatMap((peer) => flawsOfChain(leaf, between, peer, now)),
   ];
-}
-
-function flawsOfChain(
-  leaf: X509Certificate,
-  between: readonly X509Certificate[],
-  peer: MemberTls,
-  now: number,
-): Flaw[] {
-  const trusted = certificatesOf(peer.files["peer-trusted-ca-file"]);
-  const isCurrent = (one: X509Certificate): boolean => dateFaults(one, now).length === 0;
-  // Go also takes a certificate that is itself trusted, and a root of X.509 version 1, which cannot say that it is a CA.
-  const vouches = (ca: X509Certificate): boolean =>
-    ca.raw.equals(leaf.raw) || (leaf.checkIssued(ca) && leaf.verify(ca.publicKey));
-  const leadsTo = (cas: readonly X509Certificate[], links: readonly X509Certificate[]): boolean =>
-    cas.some(vouches) || chainTo(cas, leaf, links) !== undefined;
-  if (trusted.length === 0 || leadsTo(trusted.filter(isCurrent), between.filter(isCurrent))) return [];
-  const reason = leadsTo(trusted, between)
-    ? "was issued by a CA that is not valid now"
-    : `was issued by no CA in the file that ${peer.name} reads at its start`;
-  return [{ reason, mend: "replace" }];
 }

@@ -1,7 +1,7 @@
 /** Applies a plan, and reports everything as events. */
 import { randomBytes } from "node:crypto";
 import { QuorateError } from "../../base/errors/errors.js";
-import type { Connection } from "../../cluster-file/connection.js";
+import { hasClusterFile, type Connection } from "../../cluster-file/connection.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { adviceFor } from "../../platforms/of-cluster.js";
 import { hasHosts, type RunWorld, type UpkeepWorld } from "../../world/upkeep-world.js";
@@ -135,6 +135,7 @@ export async function apply(options: AnyRun): Promise<Report> {
           watcher,
           journal,
           emit,
+          replaced: new Map(),
           stopsMembers: goals[plan.goal].stopsMembers,
           keepsQuorum: goals[plan.goal].fences !== true && keepsQuorum(plan),
         },
@@ -142,6 +143,8 @@ export async function apply(options: AnyRun): Promise<Report> {
         { lock, signal, earlier: { observation, formed } },
       );
     const result = await (options.around?.(stages, run, emit) ?? stages());
+    // The final check and the health after it must not rest on connections from before the change.
+    if (hasClusterFile(spec)) world.cluster.dialAnew?.();
     const { versions, expected } = options;
     const look = { world, watcher, expected, versions, before: observation };
     const finalCheck = { title: `compare the cluster with its ${isOnHosts(options) ? "file" : "goal"}`, steps: [] };

@@ -11,7 +11,7 @@ import type { Connection } from "../../cluster-file/connection.js";
 import { everyone, memberNamed, type MemberSpec } from "../../cluster-file/spec.js";
 import { hasHosts, type HostSite } from "../../world/upkeep-world.js";
 import { failsAs } from "../steps/ask-cluster.js";
-import { effectOf, kindOf, needsNoHost, type Step } from "../steps/kinds.js";
+import { effectOf, kindOf, needsNoHost, replacesCertificates, startsProcess, type Step } from "../steps/kinds.js";
 import { affectsMember, type RequestContext } from "../steps/step.js";
 import type { Clock } from "../../base/time/clock.js";
 import type { Emit } from "./events.js";
@@ -21,11 +21,14 @@ import { putBack } from "./restore-member.js";
 import { QuorumWatch, type Waiting } from "./quorum-watch.js";
 import { missing, waitForEffect, waitForGuard } from "./wait.js";
 import { emitDone, emitRest, type Begun } from "./step-events.js";
+import { beforeReplacing, tryCertificates, type Replaced } from "./replaced-certificates.js";
 
 export interface StageContext extends Waiting {
   readonly spec: Connection;
   readonly journal: Journal;
   readonly emit: Emit;
+  /** The members whose certificates this run has replaced while they served, by name. */
+  readonly replaced: Map<string, Replaced>;
   /** As in `StepContext`. */
   readonly stopsMembers?: boolean | undefined;
 }
@@ -68,6 +71,9 @@ async function performMember(
   stageContext: StageContext,
   unconfirmed: Begun[],
 ): Promise<void> {
+  for (const { step } of steps)
+    if (replacesCertificates(step) && step.isLive === true && hasHosts(stageContext))
+      stageContext.replaced.set(member, await beforeReplacing(step, stageContext));
   const { begun, failures } = await actAll(member, steps, stageContext);
   if (failures.size === 0) await seeAll(begun, failures, stageContext);
   if (failures.size > 0) {
@@ -203,8 +209,6 @@ function urlOf(name: string, stageContext: StageContext): string {
   return servingUrl(stageContext.watcher.observation(), member);
 }
 
-const startsProcess = (step: Step): boolean => ["starts", "restarts"].includes(kindOf(step).process ?? "");
-
 async function seeAll(begun: readonly Begun[], failures: Failures, stageContext: StageContext): Promise<void> {
   for (const one of begun) {
     // Earlier answers of the member's API say nothing about the new process.
@@ -214,6 +218,8 @@ async function seeAll(begun: readonly Begun[], failures: Failures, stageContext:
       const sources = kindOf(one.step).confirmLater === true ? elsewhere : everywhere;
       const warning = await waitForEffect(one.step, sources, stageContext);
       if (warning !== undefined) doingOf(one, stageContext).warn(warning);
+      const replaced = stageContext.replaced.get(one.step.member);
+      if (replaced?.step === one.step && hasHosts(stageContext)) await tryCertificates(replaced, stageContext);
     } catch (error) {
       failures.set(one, error);
       return;

@@ -12,6 +12,8 @@ import { isUnitOf, stopAndStart, type RestartWithUnit } from "../steps/restart-m
 import type { HostStageContext } from "./perform-stage.js";
 import type { Begun } from "./step-events.js";
 import { startIn } from "../observe/member-start.js";
+import { settingsInUnit } from "../observe/member-tls.js";
+import { putCertificatesBack } from "./replaced-certificates.js";
 
 /** Failures of the member itself; others, such as a lost connection to its host, leave no way to restore it. */
 const curable: readonly ErrorCode[] = ["E_NOT_CONNECTED", "E_MEMBER_FAILED", "E_NO_EFFECT"];
@@ -27,16 +29,21 @@ export async function putBack(one: Begun, error: unknown, stageContext: HostStag
   const found = await unitBefore(step, stageContext);
   if ("reason" in found)
     return withOutcome(error, `${member} was not restored to its earlier settings: ${found.reason}`);
+  const replaced = stageContext.replaced.get(member);
+  const ofCertificates =
+    replaced && (await putCertificatesBack(replaced, stageContext, settingsInUnit(found.text ?? "")));
+  const ending = (ofSettings: string): QuorateError =>
+    withOutcome(error, ofCertificates === undefined ? ofSettings : `${ofSettings}. ${ofCertificates}`);
   try {
     await startAsBefore(step, found.text, stageContext);
   } catch (failure) {
     if (!(failure instanceof QuorateError)) throw failure;
-    return withOutcome(error, `${member} could not be restored to its earlier settings: ${failure.message}`);
+    return ending(`${member} could not be restored to its earlier settings: ${failure.message}`);
   }
   const healthy = await isHealthyAgain(member, stageContext);
   stageContext.emit({ type: "member-put-back", step: one.id, member, healthy });
   const now = healthy ? "is healthy again" : `is not healthy ${stageContext.watcher.connectTimeout / 1000} s later`;
-  return withOutcome(error, `${member} was restored to its earlier settings, and ${now}`);
+  return ending(`${member} was restored to its earlier settings, and ${now}`);
 }
 
 /**

@@ -7,7 +7,7 @@ import type { ListedMember } from "../../cluster-file/spec.js";
 import type { DataIdentity } from "../../data/lineage/identity.js";
 import type { AuthObservation } from "./auth.js";
 import type { Endpoints } from "./health.js";
-import type { TrustAnchors, CrlCheck, CertificateCheck } from "../../adapters/pki/authority.js";
+import type { TrustAnchors, CrlCheck, CertificateCheck, InstalledCertificates } from "../../adapters/pki/authority.js";
 
 export interface Observation {
   /** Milliseconds since the epoch, operator's clock. */
@@ -19,6 +19,8 @@ export interface Observation {
   readonly peers?: Readonly<Record<string, readonly string[] | undefined>>;
   /** Check of the certificates that each host has; no entry when it has none. */
   readonly trust: Readonly<Record<string, CertificateCheck>>;
+  /** Those certificates, for the rule of new connections; absent where quorate installs none. */
+  readonly certificates?: InstalledCertificates | undefined;
   /** Check of the CRL that each host has; no entry when it has none. */
   readonly lists?: Readonly<Record<string, CrlCheck>>;
   /** CAs in the file `paths.ca-copy` of each host, by fingerprint; no entry when there is no such file. */

@@ -20,6 +20,7 @@ import { readListing } from "./member-list.js";
 import { reachableHost, type EndpointObservation, type Observation } from "./observation.js";
 import { otherClientUrls, questionFor, trustPaths } from "./question.js";
 import { withFollowing } from "./following.js";
+import { installedSets } from "./member-tls.js";
 
 /**
  * @param versions releases to check on each host: the desired version, and those that the cluster may run now
@@ -196,7 +197,7 @@ export async function observeTrust(
   world: World,
   hosts: Observation["hosts"],
   now: number,
-): Promise<Pick<Observation, "trust" | "lists" | "caCopies" | "revokes" | "trustAnchors">> {
+): Promise<Pick<Observation, "trust" | "certificates" | "lists" | "caCopies" | "revokes" | "trustAnchors">> {
   if (spec.tls === undefined) return { trust: {} };
   const caCopies = spec.members.flatMap(({ name, paths: { caCopy = "" } }) => {
     const pem = reachableHost({ hosts }, name)?.certificates?.[caCopy];
@@ -205,6 +206,7 @@ export async function observeTrust(
   return {
     ...(caCopies.length > 0 && { caCopies: Object.fromEntries(caCopies) }),
     trust: judgeAll(spec, world, hosts, now),
+    certificates: world.authority.describe?.(installedSets(spec, hosts), now),
     lists: judgeLists(spec, world, hosts, now),
     revokes: world.authority.revokes(),
     trustAnchors: await world.authority.trustAnchors(),
@@ -227,19 +229,14 @@ export function judgeAll(
   now: number,
 ): Record<string, CertificateCheck> {
   const verdicts: Record<string, CertificateCheck> = {};
+  const sets = installedSets(spec, hosts);
   for (const member of spec.members) {
     const host = hosts[member.name];
-    if (host?.reach !== "reachable") continue;
+    const set = sets[member.name];
+    if (host?.reach !== "reachable" || set === undefined) continue;
     const { texts, keys } = trustPaths(spec, member);
-    const [ca, server, peer] = [host.texts[texts.ca], host.texts[texts.server], host.texts[texts.peer]];
-    if (ca === undefined || server === undefined || peer === undefined) continue;
     const keyDigests = keys.flatMap((path) => host.digests[path] ?? []);
-    const peerCa = texts.peerCa === undefined ? {} : { peerCa: host.texts[texts.peerCa] };
-    verdicts[member.name] = world.authority.judge(
-      member.name,
-      { ca, server, peer, keyDigests, ...peerCa, ...clientsOn(host, texts) },
-      now,
-    );
+    verdicts[member.name] = world.authority.judge(member.name, { ...set, keyDigests, ...clientsOn(host, texts) }, now);
   }
   return verdicts;
 }

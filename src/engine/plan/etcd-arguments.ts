@@ -1,6 +1,6 @@
 /** spec → the etcd command line of one member. */
 import { join } from "node:path";
-import { peerNameOf } from "../../adapters/pki/names.js";
+import { allowedPeerName } from "../../adapters/pki/names.js";
 import { releasePath, trustPaths } from "../observe/question.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import { effectiveSettings } from "./etcd-settings.js";
@@ -27,8 +27,7 @@ export function etcdArguments(spec: Spec, member: MemberSpec, version: string): 
 /**
  * Both listeners require client certificates, unless the file sets `tls.clients` to "any": even without
  * `client-cert-auth`, etcd requires them when it has a trusted CA. `peer-cert-allowed-cn` rejects other certificates of
- * the same CA on the peer port. It is not set for supplied certificates, which may have any CN, nor when the file sets
- * `tls.peers` to "any".
+ * the same CA on the peer port.
  */
 function tlsFlags(spec: Spec, member: MemberSpec): Flags {
   const { tls } = spec;
@@ -46,7 +45,7 @@ function tlsFlags(spec: Spec, member: MemberSpec): Flags {
     "peer-key-file": at("peer-key.pem"),
     "peer-trusted-ca-file": at(tls.peerCa === undefined ? "ca.pem" : "peer-ca.pem"),
     "peer-client-cert-auth": "true",
-    "peer-cert-allowed-cn": tls.supplied === undefined && tls.anyPeer !== true ? peerNameOf(spec) : undefined,
+    "peer-cert-allowed-cn": allowedPeerName(spec),
     "client-crl-file": asks ? revoked : undefined,
     "peer-crl-file": revoked,
   };

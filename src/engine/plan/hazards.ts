@@ -9,6 +9,7 @@ import { otherFilesHazards, ownershipHazards } from "./hazards/ownership.js";
 import { unfinishedHazards } from "./hazards/unfinished.js";
 import type { Goal, Problem } from "./plan.js";
 import type { PlanRequest } from "./request.js";
+import type { TlsOutlook } from "./connections/simulate.js";
 
 export interface HazardContext<C extends Connection = Spec> {
   readonly spec: C;
@@ -19,6 +20,8 @@ export interface HazardContext<C extends Connection = Spec> {
   readonly observation: Observation;
   readonly facts: Facts;
   readonly moveAside: readonly string[];
+  /** For the rule of new connections; absent where quorate installs no certificates. */
+  readonly outlook?: TlsOutlook | undefined;
   /** The cluster ID in the operator's records. */
   readonly recordedClusterId?: string | undefined;
   /** The plan is the basis of an adoption, which makes the members' units quorate's. */

@@ -38,6 +38,8 @@ export interface PlanRequest<C extends Connection = Spec> {
   readonly trustAnchors?: TrustAnchors | undefined;
   /** The old CA may be dropped although some clients still have certificates of it. */
   readonly dropOldCa?: boolean;
+  /** New certificates wait for the rolling restart, since the present settings would reject them. */
+  readonly certificatesLast?: boolean;
   /** Stop serving clients without TLS, on a cluster that changes from plaintext to TLS. */
   readonly closePlaintext?: boolean;
   /** Members that are restarted, or whose certificates are renewed, when that is the goal; all by default. */

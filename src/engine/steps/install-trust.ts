@@ -21,6 +21,8 @@ export interface InstallTrust extends StepBase<"install-trust">, Owner {
   readonly cas?: readonly string[];
   readonly issuer?: "desired" | "former";
   readonly why: string;
+  /** The member serves with these files, so a handshake follows, and a failure puts the earlier ones back. */
+  readonly isLive?: true;
 }
 
 export const installTrust: StepKind<InstallTrust, MemberTrust | undefined> = {

@@ -22,3 +22,10 @@ export const effectOf = (step: Step, now: Facts): Facts => kindOf(step).effect(s
 
 /** A step is done when its effect changes nothing. So a run after a crash resumes where the last one ended. */
 export const isDone = (step: Step, now: Facts): boolean => equal(effectOf(step, now), now);
+
+export const startsProcess = (step: Step): boolean => ["starts", "restarts"].includes(kindOf(step).process ?? "");
+
+export type CertificateStep = Extract<Step, { kind: "install-trust" | "renew-trust" }>;
+
+export const replacesCertificates = (step: Step): step is CertificateStep =>
+  step.kind === "install-trust" || step.kind === "renew-trust";

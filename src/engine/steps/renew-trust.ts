@@ -15,6 +15,8 @@ export interface RenewTrust extends StepBase<"renew-trust">, Owner {
   readonly path: string;
   readonly issuer?: "desired" | "former" | undefined;
   readonly why: string;
+  /** The member serves with these files, so a handshake follows, and a failure puts the earlier ones back. */
+  readonly isLive?: true;
 }
 
 export const renewTrust: StepKind<RenewTrust> = {

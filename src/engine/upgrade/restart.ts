@@ -13,10 +13,12 @@ export const againstRestart = ({ findings }: Diagnosis): Finding[] =>
   findings.filter((finding) => isOutage(finding) || finding.breaksRestart === true);
 
 /** A member that has never started is the obstacle `member-unstarted`, and doctor knows it only by its ID. */
-export function restartObstacles({ diagnosis, listed = [] }: SeenUpgrade): UpgradeFinding[] {
+export function restartObstacles({ diagnosis, listed = [], certificates }: SeenUpgrade): UpgradeFinding[] {
   const unstarted = listed.filter(({ name }) => name === "").map(({ id }) => id);
-  const isNamed = ({ members }: Finding): boolean =>
-    members.length > 0 && members.every((one) => unstarted.includes(one));
+  // The check has asked the same rule about the files, and names their paths.
+  const rejected = certificates?.faults.map(({ member }) => member) ?? [];
+  const isNamed = ({ id, members }: Finding): boolean =>
+    members.length > 0 && members.every((one) => (id === "handshake-ruled-out" ? rejected : unstarted).includes(one));
   return (diagnosis === undefined ? [] : againstRestart(diagnosis)).filter((one) => !isNamed(one)).map(asObstacle);
 }
 

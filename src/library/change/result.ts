@@ -25,6 +25,8 @@ export interface ChangeResult {
   readonly members?: readonly MemberState[];
   /** A restore has failed before clients could write, and was undone: the members that ran have their old data. */
   readonly undone?: true;
+  /** After an `up` that has failed: how to get back to the cluster file from before the edit. */
+  readonly wayBack?: Instructions;
 }
 
 /** Whether all was done that could be done. */

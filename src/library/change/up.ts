@@ -5,11 +5,19 @@ import type { Context } from "../context.js";
 import { applyQuestion, changeAndCheck, type Change } from "./change.js";
 import { planningOf, type Allowances, type ChangeOptions, type TrialOptions } from "./options.js";
 import type { ChangeResult } from "./result.js";
+import { wayBackAfter } from "./way-back.js";
 
 export interface UpOptions extends ChangeOptions, Allowances, TrialOptions {}
 
 /** Create or change the cluster as its file says, and check its health. */
-export const up = (context: Context, options: UpOptions = {}): Promise<ChangeResult> =>
+export async function up(context: Context, options: UpOptions = {}): Promise<ChangeResult> {
+  const result = await applyFile(context, options);
+  const needsWayBack = result.outcome === "failed" && options.checkHealth !== false;
+  const wayBack = needsWayBack ? await wayBackAfter(context, result) : undefined;
+  return wayBack === undefined ? result : { ...result, wayBack };
+}
+
+const applyFile = (context: Context, options: UpOptions): Promise<ChangeResult> =>
   context.inWorld({ check: true, newPasswords: options.newPassword }, async (spec, world) => {
     demandCurrentFile(spec);
     if (options.dryRun !== true) await forgetSettledReplacements(spec);

@@ -42,6 +42,9 @@ import { findUpgradePath, type UpgradePath } from "./upgrade.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import type { World } from "../../world/world.js";
 import { withUsualRemedies } from "./usual-remedies.js";
+import { planKeepingConnections } from "../../engine/plan/connections/keep-connections.js";
+import type { TlsOutlook } from "../../engine/plan/connections/simulate.js";
+import { issueMissingClient, surveyTls } from "./tls-outlook.js";
 
 export interface Survey<C extends Connection = Spec> {
   /**
@@ -83,6 +86,8 @@ export interface Survey<C extends Connection = Spec> {
   readonly upkeep?: Upkeep | undefined;
   /** The hashes of the voters that a new member may copy; absent unless one is to be added. */
   readonly sources?: HashComparison | undefined;
+  /** The certificates that a plan would install; absent where quorate installs none. */
+  readonly outlook?: TlsOutlook | undefined;
   /** The members are about to be adopted. */
   readonly adopts?: true;
   /** Members to remove that the operator's journals show as earlier members. */
@@ -124,6 +129,8 @@ export async function survey(fileSpec: Spec, world: World, goal: Goal = "running
   const saved = snapshots.filter(({ at }) => world.clock.now() - at < freshFor).map(({ label }) => label);
   const remembered = recorded?.version ?? chosen;
   const first = [fileSpec.etcd.version ?? remembered].filter((one) => one !== undefined);
+  const connects = goals[goal].stopsMembers !== true && !platformKeeps(spec, "certificates");
+  if (connects && recorded !== undefined) await issueMissingClient({ spec, world });
   const observation = await observe(spec, world, first);
   await rememberTrust(spec, world, observation);
   const formed = wasFound(spec) ? await formedOnVolumes(world, observation, recorded, spec.memberList) : recorded;
@@ -168,6 +175,8 @@ export async function survey(fileSpec: Spec, world: World, goal: Goal = "running
     saved: [...new Set(saved)].sort(),
     warnings,
     unpinned,
+    outlook:
+      connects && goals[goal].changesNoHost !== true ? await surveyTls({ spec, world }, latest, version) : undefined,
     later: await laterRun(spec, world, observation),
   };
 }
@@ -232,16 +241,16 @@ export function planOf(surveyed: Survey, options: PlanOptions = {}): Plan {
     oneWay: options.oneWay,
     suffix: options.suffix ?? new Date(observation.at).toISOString().replace(/[:.]/g, "-"),
   };
-  const context = { spec, request, goal, version, clusterId, observation, facts, moveAside };
+  const context = { spec, request, goal, version, clusterId, observation, facts, moveAside, outlook: surveyed.outlook };
   const ownership = { recordedClusterId: formed?.clusterId, adopts: surveyed.adopts };
   const found = [
     ...pathWarnings,
     ...hazards({ ...context, ...ownership }),
     ...differingSourceHazards(context, surveyed.sources),
   ];
-  const free = converge(request, facts, found);
-  const unfit = hazardsOfSteps(context, free);
-  const planned = unfit.length === 0 ? free : converge(request, facts, [...found, ...unfit]);
+  const free = planKeepingConnections(context, found);
+  const unfit = [...free.problems, ...hazardsOfSteps(context, free.plan)];
+  const planned = unfit.length === 0 ? free.plan : converge(free.request, facts, [...found, ...unfit]);
   const later =
     surveyed.later === undefined || planned.stages.length === 0 ? [] : laterRunProblem(spec, surveyed.later);
   const closed = closedPortHazards(context, planned);

@@ -6,6 +6,7 @@ import { byHand, quorate } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { World } from "../../world/world.js";
 import { applied, runNamed } from "../inspect/log.js";
+import { parseJournal } from "../../engine/apply/journal.js";
 
 export interface PastRun {
   readonly run: string;
@@ -39,6 +40,24 @@ export async function wayBack({ ledger }: World, runName: string): Promise<WayBa
     where: name,
     remedies: [byHand`change the cluster file by hand, and see ${quorate("plan")}`],
   });
+}
+
+/**
+ * The first run since the last one that came to its end. To undo it leads back to a cluster file that has worked.
+ * @returns undefined when there is none, or when the last run has applied that same file
+ */
+export async function firstUnfinishedRun({ ledger }: World): Promise<string | undefined> {
+  const unfinished: PastRun[] = [];
+  for (const run of (await ledger.runs()).toReversed()) {
+    const journal = await ledger.read(run);
+    const past = pastOf(run, journal);
+    if (past === undefined) continue;
+    const end = parseJournal(journal, run).find((event) => event.type === "run-finished");
+    if (end?.outcome === "done" || end?.outcome === "degraded")
+      return past.file === unfinished[0]?.file ? undefined : unfinished.at(-1)?.run;
+    unfinished.push(past);
+  }
+  return undefined;
 }
 
 function pastOf(run: string, journal: string): PastRun | undefined {

@@ -56,7 +56,16 @@ const api = z.discriminatedUnion("state", [
 ]);
 
 const reading = object({ at: time, values: z.record(text, number) });
-const certificate = object({ subject: text, issuer: text, notBefore: time, notAfter: time, names: texts });
+const certificate = object({
+  subject: text,
+  issuer: text,
+  notBefore: time,
+  notAfter: time,
+  names: texts,
+  commonName: text.optional(),
+  usages: texts.optional(),
+  keyType: text.optional(),
+});
 
 const event = object({
   kind: text,

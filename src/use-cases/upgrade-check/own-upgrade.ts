@@ -13,6 +13,7 @@ import type { World } from "../../world/world.js";
 import type { Survey } from "../change/survey.js";
 import { examineCluster } from "../doctor/examine-cluster.js";
 import { readTls, tlsOnHost } from "./read-tls.js";
+import { replacesCertificates } from "../../engine/steps/kinds.js";
 
 /** The plan writes each unit anew, and starts the member with it. */
 const byEveryPlan: readonly Remedy["kind"][] = ["start", "restart", "set-version"];
@@ -22,9 +23,7 @@ export async function obstaclesToUpgrade(survey: Survey, plan: Plan, world: Worl
   // Another version may be the way out for a member that is down, and the plan's own guards keep the quorum then.
   if (spec.members.some(({ name }) => observation.etcd[name]?.state !== "serving")) return [];
   const steps = plan.stages.flatMap((stage) => stage.steps);
-  const renewed = steps
-    .filter(({ kind }) => kind === "install-trust" || kind === "renew-trust")
-    .map(({ member }) => member);
+  const renewed = steps.filter(replacesCertificates).map(({ member }) => member);
   const isPlanned = (remedy: Remedy): boolean =>
     remedy.kind === "renew-certificates"
       ? remedy.members.every((name) => renewed.includes(name))

@@ -38,6 +38,7 @@ export class Connection {
   readonly #timeouts: Timeouts;
   readonly #mayBeBalanced: boolean;
   #session: Session | undefined;
+  readonly #retired: Session[] = [];
   #opening: Promise<Session> | undefined;
   readonly #closing = new AbortController();
 
@@ -135,10 +136,16 @@ export class Connection {
     return notSent("unreachable", `${this.address.url}: this client was closed`);
   }
 
+  /** Later calls get a new session. The present one stays open for the calls that it carries. */
+  retire(): void {
+    if (this.#session !== undefined) this.#retired.push(this.#session);
+    this.#session = undefined;
+  }
+
   /** Closes the connection: open calls and all later ones fail. */
   async close(): Promise<void> {
     this.#closing.abort();
-    this.#session?.close();
+    for (const session of [this.#session, ...this.#retired.splice(0)]) session?.close();
     await this.#opening?.catch(() => undefined);
   }
 }

@@ -1,4 +1,5 @@
 /** What the members' ports show. Types only. */
+import type { LeafCertificate } from "../../../base/tls/certificate.js";
 
 export type ApiEvidence = StatusEvidence | Silence;
 
@@ -89,7 +90,8 @@ export interface ServedEvidence {
   readonly authorities?: readonly CertificateEvidence[] | undefined;
 }
 
-export interface CertificateEvidence {
+/** The bundles of earlier releases lack the optional fields. */
+export interface CertificateEvidence extends Partial<Pick<LeafCertificate, "commonName" | "usages" | "keyType">> {
   readonly subject: string;
   readonly issuer: string;
   readonly notBefore: number;

@@ -1,6 +1,7 @@
 /** Certificates as evidence. Text that is no certificate shows nothing, and is left out. Pure. */
 import { X509Certificate } from "node:crypto";
 import type { CertificateEvidence } from "./api-evidence.js";
+import { commonNameIn, keyTypeOf, usagesOf } from "../../../base/tls/certificate.js";
 
 export function certificatesInPem(pem = ""): X509Certificate[] {
   return (pem.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? []).flatMap((block) => {
@@ -21,6 +22,9 @@ export function described(certificate: X509Certificate): CertificateEvidence {
     notBefore: Date.parse(validFrom),
     notAfter: Date.parse(validTo),
     names: subjectAltName.split(", ").flatMap((entry) => /^(?:DNS|IP Address):(.+)$/.exec(entry)?.[1] ?? []),
+    commonName: commonNameIn(certificate),
+    usages: usagesOf(certificate),
+    keyType: keyTypeOf(certificate),
   };
 }
 

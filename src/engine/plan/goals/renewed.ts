@@ -5,9 +5,11 @@ import { listNext } from "../rules/revoke.js";
 import type { GoalKind } from "./goal.js";
 import type { Rule } from "../request.js";
 import { getsNewKeys, trustSteps } from "../rules/trust.js";
+import { inTurn } from "../rules/replace-certificates.js";
 
 /** Renews certificates that are due, and nothing else: `quorate certs renew`. */
-const renew: Rule = ({ spec, only }, now) => {
+const renew: Rule = (request, now) => {
+  const { spec, only } = request;
   const steps = spec.members.flatMap((member) => {
     const facts = now.members[member.name];
     if (facts?.reachable !== "yes" || only?.includes(member.name) === false) return [];
@@ -18,7 +20,7 @@ const renew: Rule = ({ spec, only }, now) => {
     const isSupplied = spec.tls?.supplied?.[member.name] !== undefined;
     return isSupplied && isReplaced ? steps : steps.filter(({ kind }) => kind === "renew-trust");
   });
-  return { title: "renew certificates in place", steps };
+  return inTurn(request, now, { title: "renew certificates in place", steps });
 };
 
 /** All certificates that were due have been renewed. */

@@ -2,6 +2,7 @@ import { authHazards, deniedHazards } from "../hazards/auth.js";
 import { changeHazards, dataHazards } from "../hazards/data.js";
 import { replacementHazards } from "../hazards/expiry.js";
 import { keyAlgorithmHazards } from "../hazards/key-algorithm.js";
+import { lockedOutHazards } from "../hazards/locked-out.js";
 import { machineHazards } from "../hazards/machine.js";
 import { membershipHazards, removedHazards, unlistedHazards } from "../hazards/membership.js";
 import { networkHazards } from "../hazards/network.js";
@@ -10,14 +11,7 @@ import { closedHazards, ownerHazards, unitHazards } from "../hazards/places.js";
 import { formHazards, reachHazards } from "../hazards/reach.js";
 import { settingsHazards } from "../etcd-settings.js";
 import { circleHazards, nameHazards } from "../hazards/swapped.js";
-import {
-  clientHazards,
-  listHazards,
-  suppliedClientHazards,
-  tlsHazards,
-  tlsOffHazards,
-  trustHazards,
-} from "../hazards/trust.js";
+import { clientHazards, listHazards, tlsHazards, tlsOffHazards, trustHazards } from "../hazards/trust.js";
 import { writeLimitHazards } from "../hazards/write-limits.js";
 import { sharedFileHazards } from "../hazards/shared-files.js";
 import { auth } from "../rules/auth.js";
@@ -28,7 +22,7 @@ import { join } from "../rules/add-members.js";
 import { removeLostMembers, forget, removeFormerMembers, retire } from "../rules/remove-members.js";
 import { checkV2Store, compareAgain, compareMembers } from "../rules/check-before-3.6.js";
 import { mark } from "../rules/mark.js";
-import { prepare } from "../rules/prepare.js";
+import { prepareInTurn } from "../rules/replace-certificates.js";
 import { readdress } from "../rules/update-addresses.js";
 import { listFirst, listNext } from "../rules/revoke.js";
 import { stopStranded } from "../rules/replace-expired-ca.js";
@@ -49,7 +43,7 @@ export const running: GoalKind<"running"> = {
     compareMembers,
     checkV2Store,
     listFirst,
-    prepare,
+    prepareInTurn,
     listNext,
     stopStranded,
     startFirst,
@@ -89,7 +83,7 @@ export const running: GoalKind<"running"> = {
     pendingHazards,
     trustHazards,
     replacementHazards,
-    suppliedClientHazards,
+    lockedOutHazards,
     listHazards,
     tlsOffHazards,
     clientHazards,

@@ -1,11 +1,9 @@
 import { byHand, quorate } from "../../../base/errors/advice.js";
 import { adviceFor } from "../../../platforms/of-cluster.js";
-import { reachableHost, servingIn } from "../../observe/observation.js";
+import { reachableHost } from "../../observe/observation.js";
 import { wasFound } from "../../../cluster-file/target.js";
 import type { CertificateCheck } from "../../../adapters/pki/authority.js";
-import { factsAbout, type MemberFacts } from "../../observe/facts.js";
-import { loadedCas } from "../../observe/trusted-cas.js";
-import { replacesExpiredCa } from "../trust-phase.js";
+import { factsAbout } from "../../observe/facts.js";
 import { isBehind } from "../rules/roll.js";
 import type { HazardCheck, HazardContext } from "../hazards.js";
 import { type Problem, refuse } from "../plan.js";
@@ -83,25 +81,6 @@ export const trustHazards: HazardCheck = ({ spec, observation, facts }) =>
       ? [{ code: "E_CERT_DUE", member: member.name, message: formatDue(member.name, certificates), severity: "warn" }]
       : [];
   });
-
-/** A supplied client certificate of a new CA is of no use while the members do not trust that CA. */
-export const suppliedClientHazards: HazardCheck = ({ spec, request, observation, facts }) => {
-  const { tls } = spec;
-  const isSupplied = tls?.suppliedClient !== undefined || (tls?.ca.kind === "given" && tls.ca.key === undefined);
-  if (!isSupplied || servingIn(observation.etcd).length > 0 || replacesExpiredCa(request, facts)) return [];
-  const { first = [], desired = [] } = request.trustAnchors ?? {};
-  const running = spec.members.map((member) => factsAbout(facts, member)).filter(({ process }) => process === "up");
-  const isApart = (member: MemberFacts): boolean =>
-    loadedCas(member, first)?.some((ca) => desired.includes(ca)) === false;
-  if (running.length === 0 || !running.every(isApart)) return [];
-  const message =
-    "the members do not trust the CA of the cluster file yet, so they refuse quorate's supplied certificate";
-  const advice = adviceFor(
-    spec,
-    byHand`run ${quorate("up")} three times: with both CAs in the CA's file and the old certificates, then with the new certificates, then with the new CA alone`,
-  );
-  return [refuse("E_TRUST_REPLACED", undefined, message, advice)];
-};
 
 /** Clients that a member serves and will refuse after its restart, as far as its unit shows it. */
 export const clientHazards: HazardCheck = ({ spec, request, observation, facts }) =>

@@ -20,9 +20,9 @@ export const getsNewKeys = ({ tls }: Spec, { otherKeys, trust }: MemberFacts): b
   otherKeys === true && (trust === "renewal-due" || trust === "renewal-forced") && tls?.phase?.changing !== true;
 
 export function trustSteps(spec: Spec, member: MemberSpec, facts: MemberFacts): Step[] {
-  const { tls, service } = spec;
+  const { tls } = spec;
   if (tls === undefined) return [];
-  const where = { member: member.name, path: trustRoot(spec, member), owner: service.user, group: service.group };
+  const where = placeOfSets(spec, member);
   const { phase } = tls;
   const isSupplied = tls.supplied?.[member.name] !== undefined;
   const install = (why: string): Step[] => [
@@ -38,9 +38,22 @@ export function trustSteps(spec: Spec, member: MemberSpec, facts: MemberFacts): 
   if (isSuperseded(spec, facts)) return install("the supplied ones have changed");
   if (getsNewKeys(spec, facts)) return install(`with new ${tls.algorithm} keys`);
   const why = others ? "of the new CA" : isSupplied ? undefined : reasons[facts.trust];
-  const stray = phase !== undefined && facts.trustedCas !== joinCas(phase.cas);
   return [
-    ...(stray ? [{ kind: "trust-cas" as const, ...where, cas: phase.cas, from: casIn(facts.trustedCas) }] : []),
+    ...caSteps(spec, member, facts),
     ...(why === undefined ? [] : [{ kind: "renew-trust" as const, ...where, issuer: phase?.issuer, why }]),
   ];
 }
+
+/** The step that corrects the member's file of trusted CAs, if one is needed. */
+export function caSteps(spec: Spec, member: MemberSpec, { trustedCas }: MemberFacts): Step[] {
+  const cas = spec.tls?.phase?.cas;
+  if (cas === undefined || trustedCas === joinCas(cas)) return [];
+  return [{ kind: "trust-cas", ...placeOfSets(spec, member), cas, from: casIn(trustedCas) }];
+}
+
+const placeOfSets = (spec: Spec, member: MemberSpec): Record<"member" | "path" | "owner" | "group", string> => ({
+  member: member.name,
+  path: trustRoot(spec, member),
+  owner: spec.service.user,
+  group: spec.service.group,
+});

@@ -8,6 +8,7 @@ import {
   refusedByPeer,
   unknownAuthority,
 } from "./refused.js";
+import { handshakeRuledOut } from "./ruled-out.js";
 import { sourceAddress } from "./source-address.js";
 
 export const tlsJudges: readonly Judge[] = [
@@ -17,6 +18,7 @@ export const tlsJudges: readonly Judge[] = [
   unknownAuthority,
   certificateLacksAddress,
   sourceAddress,
+  handshakeRuledOut,
   refusedByPeer,
   clientRejected,
   tcpProbe,

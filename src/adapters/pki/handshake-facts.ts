@@ -1,0 +1,81 @@
+/** What the rule of new connections needs to know of the certificates on hosts, and of those that are to come. */
+import type { X509Certificate } from "node:crypto";
+import { QuorateError } from "../../base/errors/errors.js";
+import type { KeyType, LeafCertificate } from "../../base/tls/certificate.js";
+import type { KeyAlgorithm } from "../../cluster-file/spec.js";
+import type { Authority, InstalledSet, UpcomingLeaves } from "./authority.js";
+import type { TrustContext } from "./ca-succession.js";
+import { leafIn, readableCertificates } from "./leaf-certificate.js";
+import { withNamesOf, type NextSets } from "./member-sets.js";
+import { fingerprintsOf } from "./pem.js";
+import { rootProfile, type Profile } from "./profile.js";
+import { revokedSerials } from "./revocation-record.js";
+
+type Sets = Readonly<Record<string, InstalledSet>>;
+
+export function handshakeFacts(
+  { spec, tls, cas, peerCa, folder }: TrustContext,
+  sources: NextSets & Pick<Authority, "storedClient">,
+): Pick<Authority, "describe" | "upcoming"> {
+  function knownCas(sets: Sets): X509Certificate[] {
+    const onHosts = Object.values(sets).flatMap((set) => [set.ca, set.peerCa]);
+    return [cas.trusted(), peerCa?.trusted(), ...onHosts].flatMap(readableCertificates);
+  }
+
+  async function leavesOf(name: string, sets: Sets, now: number): Promise<UpcomingLeaves> {
+    const [server, peer] = sources.profilesFor(name);
+    const shown = [sets[name]?.server, sets[name]?.peer].map((pem) => readableCertificates(pem)[0]?.toString());
+    const kept = shown.every((pem) => pem !== undefined) ? withNamesOf(shown, [server, peer]) : [];
+    const renewed = { server: toBeIssued(kept[0] ?? server), peer: toBeIssued(kept[1] ?? peer) };
+    const ready = await sources.readyFor(name).catch(ifUnusable);
+    if (ready !== undefined) {
+      const known = knownCas(sets);
+      const installed = { server: leafIn(ready.server, known, now), peer: leafIn(ready.peer, known, now) };
+      return { installed, isSigned: true, renewed };
+    }
+    const keyType = keyTypeFor(tls.algorithm);
+    const installed = { server: { ...toBeIssued(server), keyType }, peer: { ...toBeIssued(peer), keyType } };
+    return { installed, isSigned: false, renewed };
+  }
+
+  return {
+    describe(sets, now) {
+      const known = knownCas(sets);
+      const members = Object.entries(sets).map(([name, set]) => {
+        const leaves = { server: leafIn(set.server, known, now), peer: leafIn(set.peer, known, now) };
+        return [name, { ...leaves, peerCas: casIn(set.peerCa) }] as const;
+      });
+      return { members: Object.fromEntries(members), revoked: [...revokedSerials(folder)] };
+    },
+    async upcoming(sets, now) {
+      const members = spec.members.map(async ({ name }) => [name, await leavesOf(name, sets, now)] as const);
+      const canSign = cas.signing().canSign();
+      const isClientIssued = tls.suppliedClient === undefined && cas.desired.canSign();
+      // quorate issues its own certificate again whenever the stored one is not fit.
+      const stored = isClientIssued && canSign ? undefined : await sources.storedClient();
+      return {
+        members: Object.fromEntries(await Promise.all(members)),
+        client: stored === undefined ? toBeIssued(rootProfile) : leafIn(stored.cert, knownCas(sets), now),
+        isClientIssued,
+        peerCas: casIn(peerCa?.trusted()),
+        canSign,
+      };
+    },
+  };
+}
+
+const toBeIssued = ({ commonName, names, usages }: Profile): LeafCertificate => ({ commonName, names, usages });
+
+const casIn = (pem: string | undefined): string[] | undefined =>
+  pem === undefined ? undefined : fingerprintsOf(readableCertificates(pem));
+
+function keyTypeFor(algorithm: KeyAlgorithm): KeyType {
+  if (algorithm === "ed25519") return "Ed25519";
+  return algorithm.startsWith("rsa") ? "RSA" : "ECDSA";
+}
+
+/** The check of supplied files reports those that cannot be used. Here they are only unknown. */
+function ifUnusable(error: unknown): Partial<InstalledSet> {
+  if (error instanceof QuorateError) return {};
+  throw error;
+}

@@ -1,0 +1,47 @@
+/** Tries the orders in which a plan can change certificates and settings, and takes the first that cuts nothing. */
+import { replacesCertificates, type Step } from "../../steps/kinds.js";
+import { converge } from "../converge.js";
+import { goals } from "../goals/goals.js";
+import type { Plan, Problem } from "../plan.js";
+import type { PlanRequest } from "../request.js";
+import { firstCut, type Cut } from "./first-cut.js";
+import { checkpointsOf, firstCheckpoint, type Checkpoint, type TlsContext } from "./simulate.js";
+
+export interface Order {
+  readonly request: PlanRequest;
+  readonly plan: Plan;
+  readonly first: Checkpoint;
+  readonly last: Checkpoint;
+  readonly cut: Cut | undefined;
+  /** A member that would need a certificate of the former CA, whose key is not here. */
+  readonly unsigned: string | undefined;
+}
+
+export const isSafe = ({ cut, unsigned }: Order): boolean => cut === undefined && unsigned === undefined;
+
+/** @returns the usual order, certificates first, unless only the other one is safe */
+export function bestOrder(context: TlsContext, problems: readonly Problem[]): Order {
+  const usual = tryOrder(context, context.request, problems);
+  if (isSafe(usual) || context.goal !== "running") return usual;
+  const other = tryOrder(context, { ...context.request, certificatesLast: true }, problems);
+  return isSafe(other) ? other : usual;
+}
+
+function tryOrder(context: TlsContext, request: PlanRequest, problems: readonly Problem[]): Order {
+  const plan = converge(request, context.facts, problems);
+  const first = firstCheckpoint(context);
+  const later = checkpointsOf(context, first, plan);
+  return {
+    request,
+    plan,
+    first,
+    last: later.at(-1) ?? first,
+    cut: firstCut(first, later, goals[context.goal].fences === true),
+    unsigned: plan.stages.flatMap(({ steps }) => steps).find((step) => lacksSigner(step, context))?.member,
+  };
+}
+
+function lacksSigner(step: Step, { outlook }: TlsContext): boolean {
+  if (!replacesCertificates(step) || step.issuer !== "former" || outlook.canSign) return false;
+  return step.kind === "renew-trust" || outlook.members[step.member]?.isSigned === false;
+}
