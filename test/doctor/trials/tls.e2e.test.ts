@@ -47,6 +47,18 @@ runTrials([
     },
   },
   {
+    name: "a peer certificate without the allowed common name",
+    causes: ["handshake-ruled-out"],
+    async stage(setting) {
+      const cluster = await tlsCluster(setting);
+      const { etcd, sound } = cluster;
+      const files = [`--peer-cert-file=${sound.certFile}`, `--peer-key-file=${sound.keyFile}`];
+      const faulty = cluster.authority.issue("node3", bothAddresses);
+      const scene = await withPeerCertificate(cluster, faulty, ["m3"], [...files, "--peer-cert-allowed-cn=member"]);
+      return { ...scene, looks: { ...scene.looks, both: [...endpointsOf(etcd), ...logsOf(...etcd.members)] } };
+    },
+  },
+  {
     name: "a refused member, of which only its own log is there",
     causes: ["certificate-expired"],
     async stage(setting) {

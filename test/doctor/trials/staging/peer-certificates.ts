@@ -32,18 +32,20 @@ export async function tlsCluster(setting: Setting): Promise<TlsCluster> {
 /**
  * Starts m3 with this peer certificate. The repair follows the advice, or else puts a sound one in its place.
  * @param failing the members whose dials fail
+ * @param ofOthers further flags of m1 and m2
  */
 export async function withPeerCertificate(
   cluster: TlsCluster,
   faulty: PemPair,
   failing: readonly string[] = ["m3"],
+  ofOthers: readonly string[] = [],
 ): Promise<Scene> {
   const { etcd, sound } = cluster;
   const m1 = memberOf(etcd, "m1");
   const m3 = memberOf(etcd, "m3");
-  m1.start();
+  m1.start(ofOthers);
   await sleep(250);
-  memberOf(etcd, "m2").start();
+  memberOf(etcd, "m2").start(ofOthers);
   m3.start([`--peer-cert-file=${faulty.certFile}`, `--peer-key-file=${faulty.keyFile}`]);
   for (const name of failing) await untilLogged(memberOf(etcd, name), failedProbe, 2);
   await untilLogged(m1, /ready to serve client requests/);

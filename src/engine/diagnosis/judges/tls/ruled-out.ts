@@ -1,10 +1,13 @@
 /** Handshakes that the members' own settings rule out. No log shows that while the old connections last. */
-import { byHand, quorate, withFile, withoutFile } from "../../../../base/errors/advice.js";
+import { byHand, namesText, quorate, withFile, withoutFile } from "../../../../base/errors/advice.js";
+import type { Remedy } from "../../../../base/errors/remedy.js";
 import { canDial, obstacleText, type Dial, type Obstacle } from "../../../../base/tls/can-dial.js";
 import { clientSide, hasTlsAt, memberSide, type Port, type Side } from "../../../../base/tls/side.js";
 import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { Judge } from "../../finding.js";
+import type { Found, Judge } from "../../finding.js";
 import { lackOfQuorum, outageOf } from "../peers/outage.js";
+import { namesOf } from "../peers/roster.js";
+import { aboutRefusals, refusals } from "./refusals.js";
 
 /** Other judges name dates, issuers and addresses, and settings with which etcd does not start. */
 const corrections: Partial<Record<Obstacle["kind"], string>> = {
@@ -26,7 +29,7 @@ export const handshakeRuledOut: Judge = {
       return obstacle === undefined ? [] : { dial, obstacle };
     });
     const [first] = failing;
-    if (first === undefined) return [];
+    if (first === undefined) return namesRefusedInLogs(evidence);
     const alike = failing.filter(({ obstacle }) => obstacle.kind === first.obstacle.kind);
     const atFault = alike.map(({ dial, obstacle }) => dial[obstacle.certificateOf ?? "listener"].name);
     const members = [...new Set(atFault)].sort();
@@ -41,15 +44,32 @@ export const handshakeRuledOut: Judge = {
         evidence: [
           `by their certificates and settings, ${first.dial.dialler.name} cannot dial ${first.dial.listener.name}`,
         ],
-        remedies: [
-          withFile(byHand`restart nothing, and run ${quorate("plan")}, which shows the way out`),
-          withoutFile(byHand`${corrections[first.obstacle.kind] ?? ""}`),
-        ],
+        remedies: remediesFor(first.obstacle.kind),
         explains: [...lackOfQuorum, { id: "certificate-refused" }],
       },
     ];
   },
 };
+
+const remediesFor = (kind: Obstacle["kind"]): Remedy[] => [
+  withFile(byHand`restart nothing, and run ${quorate("plan")}, which shows the way out`),
+  withoutFile(byHand`${corrections[kind] ?? ""}`),
+];
+
+/** Where the certificates were not seen, the log of the member that dials still names this one reason. */
+function namesRefusedInLogs(evidence: ClusterEvidence): Found[] {
+  const links = refusals(evidence, "allowed-name");
+  if (links.length === 0) return [];
+  const members = namesOf(links.map(({ to }) => to));
+  return [
+    {
+      ...aboutRefusals(evidence, members, links),
+      certainty: "certain",
+      what: `the peer certificate of ${namesText(members)} lacks the name in peer-cert-allowed-cn or peer-cert-allowed-hostname`,
+      remedies: remediesFor("allowed-name"),
+    },
+  ];
+}
 
 function dialsIn({ members }: ClusterEvidence): Dial[] {
   const secured = (port: Port): MemberEvidence[] => members.filter(({ settings }) => hasTlsAt(port, settings ?? {}));

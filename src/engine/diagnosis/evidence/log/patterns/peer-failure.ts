@@ -30,6 +30,7 @@ export type Reason =
   | "authority"
   | "unnamed"
   | "key-usage"
+  | "allowed-name"
   | "no-certificate"
   | "plaintext"
   | "unresolved"
@@ -47,6 +48,7 @@ export const errorsOf: Readonly<Record<Reason, RegExp>> = {
   authority: /x509: certificate signed by unknown authority/,
   unnamed: /x509: (certificate is valid for .*, not |cannot validate certificate for )|does not match any of DNSNames/,
   "key-usage": /incompatible key usage/,
+  "allowed-name": /client certificate authentication failed/,
   "no-certificate": /client didn't provide a certificate/,
   plaintext:
     /first record does not look like a TLS handshake|oversized record received|HTTP response to HTTPS client|malformed HTTP response/,
