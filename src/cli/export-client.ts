@@ -1,6 +1,6 @@
 /** `quorate export kubeadm`, `kube-apiserver`, `flannel` and `patroni`. */
 import { basename, join, posix } from "node:path";
-import { exportClient } from "../library/clients/export-client.js";
+import { exportClient, forgetExport } from "../library/clients/export-client.js";
 import { writeFlannelNetwork } from "../library/clients/write-flannel-network.js";
 import type { Context } from "../library/context.js";
 import { hanging } from "../render/wrap.js";
@@ -15,6 +15,7 @@ import type { ChangeOptions } from "./verb.js";
 import { contextOf } from "./world.js";
 
 interface ClientOptions extends SecretOptions, ChangeOptions, Partial<Omit<ClientExport, "client">> {
+  readonly forget?: boolean;
   readonly writeNetwork?: boolean;
   readonly replaceNetwork?: boolean;
 }
@@ -29,6 +30,12 @@ const uses: Readonly<Record<ClientName, (file: string) => string>> = {
 export async function run(session: Session, client: ClientName, options: ClientOptions): Promise<number> {
   const context = contextOf(session, options);
   const { out = client, hostDir, etcdUser, scope } = options;
+  if (options.forget === true) {
+    const forgotten = await forgetExport(context, { client, etcdUser, scope });
+    session.answer({ type: "export-forgotten", clients: forgotten });
+    session.print(...forgotten.map((name) => `Forgot ${name}. Its credentials stay valid.`));
+    return exit.done;
+  }
   const writes = client === "flannel" && (options.writeNetwork === true || options.replaceNetwork === true);
   const exported = await exportClient(context, { client, out, hostDir, etcdUser, scope });
   if (writes) session.event({ type: "exported", ...exported });

@@ -1,4 +1,5 @@
 /** The end of a job that changes a cluster: what is printed, and the exit code. */
+import { isOfClient } from "../engine/plan/clients/client-problems.js";
 import type { ChangeResult } from "../library/change/result.js";
 import { failureLines, problemBlocks, problemLines } from "../render/error-text.js";
 import { healthSummary } from "../render/health-lines.js";
@@ -29,10 +30,20 @@ export function printDone(session: Session, result: ChangeResult, sentence: stri
 export function printResult(session: Session, result: ChangeResult, view?: View): void {
   const { outcome, report, problems } = result;
   if (report === undefined) printNoRun(session, result, view !== undefined);
-  else if (outcome === "degraded") session.note(...problems.flatMap((one) => problemLines(one, session.layout)));
+  else if (outcome === "degraded")
+    session.note(...problems.filter((one) => !isOfClient(one)).flatMap((one) => problemLines(one, session.layout)));
   else if (outcome === "interrupted")
     session.note("Stopped after the current stage. Run the same command again to continue.");
   else if (outcome === "failed") printFailure(session, result, view);
+  if (report !== undefined) printClients(session, result);
+}
+
+/** The plan has named these clients, but its warnings have scrolled away by the end of the run. */
+function printClients(session: Session, { plan }: ChangeResult): void {
+  const problems = plan.problems.filter(isOfClient);
+  if (problems.length === 0) return;
+  session.event({ type: "clients-affected", cluster: plan.cluster, problems });
+  if (!session.json) session.warn(...problems.flatMap((one) => ["", ...problemLines(one, session.layout)]));
 }
 
 function printFailure(session: Session, result: ChangeResult, view: View | undefined): void {

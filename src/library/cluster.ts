@@ -157,6 +157,8 @@ export interface Cluster {
 
   /** Write the settings of kubeadm, kube-apiserver, flannel or Patroni, and a client certificate of its own. */
   exportClient(options: job.ClientExport): Promise<job.ExportedClient>;
+  /** Stop reporting an exported client that is gone. Its certificate stays valid. @returns the names of the clients */
+  forgetExport(options: job.ExportChoice): Promise<readonly string[]>;
   /** Write flannel's network configuration to etcd. A different one is overwritten only with `replace`. */
   writeFlannelNetwork(options?: job.FlannelNetworkOptions): Promise<job.ChangeResult>;
 

@@ -31,7 +31,7 @@ import { undo } from "./change/undo.js";
 import { lockHolders, unlock } from "./change/unlock.js";
 import { up } from "./change/up.js";
 import { upgrade } from "./change/upgrade.js";
-import { exportClient } from "./clients/export-client.js";
+import { exportClient, forgetExport } from "./clients/export-client.js";
 import { writeFlannelNetwork } from "./clients/write-flannel-network.js";
 import type { Access } from "./cluster-source.js";
 import type { Cluster } from "./cluster.js";
@@ -215,6 +215,7 @@ export function clusterOf(calls: Calls): Cluster {
     rotateCa: bindChange("rotateCa", rotateCa),
     exportCertificates: bind("exportCertificates", exportCertificates),
     exportClient: bind("exportClient", exportClient),
+    forgetExport: bind("forgetExport", forgetExport),
     writeFlannelNetwork: bindChange("writeFlannelNetwork", writeFlannelNetwork),
     close: () => calls.close(),
   };

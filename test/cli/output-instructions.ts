@@ -28,6 +28,7 @@ export const ifRemedies = {
 export const problem = z.strictObject({
   code: z.string(),
   member: z.string().optional(),
+  client: z.string().optional(),
   message: z.string(),
   severity: z.enum(["refuse", "degraded", "warn"]),
   passing: z.literal(true).optional(),

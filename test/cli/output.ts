@@ -79,6 +79,7 @@ const status = {
   verdict,
   backup: z.strictObject(backupAnswers.status).optional(),
   healing,
+  clients: z.strictObject({ problems: z.array(problem), unknown: texts }).optional(),
   unexpected: z.array(z.strictObject({ member: text, memberId: text, started: z.boolean() })),
 };
 
@@ -269,6 +270,8 @@ export const events = [
   answer({ type: z.literal("drill"), ...drill }),
   answer({ type: z.literal("drill-left-out"), ...leftOutDrill }),
   answer({ type: z.literal("exported"), ...exportedClient }),
+  answer({ type: z.literal("clients-affected"), cluster: text, problems: z.array(problem) }),
+  answer({ type: z.literal("export-forgotten"), clients: texts }),
   keyDifference,
   ...fileEvents,
   ...migrationEvents,

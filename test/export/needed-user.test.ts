@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { kindOf } from "../../src/use-cases/export/clients/client-request.js";
-import { missingLines } from "../../src/use-cases/export/clients/needed-user.js";
+import { missingLines } from "../../src/cluster-file/needed-user.js";
 
 const flannel = { name: "flannel", role: "flannel", prefix: "/net/", needsPassword: false };
 const withGrants = (...grants: string[]) => ({

@@ -1,5 +1,5 @@
 import type { DrillReport } from "../../src/adapters/records/drill-report.js";
-import type { Formed, Ledger, SavedSnapshot } from "../../src/adapters/records/ledger.js";
+import type { ExportRecord, Formed, Ledger, SavedSnapshot } from "../../src/adapters/records/ledger.js";
 import type { MemberSpec, ListedMember } from "../../src/cluster-file/spec.js";
 import type { Clock } from "../../src/base/time/clock.js";
 
@@ -73,6 +73,16 @@ export class FakeLedger implements Ledger {
     this.#snapshots.push({ label, path: `/snapshots/${label}.db`, size: 0, at: this.clock.now() });
   }
 
+  #exports: readonly ExportRecord[] = [];
+
+  async exports(): Promise<readonly ExportRecord[]> {
+    return this.#exports;
+  }
+
+  async recordExports(exports: readonly ExportRecord[]): Promise<void> {
+    this.#exports = exports;
+  }
+
   #drills: readonly DrillReport[] = [];
 
   async drills(): Promise<readonly DrillReport[]> {
@@ -102,5 +112,6 @@ export class FakeLedger implements Ledger {
     this.#knownMembers = [];
     this.used = [];
     this.#drills = [];
+    this.#exports = [];
   }
 }

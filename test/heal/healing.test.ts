@@ -175,6 +175,25 @@ describe("a dead host", () => {
     expect(machine("b").files.names("/var/lib").join()).toContain("etcd.removed-");
   });
 
+  test("is replaced although an exported client has only that endpoint, and an alert names the client", async () => {
+    await start();
+    const { ledger } = site.world.operator;
+    const user = { name: "flannel", role: "flannel", prefix: "/network/", needsPassword: false };
+    const exportWith = (...names: string[]): Promise<void> => {
+      const endpoints = names.map((name) => machine(name).member.client.url);
+      return ledger.recordExports([{ client: "flannel", given: { endpoints, user, cas: [] } }]);
+    };
+    const alerts = () => site.state.alerts.filter(({ subject }) => subject === "flannel");
+    await exportWith("b");
+    await site.until(() => alerts()[0]?.kind === "client-outdated");
+    machine("b").powerOff();
+    await site.decided("done replace");
+    await site.until(() => alerts()[0]?.kind === "client-cut-off");
+    expect(alerts()[0]?.message).toMatch(/^flannel has no endpoint left.*quorate export flannel/);
+    await exportWith("a", "c", "d");
+    await site.until(() => alerts().length === 0);
+  });
+
   test("gets the next spare when the first is not usable", async () => {
     await start();
     machine("d").freeBytes = 1;

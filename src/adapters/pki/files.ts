@@ -8,7 +8,7 @@ import { readRecordFile, refuseNewerRecord } from "../../base/files/record-file.
 import { withFormat, type RecordKind } from "../../base/files/record-format.js";
 
 /** Where the authority keeps its files: `pki` in the spec's state folder. */
-export const pkiFolder = (spec: Spec): string => join(spec.stateDir, "pki");
+export const pkiFolder = (spec: Pick<Spec, "stateDir">): string => join(spec.stateDir, "pki");
 
 export async function makeFolder(path: string): Promise<void> {
   await mkdir(path, { recursive: true, mode: 0o700 });

@@ -5,7 +5,7 @@ import { ifThere } from "../../base/files/if-there.js";
 import { pkiFolder, readIfThere } from "./files.js";
 
 /** The folder with one folder per client name, each of which has one folder per certificate issued under that name. */
-export const clientsFolder = (spec: Spec): string => join(pkiFolder(spec), "clients");
+export const clientsFolder = (spec: Pick<Spec, "stateDir">): string => join(pkiFolder(spec), "clients");
 
 export interface IssuedCertificate {
   readonly name: string;
@@ -15,7 +15,7 @@ export interface IssuedCertificate {
 }
 
 /** All issued client certificates, sorted by name. */
-export async function issuedClients(spec: Spec): Promise<IssuedCertificate[]> {
+export async function issuedClients(spec: Pick<Spec, "stateDir">): Promise<IssuedCertificate[]> {
   const found: IssuedCertificate[] = [];
   for (const name of await namesIn(clientsFolder(spec))) {
     const folder = join(clientsFolder(spec), name);

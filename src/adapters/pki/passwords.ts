@@ -3,6 +3,12 @@ export interface Hidden {
   reveal(): string;
 }
 
+/** Both values are hex. */
+export interface PasswordDigest {
+  readonly salt: string;
+  readonly digest: string;
+}
+
 /** Passwords of etcd's users, and records of the passwords applied last. */
 export interface Passwords {
   /** undefined: the cluster file sets none for this user. @throws QuorateError E_AUTH_PASSWORD when it is unreadable */

@@ -2,7 +2,6 @@
  * Passwords of etcd's users, read from the sources that the cluster file names. For the password applied last, only a
  * salted digest is kept: it shows whether the source has changed, and does not reveal the password.
  */
-import { randomBytes, timingSafeEqual } from "node:crypto";
 import { join } from "node:path";
 import { makeRecordsFolder } from "../../base/files/durable-file.js";
 import { readRecordFile } from "../../base/files/record-file.js";
@@ -11,13 +10,13 @@ import { whyUnreadable } from "../../base/files/bounded-file.js";
 import { readSecretLine, type SecretLine } from "../../base/files/secret-file.js";
 import type { PasswordSource } from "../../cluster-file/auth-spec.js";
 import type { Spec } from "../../cluster-file/spec.js";
-import type { Passwords } from "./passwords.js";
-import { derive } from "./encrypted-key.js";
+import type { PasswordDigest, Passwords } from "./passwords.js";
+import { digestPassword, matchesDigest } from "./password-digest.js";
 import { writeRecord } from "./files.js";
 import { Secret } from "./secret.js";
 
 /** "none": the user was created or updated without a password. */
-type Applied = "none" | { readonly salt: string; readonly digest: string };
+type Applied = "none" | PasswordDigest;
 type Applications = Readonly<Record<string, Applied>>;
 
 export interface PasswordOptions {
@@ -65,7 +64,7 @@ export function openPasswords(
       if (source.kind === "prompt") return !due.has(user);
       const text = await obtain(user, source).catch(() => undefined);
       // Treat an unreadable password as unchanged. It is reported when it is needed.
-      return text === undefined || isSame(await digestOf(text.reveal(), record.salt), record.digest);
+      return text === undefined || matchesDigest(text.reveal(), record);
     },
     async problem(user) {
       const source = auth?.users[user]?.password;
@@ -80,9 +79,7 @@ export function openPasswords(
       return record === undefined ? "unknown" : record === "none" ? "none" : "password";
     },
     async record(user, password) {
-      const salt = randomBytes(16).toString("hex");
-      const record: Applied =
-        password === undefined ? "none" : { salt, digest: await digestOf(password.reveal(), salt) };
+      const record: Applied = password === undefined ? "none" : await digestPassword(password.reveal());
       await write({ ...applied(), [user]: record });
       due.delete(user);
     },
@@ -123,10 +120,3 @@ async function firstLine(user: string, path: string): Promise<string> {
   if (!line.isExact) throw unusable(user, `the file ${line.flaw}; save it as UTF-8`, path);
   return line.text;
 }
-
-/** Slow on purpose: each guess takes tens of milliseconds. */
-const digestOf = async (password: string, salt: string): Promise<string> =>
-  (await derive(password, Buffer.from(salt, "hex"), 32, { N: 16_384, r: 8, p: 1 })).toString("hex");
-
-const isSame = (one: string, other: string): boolean =>
-  one.length === other.length && timingSafeEqual(Buffer.from(one), Buffer.from(other));

@@ -5,6 +5,7 @@ import { ifThere } from "../../base/files/if-there.js";
 import { readRecordFile, refuseNewerRecord } from "../../base/files/record-file.js";
 import { recordText, type RecordKind, type StoredRecord } from "../../base/files/record-format.js";
 import type { ScriptNote } from "../../cluster-file/start-script.js";
+import { withEarlierExports } from "./earlier-exports.js";
 import type { Formed, Ledger, SavedSnapshot } from "./ledger.js";
 import { digestBytes, endsWithDigest } from "../../base/files/snapshot-digest.js";
 import { processRuns } from "../../base/files/process-runs.js";
@@ -20,6 +21,7 @@ const forgotten: readonly RecordKind[] = [
   "drills.json",
   "rehearsals.json",
   "notes.json",
+  "exports.json",
   "users.json",
   "replacements.json",
   "paused.json",
@@ -54,6 +56,8 @@ export function openLedger(stateDir: string): Ledger {
         "notes.json",
         Object.entries(byMember).map(([member, notes]) => ({ member, notes })),
       ),
+    exports: async () => withEarlierExports(stateDir, listIn(read("exports.json"))),
+    recordExports: (exports) => write("exports.json", exports),
     snapshots: () => savedIn(file("snapshots")),
     async saveSnapshot(label, stream) {
       await makeRecordsFolder(stateDir);

@@ -1,5 +1,7 @@
 import type { MemberSpec, ListedMember } from "../../cluster-file/spec.js";
 import type { NotesByMember } from "../../cluster-file/start-script.js";
+import type { NeededUser } from "../../cluster-file/needed-user.js";
+import type { PasswordDigest } from "../pki/passwords.js";
 import type { DrillReport } from "./drill-report.js";
 
 /** The operator's durable records of one cluster: its ID, version and members, and the journal of every run. */
@@ -22,6 +24,9 @@ export interface Ledger {
   /** The notes of start scripts that were last seen beside each member's data. */
   scriptNotes?(): Promise<NotesByMember>;
   recordScriptNotes?(notes: NotesByMember): Promise<void>;
+  /** What `quorate export` has given to clients. */
+  exports?(): Promise<readonly ExportRecord[]>;
+  recordExports?(exports: readonly ExportRecord[]): Promise<void>;
   /** Saved snapshots of the database, oldest first. */
   snapshots(): Promise<readonly SavedSnapshot[]>;
   /**
@@ -39,6 +44,26 @@ export interface Ledger {
   read(run: string): Promise<string>;
   /** Delete the records of the cluster, its certificates and its keys. Journals, backups and their signing key stay. */
   forget(): Promise<void>;
+}
+
+/** An export for a client, with the options that it was made with. */
+export interface ExportRecord {
+  readonly client: string;
+  /** The directory is relative to the records, so that they can move to another machine. */
+  readonly out?: string | undefined;
+  readonly hostDir?: string | undefined;
+  readonly etcdUser?: string | undefined;
+  readonly scope?: string | undefined;
+  /** What the client got is unknown if an earlier release made the export. */
+  readonly given?: {
+    readonly endpoints: readonly string[];
+    readonly user: NeededUser;
+    readonly password?: PasswordDigest | undefined;
+    /** The CAs are fingerprints, as in `TrustAnchors`. */
+    readonly cas: readonly string[];
+  };
+  /** The client is gone. Its entry stays, since its certificate would otherwise count as an earlier export. */
+  readonly isForgotten?: true;
 }
 
 export interface SavedSnapshot {

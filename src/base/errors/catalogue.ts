@@ -173,6 +173,8 @@ export const catalogue = define({
   E_REVOKE_NEEDED: { title: "a certificate that is in use cannot be revoked", next: "replace it first" },
   E_REVOCATION_OFF: { title: "quorate does not manage this cluster's CRL", next: "check `tls.revocation` and `client-crl-file` in the cluster file" },
   E_LIST_FOREIGN: { title: "a host has a CRL that is not in this machine's records", next: "restore `.quorate/NAME/pki` as it was when the CRL was issued" },
+  E_CLIENT_CUT_OFF: { title: "a known client is left without an endpoint or access", next: "export its settings again, or give its user access" },
+  E_CLIENT_OUTDATED: { title: "a known client needs a new export", next: "export its settings again, and copy them to its hosts" },
   E_CLIENTS_REFUSED: { title: "a change will refuse clients that are served now", next: "give every client a certificate and an https URL first" },
   E_CERT_DUE: { title: "a certificate expires soon and quorate cannot renew it", next: "have its issuer renew it, or put the CA's key in place" },
   E_CERT_EXPIRED: { title: "a certificate has expired", next: "have it renewed, or correct this machine's clock" },

@@ -15,6 +15,7 @@ export const recordFormats = {
   "drills.json": 1,
   "rehearsals.json": 1,
   "notes.json": 1,
+  "exports.json": 1,
   "users.json": 2,
   "cas.json": 1,
   "peer-names.json": 1,

@@ -36,6 +36,7 @@ export async function readStatus(session: Session, flags: StatusFlags): Promise<
     backup,
     verdict,
     healing,
+    clients: found.clients,
   };
   const trouble = backup === undefined ? [] : troubleLines(backup, session.layout);
   return { ...found, connection, rows, unexpected, trouble, json };

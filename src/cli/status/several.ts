@@ -54,9 +54,10 @@ async function lineOf(session: Session, flags: StatusFlags): Promise<Line> {
   try {
     const report = await readStatus(session, flags);
     const backups = report.trouble.length > 0 ? "; its backups need attention" : "";
+    const clients = (report.clients?.problems.length ?? 0) > 0 ? "; its clients need attention" : "";
     return {
       code: codeOfStatus(report),
-      text: verdictHead(report.connection.name, report.verdict) + backups,
+      text: verdictHead(report.connection.name, report.verdict) + backups + clients,
       json: report.json,
     };
   } catch (error) {

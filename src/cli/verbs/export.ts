@@ -72,7 +72,8 @@ function declareClient(command: Command, client: ClientName): Command {
   command
     .option("--out <path>", `the directory; default: ${client}`)
     .option("--host-dir <path>", "where that directory will be on the client's hosts")
-    .option("--etcd-user <name>", "the client's user in etcd");
+    .option("--etcd-user <name>", "the client's user in etcd")
+    .option("--forget", "write nothing, and stop reporting this client, which is gone");
   declareSecrets(command, { ca: "use" });
   return command;
 }

@@ -1,6 +1,7 @@
 /** `quorate status`: the verdict with the next step, then one line per member. */
 import { platformOfCluster } from "../../platforms/of-cluster.js";
 import { latestLine } from "../../render/backup-text.js";
+import { clientLines } from "../../render/client-lines.js";
 import { idleHealingLines } from "../../render/repair-text.js";
 import { membersTable, statusTable, unexpectedLines } from "../../render/status-table.js";
 import { verdictLines } from "../../render/verdict-text.js";
@@ -53,7 +54,7 @@ export const verb: Verb = {
     else session.print(...membersTable(rows, connection, session.layout, wide));
     session.print(...fitted(unexpectedLines(unexpected), session.layout.width));
     if (backup !== undefined) session.print("", latestLine(backup), ...trouble);
-    session.print(...idleHealingLines(healing, session.layout));
+    session.print(...idleHealingLines(healing, session.layout), ...clientLines(report.clients, session.layout));
     return codeOfStatus(report);
   },
 };

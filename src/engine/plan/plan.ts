@@ -36,6 +36,8 @@ export interface Problem extends Partial<Omit<Instructions, "next">> {
   readonly code: ErrorCode;
   /** The member concerned, if one is. */
   readonly member: string | undefined;
+  /** The known client concerned, if one is. */
+  readonly client?: string;
   readonly message: string;
   /** refuse: nothing is done. degraded: the rest is done, and the run ends as a partial success. warn: reported. */
   readonly severity: "refuse" | "degraded" | "warn";

@@ -3,6 +3,8 @@ import type { Observation } from "../../engine/observe/observation.js";
 import { observeMembers } from "../../engine/observe/observe-members.js";
 import { observe } from "../../engine/observe/observe.js";
 import { observeVerdict, verdictOnMembers } from "../../engine/diagnosis/verdict/observe-answers.js";
+import { clientProblemsNow, type ClientsStatus } from "../../engine/plan/clients/client-problems.js";
+import { knownClients } from "../../use-cases/export/clients/known-clients.js";
 import { platformKeeps } from "../../platforms/of-cluster.js";
 import { backupSummary } from "../../use-cases/backup/backup-summary.js";
 import { withUnfinishedRun } from "../../use-cases/inspect/unfinished-run.js";
@@ -19,6 +21,8 @@ export interface Status {
   readonly backup: Awaited<ReturnType<typeof backupSummary>>;
   /** Why a cluster with `heal: on` would not heal now; undefined when it would. */
   readonly healing?: IdleHealing | undefined;
+  /** Exported clients that are cut off or out of date, and those with unknown endpoints; undefined without exports. */
+  readonly clients?: ClientsStatus | undefined;
   /** Only without a cluster file: etcd's members, under the names that the observation uses. */
   readonly members?: Connection["members"] | undefined;
 }
@@ -29,13 +33,16 @@ export async function status(context: Context): Promise<Status> {
   if (specBehind(connection) === undefined) return statusOfConnection(context);
   // An expired login of kubeadm is a cause to show, and no reason to fail.
   return context.inWorld({ observing: platformKeeps(connection, "certificates") }, async (spec, world) => {
-    const [observation, backup, healing] = await Promise.all([
+    const [observation, backup, healing, clients] = await Promise.all([
       observe(spec, world, []),
       backupSummary(spec, world),
       idleHealing(spec, context.file, { spec, world }),
+      knownClients(spec, world),
     ]);
     const verdict = await withUnfinishedRun(await observeVerdict(spec, world, observation), world);
-    return { verdict, observation, backup, healing };
+    const problems = clientProblemsNow({ spec, observation, clients });
+    const unknown = clients.filter(({ endpoints }) => endpoints === undefined).map(({ name }) => name);
+    return { verdict, observation, backup, healing, ...(clients.length > 0 && { clients: { problems, unknown } }) };
   });
 }
 

@@ -40,6 +40,8 @@ export interface ClusterState extends ApiState {
   readonly hashes?: HashState | undefined;
   readonly certificates?: readonly CertificateState[] | undefined;
   readonly advice?: readonly AdviceState[] | undefined;
+  /** The exported clients that are cut off or out of date. */
+  readonly clients?: readonly ClientState[] | undefined;
   /** Also absent while the cluster file has problems. */
   readonly drift?: DriftState | undefined;
   /** The newest runs, newest first. `Monitor.runs` has all. */
@@ -103,6 +105,12 @@ export interface AdviceState {
   readonly why: string;
   readonly do: string;
   readonly source: string;
+}
+
+export interface ClientState {
+  readonly name: string;
+  readonly isCutOff: boolean;
+  readonly message: string;
 }
 
 export interface DriftState {

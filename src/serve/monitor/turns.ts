@@ -201,7 +201,7 @@ export async function runsTurn(watched: Watched): Promise<void> {
   if (ended.length > 0 && watched.hashes.value?.verdict !== "equal") watched.wake("hashes");
 }
 
-/** Follows what runs change in the operator's records: members, CAs, the client certificate, and drills. */
+/** Follows what runs change in the operator's records: members, CAs, the client certificate, exports and drills. */
 export function recordsTurn(): (watched: Watched) => Promise<void> {
   let before: string | undefined;
   return (watched) =>
@@ -210,7 +210,7 @@ export function recordsTurn(): (watched: Watched) => Promise<void> {
       const { spec, world } = hosts;
       watched.drills &&= await drillsOf(spec, world);
       const [members, client] = [await world.ledger.knownMembers(), await world.authority.storedClient()];
-      const now = digestOf(JSON.stringify([members, client?.ca, client?.cert]));
+      const now = digestOf(JSON.stringify([members, client?.ca, client?.cert, await world.ledger.exports?.()]));
       if (now !== (before ?? now)) {
         watched.kept.renew();
         watched.wake("duty", "api", "hosts");

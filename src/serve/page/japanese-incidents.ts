@@ -51,6 +51,8 @@ export const incidentWords = {
 
   // Kinds of alerts
   healing: "自己修復",
+  "client-outdated": "クライアントの設定が古くなっています",
+  "client-cut-off": "クライアントが接続できません",
   "spare-unusable": "予備ホストが使用できません",
   "file-outdated": "クラスターファイルの更新が必要です",
 

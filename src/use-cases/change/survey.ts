@@ -21,6 +21,8 @@ import type { Expectation } from "../../engine/conformance/expectation.js";
 import { deviationsFrom } from "../../engine/conformance/judge.js";
 import { problemsOf } from "../../engine/conformance/problems.js";
 import { unexpectedMembersIn } from "../../engine/conformance/unexpected-members.js";
+import { clientProblemsAfter, type KnownClient } from "../../engine/plan/clients/client-problems.js";
+import { knownClients } from "../export/clients/known-clients.js";
 import { converge } from "../../engine/plan/converge.js";
 import { goalFor, goals } from "../../engine/plan/goals/goals.js";
 import { disconnectedMembers } from "../../engine/plan/disconnected.js";
@@ -78,6 +80,8 @@ export interface Survey<C extends Connection = Spec> {
   readonly blocked: UpgradePath["blocked"];
   /** Another operator's run that is later than this operator's last. */
   readonly later?: LaterRun | undefined;
+  /** The clients that exports were made for. */
+  readonly clients?: readonly KnownClient[] | undefined;
   /** What is to be restored, for that goal. */
   readonly restoration?: Restoration | undefined;
   /** The case, for a recovery. */
@@ -178,6 +182,7 @@ export async function survey(fileSpec: Spec, world: World, goal: Goal = "running
     outlook:
       connects && goals[goal].changesNoHost !== true ? await surveyTls({ spec, world }, latest, version) : undefined,
     later: await laterRun(spec, world, observation),
+    clients: await knownClients(spec, world),
   };
 }
 
@@ -255,7 +260,8 @@ export function planOf(surveyed: Survey, options: PlanOptions = {}): Plan {
     surveyed.later === undefined || planned.stages.length === 0 ? [] : laterRunProblem(spec, surveyed.later);
   const closed = closedPortHazards(context, planned);
   const stuck = [...(unmended?.(spec, observation, planned) ?? []), ...disconnectedMembers(observation, planned)];
-  const plan = { ...planned, problems: [...planned.problems, ...closed, ...stuck, ...later] };
+  const clients = clientProblemsAfter(surveyed, planned);
+  const plan = { ...planned, problems: [...planned.problems, ...closed, ...stuck, ...later, ...clients] };
   if (refused(plan) || !isEmpty(plan)) return withUsualRemedies(spec, plan);
   const evidence = {
     observation,

@@ -135,6 +135,12 @@ export const conditions: Readonly<Record<string, Condition>> = {
   ),
   "certificate-due": warning("quorate certs", ofCertificates(expiryLimits.warning)),
   "certificate-expiring": critical("quorate certs", ofCertificates(expiryLimits.critical)),
+  "client-outdated": warning("quorate status", ({ clients }) =>
+    clients?.map(({ name, isCutOff, message }) => [name, !isCutOff && message]),
+  ),
+  "client-cut-off": critical("quorate status", ({ clients }) =>
+    clients?.map(({ name, isCutOff, message }) => [name, isCutOff && message]),
+  ),
   "plan-overdue": warning(
     "quorate plan",
     ({ drift }) => drift?.overdue && `the cluster differs from its file: ${driftLine(drift.plan)}`,

@@ -6,15 +6,16 @@ import { adviceOf } from "../../../use-cases/inspect/advise.js";
 import { collectCertificates } from "../../../use-cases/certificates/certificates.js";
 import { observeHosts } from "../../../use-cases/change/observe-hosts.js";
 import { planOf, survey } from "../../../use-cases/change/survey.js";
+import { clientProblemsNow, type ClientProblem } from "../../../engine/plan/clients/client-problems.js";
 import { isTransient, type Plan } from "../../../engine/plan/plan.js";
 import { hasRemains } from "../../../engine/plan/rules/remove-members.js";
 import type { World } from "../../../world/world.js";
 import { currentMarker } from "../heal/markers.js";
 import { fileProblemsOf, messageOf } from "../problems.js";
 import { planView } from "../runs/plan-view.js";
-import type { CertificateState, ClusterState, HostState, PlanView } from "../state.js";
+import type { CertificateState, ClientState, ClusterState, HostState, PlanView } from "../state.js";
 
-export interface HostsState extends Pick<ClusterState, "certificates" | "advice"> {
+export interface HostsState extends Pick<ClusterState, "certificates" | "advice" | "clients"> {
   readonly hosts: Readonly<Record<string, HostState | undefined>>;
   readonly plan: PlanView | undefined;
   /** Removed members whose hosts answer, and still have their unit, data or keys. */
@@ -42,11 +43,19 @@ export async function observeHostsState(spec: Spec, world: World): Promise<Hosts
     ...{ certificates, advice, error },
     hosts: Object.fromEntries(spec.members.map((member) => [member.name, hostState(member, hosts[member.name])])),
     plan: plan && asUpWouldSay(planView(plan, hosts), spec),
+    clients: surveyed && clientProblemsNow(surveyed).map(clientState),
     returned: plan && returnedIn(plan),
     outdatedMarkers: spec.members.filter((one) => currentMarker(one, hosts[one.name])).map(({ name }) => name),
     transient: plan !== undefined && isTransient(plan),
   };
 }
+
+/** An alert has no room for lines of the cluster file, so it leaves a next step with such lines to `status`. */
+const clientState = ({ client, code, message, expected, next }: ClientProblem): ClientState => ({
+  name: client,
+  isCutOff: code === "E_CLIENT_CUT_OFF",
+  message: expected === undefined ? `${message}; ${next}` : message,
+});
 
 function asUpWouldSay(plan: PlanView, spec: Spec): PlanView {
   const outdated = outdatedFile(spec);

@@ -4,7 +4,7 @@ import { QuorateError } from "../../../base/errors/errors.js";
 import type { Spec } from "../../../cluster-file/spec.js";
 import type { World } from "../../../world/world.js";
 import type { ClientSettings } from "./client-kind.js";
-import { missingLines, type NeededUser } from "./needed-user.js";
+import { missingLines, type NeededUser } from "../../../cluster-file/needed-user.js";
 
 export interface LoginCheck {
   /** The user's lines that the cluster file lacks while authentication is not enabled. */

@@ -17,6 +17,9 @@ export interface ClientExport {
   readonly scope?: string | undefined;
 }
 
+/** Without a user and a scope, all exports for that program are meant. */
+export type ExportChoice = Pick<ClientExport, "client" | "etcdUser" | "scope">;
+
 export interface ExportedClient {
   /** Absolute paths; the settings are the first. */
   readonly files: readonly string[];

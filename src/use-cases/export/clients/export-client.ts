@@ -1,6 +1,7 @@
 /** Writes the settings of a program that uses the cluster, and a client certificate of its own. */
-import { join, posix } from "node:path";
+import { join, posix, relative } from "node:path";
 import { keptClient } from "../../../adapters/pki/kept-client.js";
+import { digestPassword } from "../../../adapters/pki/password-digest.js";
 import { QuorateError } from "../../../base/errors/errors.js";
 import type { AuthorityOptions } from "../../../adapters/pki/ca.js";
 import type { Spec } from "../../../cluster-file/spec.js";
@@ -11,8 +12,9 @@ import { demandOwnFolder, writeFolder, type FolderFile, type TlsFiles } from "./
 import type { ClientKind } from "./client-kind.js";
 import { checkLogin } from "./client-login.js";
 import { kindOf, type ClientExport, type ExportedClient } from "./client-request.js";
+import { recordExport } from "./record-export.js";
 
-type ExportWorld = Pick<World, "authority" | "passwords">;
+type ExportWorld = Pick<World, "authority" | "passwords" | "ledger">;
 type Signing = Pick<AuthorityOptions, "passphrase" | "warn">;
 
 /**
@@ -52,8 +54,18 @@ export async function exportClientFiles(
         { name: names.key, text: pair["client-key.pem"] ?? "", isSecret: true },
       );
     const lacksPair = spec.tls !== undefined && pair === undefined;
+    const written = await writeFolder(out, files);
+    const password = login && (await digestPassword(login.password));
+    await recordExport(world.ledger, {
+      client,
+      out: relative(spec.stateDir, out),
+      hostDir: request.hostDir,
+      etcdUser: request.etcdUser,
+      scope,
+      given: { endpoints, user: needed, password, cas: (await world.authority.trustAnchors()).trusted },
+    });
     return {
-      files: await writeFolder(out, files),
+      files: written,
       hostDir,
       certificate: pair && certificate,
       authLines,

@@ -1,6 +1,6 @@
 /** Whether the cluster file has a user that fits a client, and which lines it needs if not. */
-import type { AuthSpec, PasswordSource } from "../../../cluster-file/auth-spec.js";
-import { parseGrant, spans } from "../../../cluster-file/grant.js";
+import type { AuthSpec, PasswordSource } from "./auth-spec.js";
+import { parseGrant, spans } from "./grant.js";
 
 export interface NeededUser {
   readonly name: string;
@@ -30,7 +30,11 @@ export function missingLines(auth: Accounts, needed: NeededUser): string[] {
   ];
 }
 
-function allows({ roles }: Accounts, held: readonly string[], prefix: string | undefined): boolean {
+export function allows(
+  { roles }: Pick<Accounts, "roles">,
+  held: readonly string[],
+  prefix: string | undefined,
+): boolean {
   if (held.includes("root")) return true;
   const wanted = prefix === undefined ? undefined : parseGrant(`readwrite ${prefix}*`);
   if (wanted === undefined) return false;

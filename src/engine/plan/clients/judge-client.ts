@@ -1,0 +1,82 @@
+/** Whether a client can use the cluster with the settings that it has. Plans, `status` and `serve` all ask this. */
+import { allows, type NeededUser } from "../../../cluster-file/needed-user.js";
+import { equal } from "../../observe/facts.js";
+import type { ClientAccess } from "./access.js";
+
+/** A program that uses the cluster. A field that is undefined is unknown. */
+export interface Client {
+  readonly name: string;
+  readonly endpoints: readonly string[] | undefined;
+  readonly user: NeededUser | undefined;
+  /** This says whether the client has the password that the cluster file names for its user. */
+  readonly password?: "same" | "other" | "none" | undefined;
+  /** These are the fingerprints of the CAs that the client trusts. */
+  readonly cas?: readonly string[] | undefined;
+}
+
+export interface ClientFault {
+  /** An outdated client still works. With "unknown", a change may cut it off. */
+  readonly state: "cut-off" | "outdated" | "unknown";
+  /** The fault is mended either in the client's settings, or in etcd's users. */
+  readonly mendedIn: "client" | "users";
+  /** The text is a clause that follows the client's name. */
+  readonly text: string;
+}
+
+/** @param after is the same as `before` when nothing changes */
+export function judgeClient(client: Client, before: ClientAccess, after: ClientAccess): ClientFault[] {
+  const faults = [endpointFault(client, before, after), caFault(client, after), userFault(client, before, after)];
+  return faults.filter((fault) => fault !== undefined);
+}
+
+const inClient = (state: ClientFault["state"], text: string): ClientFault => ({ state, mendedIn: "client", text });
+
+const inUsers = (text: string): ClientFault => ({ state: "cut-off", mendedIn: "users", text });
+
+const without = (some: readonly string[], others: readonly string[]): string[] =>
+  some.filter((one) => !others.includes(one));
+
+function endpointFault({ endpoints }: Client, before: ClientAccess, after: ClientAccess): ClientFault | undefined {
+  const served = after.endpoints;
+  if (endpoints === undefined) {
+    const closed = without(before.endpoints, served);
+    if (closed.length === 0) return undefined;
+    return inClient("unknown", `has unknown endpoints, and no member is at ${closed.join(", ")} any more`);
+  }
+  // A client with the endpoints of the cluster file is right, even while the cluster is not there yet.
+  if (without(endpoints, after.desired).length + without(after.desired, endpoints).length === 0) return undefined;
+  const dead = without(endpoints, served);
+  if (dead.length === endpoints.length)
+    return inClient("cut-off", `has no endpoint left: no member is at ${dead.join(", ")}`);
+  const gone = without(dead, after.desired);
+  if (gone.length > 0) return inClient("outdated", `still has ${gone.join(", ")}, where no member is`);
+  const lacking = without(after.desired, endpoints).filter((url) => served.includes(url));
+  return lacking.length === 0 ? undefined : inClient("outdated", `lacks ${lacking.join(", ")}`);
+}
+
+function caFault({ cas = [] }: Client, after: ClientAccess): ClientFault | undefined {
+  const untrusted = without(after.cas, cas);
+  if (cas.length === 0 || untrusted.length === 0) return undefined;
+  return untrusted.length === after.cas.length
+    ? inClient("cut-off", "trusts no CA of the members")
+    : inClient("outdated", "does not trust the new CA, and refuses every member that has a certificate of it");
+}
+
+function userFault({ user, password }: Client, before: ClientAccess, { auth }: ClientAccess): ClientFault | undefined {
+  if (auth?.enabled !== "yes") return undefined;
+  if (user === undefined)
+    return equal(before.auth, auth) ? undefined : inClient("unknown", "has an unknown user, which may lose its access");
+  const { name, prefix, needsPassword } = user;
+  const account = Object.hasOwn(auth.users, name) ? auth.users[name] : undefined;
+  if (account === undefined) return inUsers(`has no access: etcd has no user ${name}`);
+  if (!allows(auth, account.roles, prefix)) {
+    const rights = prefix === undefined ? "the role root" : `the right to read and write ${prefix}*`;
+    return inUsers(`is denied requests: the user ${name} lacks ${rights}`);
+  }
+  if (!needsPassword || password === "same") return undefined;
+  if (password === "none") return inClient("cut-off", `has no access: it lacks the password of the user ${name}`);
+  if (account.password === "stale") return undefined;
+  if (password === "other") return inClient("cut-off", `has no access: it has an old password of the user ${name}`);
+  const isChanged = before.auth?.users[name]?.password === "stale";
+  return isChanged ? inClient("unknown", `may have an old password of the user ${name}`) : undefined;
+}

@@ -1,0 +1,67 @@
+/** The clients that `quorate export` has served, as the records have them. */
+import { resolve } from "node:path";
+import { matchesDigest } from "../../../adapters/pki/password-digest.js";
+import type { ExportRecord } from "../../../adapters/records/ledger.js";
+import { byHand, quorate } from "../../../base/errors/advice.js";
+import type { Remedy } from "../../../base/errors/remedy.js";
+import type { NeededUser } from "../../../cluster-file/needed-user.js";
+import type { Spec } from "../../../cluster-file/spec.js";
+import type { KnownClient } from "../../../engine/plan/clients/client-problems.js";
+import type { World } from "../../../world/world.js";
+import { flannel } from "./flannel.js";
+
+type RecordsWorld = Pick<World, "ledger" | "passwords">;
+
+export async function knownClients(spec: Spec, world: RecordsWorld): Promise<KnownClient[]> {
+  const records = ((await world.ledger.exports?.()) ?? []).filter(({ isForgotten }) => isForgotten !== true);
+  return Promise.all(
+    records.map(async (record) => ({
+      name: nameOf(record),
+      endpoints: record.given?.endpoints,
+      user: record.given?.user ?? earlierUser(spec, record),
+      password: await comparePassword(spec, world, record),
+      cas: record.given?.cas,
+      update: exportAgain(spec, record),
+    })),
+  );
+}
+
+export function nameOf({ client, scope, etcdUser }: ExportRecord): string {
+  const details = [scope, etcdUser && `user ${etcdUser}`].filter((detail) => detail !== undefined);
+  return details.length === 0 ? client : `${client} (${details.join(", ")})`;
+}
+
+/** The certificate of an earlier export names its user, except Patroni's. */
+function earlierUser(spec: Spec, { client, etcdUser }: ExportRecord): NeededUser | undefined {
+  if (etcdUser === undefined) return undefined;
+  const prefix = client === "flannel" ? flannel.prefix(spec, undefined) : undefined;
+  return { name: etcdUser, role: client, prefix, needsPassword: false };
+}
+
+/** A password that has to be typed, or cannot be read, stays unknown. */
+async function comparePassword(
+  { auth }: Spec,
+  { passwords }: RecordsWorld,
+  { given }: ExportRecord,
+): Promise<KnownClient["password"]> {
+  if (given === undefined) return undefined;
+  if (given.password === undefined) return "none";
+  const { name } = given.user;
+  const user = auth?.users[name];
+  if (user === undefined || user.password?.kind === "prompt") return undefined;
+  if ((await passwords.problem(name)) !== undefined) return undefined;
+  const password = await passwords.of(name);
+  return password !== undefined && (await matchesDigest(password.reveal(), given.password)) ? "same" : "other";
+}
+
+function exportAgain({ stateDir }: Spec, { client, out, hostDir, etcdUser, scope, given }: ExportRecord): Remedy {
+  const options = {
+    "--out": out === undefined ? undefined : resolve(stateDir, out),
+    "--host-dir": hostDir,
+    "--etcd-user": etcdUser,
+    "--scope": scope,
+  };
+  const flags = Object.entries(options).flatMap(([flag, value]) => (value === undefined ? [] : [flag, value]));
+  const further = given === undefined ? " with any further options of the earlier export" : "";
+  return byHand`run ${quorate("export", client, ...flags)}${further}, copy the directory to the client's hosts, and restart the client`;
+}
