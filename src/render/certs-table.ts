@@ -21,11 +21,13 @@ export function certsTable({ rows, remarks }: Certificates, layout: TextLayout, 
     }),
     KEY: row.key,
     EXPIRES: expiry(row, style),
-    CHAIN: row.chain === undefined ? style.red("not of this CA") : row.chain.slice(1).join(" < ") || "itself",
+    CHAIN: row.chain === undefined ? style.red("not of this CA") : row.chain.slice(1).join(" < ") || issuerOf(row),
     ...(wide && { SEEN: row.places.join(", ") }),
   }));
   return [...titledTable(cells, layout), ...fitted(remarks, width)];
 }
+
+const issuerOf = ({ subject, issuer }: CertificateRow): string => (issuer === subject ? "itself" : issuer);
 
 function expiry({ daysLeft, notAfter, revoked }: CertificateRow, style: TextLayout["style"]): string {
   if (revoked !== undefined) return style.red(`revoked ${revoked.at.slice(0, 10)}`);

@@ -50,6 +50,21 @@ it("issues, lists and revokes a client certificate, and creates the next CA", as
   expect(await makeNextCa(spec)).toBe(true);
 });
 
+it("lists a replaced client certificate until it ends or is revoked", async () => {
+  const { cert } = await issueClient(spec, "app", { days: 2 });
+  await issueClient(spec, "app");
+  const { serialNumber } = new X509Certificate(cert);
+  const listedAfter = async (days: number): Promise<string[]> => {
+    const clock = { ...world.clock, now: () => Date.now() + days * 86_400_000 };
+    const { rows } = await collectCertificates(spec, { ...world, clock });
+    return rows.filter(({ serial }) => serial === serialNumber).map(({ use }) => use);
+  };
+  expect(await listedAfter(1)).toEqual(["client app (replaced)"]);
+  expect(await listedAfter(3)).toEqual([]);
+  expect((await revoke(spec, world, serialNumber)).added).toMatchObject([{ name: "app" }]);
+  expect(await listedAfter(1)).toEqual([]);
+});
+
 it("refuses to revoke while another run holds the lock", async () => {
   await issueClient(spec, "other", { out: join(folder, "other") });
   const other = await openWorld(spec);

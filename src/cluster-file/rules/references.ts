@@ -9,6 +9,8 @@ interface Reference {
   readonly written: string | undefined;
   readonly path: YamlPath;
   readonly folderToo?: boolean;
+  /** Only a change needs this file, and checks it then. */
+  readonly mayBeAbsent?: boolean;
 }
 
 export function references({ file, entries, context }: Candidate): (Problem | undefined)[] {
@@ -28,21 +30,27 @@ function tlsReferences(tls: ReturnType<typeof writtenTls>): Reference[] {
     { written: written?.key, path: [...path, "key"] },
   ];
   const { ca, certificates = {}, client } = tls;
+  // Otherwise quorate connects with the members' key.
+  const hasOwnClient = client !== undefined || ca?.key !== undefined;
   const leaves = isShared(certificates)
     ? pair(certificates, ["tls", "certificates"])
     : Object.entries(certificates).flatMap(([name, each]) => pair(each, ["tls", "certificates", name]));
   return [
     ...pair(ca, ["tls", "ca"]),
     ...pair(tls["peer-ca"], ["tls", "peer-ca"]),
-    ...leaves,
+    ...leaves.map((leaf) => ({ ...leaf, mayBeAbsent: hasOwnClient && leaf.path.at(-1) === "key" })),
     ...pair(client, ["tls", "client"]),
   ];
 }
 
-function judge({ written, path, folderToo = false }: Reference, context: Candidate["context"]): Problem | undefined {
+function judge(
+  { written, path, folderToo = false, mayBeAbsent = false }: Reference,
+  context: Candidate["context"],
+): Problem | undefined {
   if (written === undefined) return undefined;
   const absolute = operatorPath(context, written);
   const state = context.inspect(absolute);
+  if (mayBeAbsent && (state.kind === "missing" || state.kind === "unreadable")) return undefined;
   const base = {
     code: "E_SPEC_REFERENCE",
     path,

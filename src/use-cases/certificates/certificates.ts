@@ -3,13 +3,14 @@ import type { X509Certificate } from "node:crypto";
 import { trustPaths } from "../../engine/observe/question.js";
 import { judgeAll } from "../../engine/observe/observe.js";
 import type { HostObservation } from "../../adapters/host/host.js";
-import { chainTo } from "../../adapters/pki/chain.js";
+import { chainTo, signs } from "../../adapters/pki/chain.js";
 import { factsOf } from "../../adapters/pki/inspect.js";
 import { pkiFolder } from "../../adapters/pki/files.js";
 import { issuedClients } from "../../adapters/pki/issued-clients.js";
 import { certificatesIn, commonNameOf } from "../../adapters/pki/pem.js";
 import { readRevocations, type RevokedCertificate } from "../../adapters/pki/revocation-record.js";
 import { servedCertificate } from "../../adapters/pki/served.js";
+import { readCertificateFile } from "../../adapters/pki/supplied-pem.js";
 import { platformKeeps } from "../../platforms/of-cluster.js";
 import type { CertificateRow, Certificates } from "./certificate-rows.js";
 import { observeHosts, textOn } from "../change/observe-hosts.js";
@@ -45,10 +46,26 @@ export async function collectCertificates(spec: Spec, world: World): Promise<Cer
       : [
           `CRL: number ${list.number}, ${list.serials.length} serial${list.serials.length === 1 ? "" : "s"}, until ${list.to.slice(0, 10)}`,
         ];
+  const replaced = merge(await replacedClients(spec), trustedCertificates, world.clock.now())
+    .map((row) => withRevocation(row, revoked))
+    .filter((row) => isAccepted(row, world.clock.now()));
   return {
-    rows: rows.map((row) => withRevocation(row, revoked)),
-    remarks: [...hosts.remarks, ...wire.remarks, ...crlRemarks],
+    rows: [...rows.map((row) => withRevocation(row, revoked)), ...replaced],
+    remarks: [...hosts.remarks, ...wire.remarks, ...replaced.map(replacedRemark), ...crlRemarks],
   };
+}
+
+/** A client uses its old certificate until somebody gives it the new file, which quorate cannot see. */
+const replacedClients = async (spec: Spec): Promise<FoundCertificate[]> =>
+  (await issuedClients(spec))
+    .filter(({ isCurrent }) => !isCurrent)
+    .map(({ name, cert }) => ({ use: `client ${name} (replaced)`, place: here, pem: cert }));
+
+const isAccepted = ({ revoked, chain, notAfter }: CertificateRow, now: number): boolean =>
+  revoked === undefined && chain !== undefined && Date.parse(notAfter) >= now;
+
+function replacedRemark({ use, notAfter, serial }: CertificateRow): string {
+  return `${use}: serial ${serial} may still be in use; give the client its new certificate before ${notAfter.slice(0, 10)}`;
 }
 
 function withRevocation(row: CertificateRow, revoked: readonly RevokedCertificate[]): CertificateRow {
@@ -64,6 +81,11 @@ async function inStore(spec: Spec, { authority }: World): Promise<FoundCertifica
   note("ca", await authority.trusted());
   note("ca", authority.trustedByPeers?.());
   for (const { name } of spec.members) {
+    const supplied = spec.tls?.supplied?.[name];
+    if (supplied !== undefined) {
+      note(`${name} server`, readCertificateFile(supplied.cert));
+      continue;
+    }
     const files = (await authority.stored(name))?.files ?? [];
     for (const use of ["server", "peer"] as const) {
       const file = files.find((candidate) => candidate.name === `${use}.pem`);
@@ -146,10 +168,18 @@ function merge(
       const facts = factsOf(certificate, now);
       const known = rows.get(facts.fingerprint);
       const anchor = trustedCertificates.some(({ fingerprint256 }) => fingerprint256 === certificate.fingerprint256);
-      const chain = (anchor ? [certificate] : chainTo(trustedCertificates, certificate, between))?.map(commonNameOf);
+      const chain = (
+        anchor ? chainOfCa(certificate, trustedCertificates) : chainTo(trustedCertificates, certificate, between)
+      )?.map(commonNameOf);
       const places = [...new Set([...(known?.places ?? []), place])];
       rows.set(facts.fingerprint, { use, chain, ...known, ...facts, places });
     }
   }
   return [...rows.values()];
+}
+
+/** A trusted CA may be an intermediate, whose chain goes on to a root in the same file. */
+function chainOfCa(ca: X509Certificate, trusted: readonly X509Certificate[]): X509Certificate[] {
+  const roots = trusted.filter((one) => signs(one, one));
+  return signs(ca, ca) ? [ca] : (chainTo(roots, ca, trusted) ?? [ca]);
 }

@@ -1,4 +1,6 @@
 /** Observe a cluster and report its problems and risks. Never changes anything. */
+import { asEtcdError } from "../../adapters/etcd/cluster.js";
+import { servingUrl, type Observation } from "../../engine/observe/observation.js";
 import { siteOf } from "../../engine/diagnosis/site-of.js";
 import { configurationFlags } from "../../engine/observe/configuration-file.js";
 import { configurationFileOf, type Flags } from "../../engine/observe/flags.js";
@@ -38,7 +40,19 @@ export async function adviceOf(spec: Spec, world: World): Promise<Advice[]> {
   const verdict = await observeVerdict(spec, world, observation);
   const access = accessTo(spec, (await world.authority.storedClient())?.files);
   const evidence = { ...evidenceOf({ spec, observation }, verdict), access };
-  return withCauses(advise({ ...cluster, members, backup, verdict, site: siteOf(evidence) }), evidence, world);
+  const isOpenToOutsideCa = spec.tls?.supplied !== undefined && (await isAuthOff(spec, world, observation));
+  const advice = advise({ ...cluster, members, backup, verdict, isOpenToOutsideCa, site: siteOf(evidence) });
+  return withCauses(advice, evidence, world);
+}
+
+const authTimeoutMs = 3_000;
+
+/** etcd is asked, since authentication may have been enabled without the cluster file. */
+async function isAuthOff({ members }: Spec, { cluster }: World, observation: Observation): Promise<boolean> {
+  const serving = members.find(({ name }) => observation.etcd[name]?.state === "serving");
+  if (serving === undefined) return false;
+  const { auth } = cluster.member(servingUrl(observation, serving));
+  return (await auth.isEnabled(authTimeoutMs).catch(asEtcdError)) === false;
 }
 
 /** The same without a cluster file: what the members' API, their metrics and their certificates show. */

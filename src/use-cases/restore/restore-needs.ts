@@ -1,4 +1,5 @@
 /** What a restore will need of a member's host. Never changes anything. */
+import { readCertificateFile } from "../../adapters/pki/supplied-pem.js";
 import type { RestoreNeeds } from "../../engine/diagnosis/advice/input.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import { QuorateError } from "../../base/errors/errors.js";
@@ -30,14 +31,13 @@ export async function restoreNeeds(
 async function unnamedSourceOf(spec: Spec, world: World, member: MemberSpec): Promise<string | undefined> {
   const peers = peersOf(spec, member);
   if (spec.tls === undefined || peers.length === 0) return undefined;
-  const names = await nextNames(spec, world, member);
+  const names = nextNames(spec, world, member);
   const routes = await observePeerRoutes({ spec, world }, member.name, peers, { names, connects: false });
   return routes.find(({ isNamed }) => isNamed === false)?.source;
 }
 
-async function nextNames(spec: Spec, { authority }: World, member: MemberSpec): Promise<readonly string[]> {
-  if (spec.tls?.supplied?.[member.name] === undefined)
-    return authority.peerNames?.(member.name) ?? peerProfile(spec, member).names;
-  const supplied = (await authority.stored(member.name))?.files.find(({ name }) => name === "peer.pem");
-  return namesIn(new TextDecoder().decode(await supplied?.bytes()));
+function nextNames(spec: Spec, { authority }: World, member: MemberSpec): readonly string[] {
+  const supplied = spec.tls?.supplied?.[member.name];
+  if (supplied !== undefined) return namesIn(readCertificateFile(supplied.cert) ?? "");
+  return authority.peerNames?.(member.name) ?? peerProfile(spec, member).names;
 }

@@ -21,6 +21,8 @@ export interface AdvisedCluster {
   readonly backup?: Pick<BackupState, "overdue" | "problems"> | undefined;
   /** Absent for a cluster that is not adopted yet. */
   readonly verdict?: ClusterVerdict | undefined;
+  /** Somebody else signs with the CA of clients, and etcd has said that authentication is off. */
+  readonly isOpenToOutsideCa?: boolean | undefined;
   /** By default, a cluster file of quorate's own units. */
   readonly site?: Site | undefined;
 }

@@ -93,6 +93,18 @@ export const exposure: Check = (cluster) => [
       source: `${security}; CIS 2.7`,
     };
   }),
+  ...spoken(cluster, (settings): Said | undefined => {
+    const isNarrowed = settings["client-cert-allowed-hostname"] !== undefined;
+    if (cluster.isOpenToOutsideCa !== true || settings["trusted-ca-file"] === undefined || isNarrowed) return undefined;
+    return {
+      id: "ca-opens-client-port",
+      severity: "warn",
+      what: "accepts every client certificate of the supplied CA, and authentication is off",
+      why: "whoever has a certificate of that CA, for any service, can read and write all keys",
+      do: setting("give each client a user under `auth` in the cluster file", "enable authentication"),
+      source: `${security}; CIS 2.7`,
+    };
+  }),
   ...spoken(cluster, (settings): Said | undefined =>
     on(settings, "peer-skip-client-san-verification") || on(settings, "experimental-peer-skip-client-san-verification")
       ? {
