@@ -41,6 +41,14 @@ export function readSpec(text: string, options: ReadOptions): Reading {
   return specIn(parsed);
 }
 
+/** Like parseSpec, but ignores supplied certificates, which may have yet to be requested. */
+export function parseSpecWithoutCertificates(text: string, options: ReadOptions): Spec {
+  const parsed = parseFile(text, options);
+  if (namesOnlyEndpoints(parsed.value)) throw needsHosts(options.file);
+  for (const field of ["ca", "peer-ca", "certificates", "client"]) remove(parsed.value, ["tls", field]);
+  return specIn(parsed).spec;
+}
+
 /** A file as plain values, before its kind and shape are checked. */
 export interface ParsedFile {
   readonly value: Plain;

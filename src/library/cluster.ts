@@ -146,6 +146,8 @@ export interface Cluster {
   certificates(): Promise<Certificates>;
   /** Issue a client certificate. */
   issueCertificate(options: job.IssueOptions): Promise<IssuedClient>;
+  /** Write keys and signing requests for the members and for quorate's client. Existing keys are kept. */
+  requestCertificates(options: job.RequestOptions): Promise<job.RequestedCertificates>;
   /** Renew the members' certificates that are due. Nothing is restarted. */
   renewCertificates(options?: job.RenewOptions): Promise<job.ChangeResult>;
   /** Revoke a certificate, and update every member's CRL. */

@@ -20,6 +20,7 @@ import { certificates } from "./certificates/certificates.js";
 import { exportCertificates } from "./certificates/export.js";
 import { issueCertificate } from "./certificates/issue.js";
 import { renewCertificates } from "./certificates/renew.js";
+import { requestCertificates } from "./certificates/request.js";
 import { revokeCertificate } from "./certificates/revoke.js";
 import { rotateCa } from "./certificates/rotate-ca.js";
 import { destroy } from "./change/destroy.js";
@@ -210,6 +211,7 @@ export function clusterOf(calls: Calls): Cluster {
     drills: bind("drills", drills),
     certificates: bind("certificates", certificates),
     issueCertificate: bind("issueCertificate", issueCertificate),
+    requestCertificates: bind("requestCertificates", requestCertificates),
     renewCertificates: bindChange("renewCertificates", renewCertificates),
     revokeCertificate: bindChange("revokeCertificate", revokeCertificate),
     rotateCa: bindChange("rotateCa", rotateCa),

@@ -26,6 +26,8 @@ export type { VerifyOptions, VerifyResult } from "./backups/verify.js";
 export type { VerifyArchiveOptions } from "./backups/verify-archive.js";
 export type { IssueOptions } from "./certificates/issue.js";
 export type { RenewOptions } from "./certificates/renew.js";
+export type { RequestedCertificates, RequestOptions } from "./certificates/request.js";
+export type { CertificateRequest } from "../adapters/pki/write-requests.js";
 export type { RevokeOptions } from "./certificates/revoke.js";
 export type { RotateCaOptions } from "./certificates/rotate-ca.js";
 export type { DestroyOptions } from "./change/destroy.js";

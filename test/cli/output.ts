@@ -154,6 +154,22 @@ export const answers = {
     ...{ name: text, commonName: text },
     files: z.strictObject({ ca: text, cert: text, key: text, revoked: text.optional() }),
   }),
+  "certs csr": answer({
+    requests: z.array(
+      z.strictObject({
+        member: text.optional(),
+        commonName: text,
+        names: texts,
+        usages: texts,
+        csr: text,
+        key: text,
+        cert: text,
+        isNewKey: z.boolean(),
+      }),
+    ),
+    ca: text,
+    lines: texts,
+  }),
   "export prometheus": answer({ files: texts }),
   "export grafana": answer({ files: texts }),
   "export kubeadm": answer(exportedClient),

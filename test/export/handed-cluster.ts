@@ -14,9 +14,14 @@ import { until } from "../support/until.js";
 
 const version = "3.5.30";
 
-export const run = (program: string, args: readonly string[], env: NodeJS.ProcessEnv = {}): Promise<Ended> =>
+export const run = (
+  program: string,
+  args: readonly string[],
+  env: NodeJS.ProcessEnv = {},
+  timeoutMs = 60_000,
+): Promise<Ended> =>
   new Promise((resolve) => {
-    const child = execFile(program, args, { env, timeout: 60_000 }, (error, stdout, stderr) =>
+    const child = execFile(program, args, { env, timeout: timeoutMs }, (error, stdout, stderr) =>
       resolve({ code: error === null ? 0 : (child.exitCode ?? 255), stdout, stderr }),
     );
   });

@@ -42,6 +42,7 @@ const functions: Readonly<Record<string, readonly (keyof typeof library)[]>> = {
   certs: ["collectCertificates"],
   "certs list": ["collectCertificates"],
   "certs issue": ["issueClient"],
+  "certs csr": ["open"],
   "certs revoke": ["revoke"],
   "certs renew": ["openWorld", "plan", "apply"],
   "certs rotate-ca": ["makeNextCa"],

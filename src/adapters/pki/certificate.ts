@@ -61,6 +61,28 @@ export async function makeLeaf(request: Request & { profile: Profile; issuer: Is
   });
 }
 
+/** Create a certificate signing request that asks for what `makeLeaf` would issue. PEM. */
+export async function makeRequest(
+  profile: Profile,
+  subject: Subject,
+  publicKey: KeyObject,
+  signer: SigningKey,
+): Promise<string> {
+  const library = await x509();
+  const keys = {
+    privateKey: signer.key,
+    publicKey: await webcrypto.subtle.importKey("spki", spkiOf(publicKey), signer.algorithm, true, ["verify"]),
+  };
+  const extensions = [
+    keyUsage(library, publicKey),
+    new library.ExtendedKeyUsageExtension(profile.usages.map((usage) => usageIds[usage])),
+    ...alternativeNames(library, profile.names),
+  ];
+  const name = distinguishedName(library, subject, profile.commonName);
+  const fields = { name, keys, signingAlgorithm: signer.algorithm, extensions };
+  return `${(await library.Pkcs10CertificateRequestGenerator.create(fields, webcrypto)).toString("pem").trim()}\n`;
+}
+
 type Parameters = import("@peculiar/x509").X509CertificateCreateWithKeyParams;
 
 async function signed(

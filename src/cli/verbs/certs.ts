@@ -31,6 +31,15 @@ const issue: Subcommand = {
   run: loading(() => import("../certs/issue.js")),
 };
 
+const csr: Subcommand = {
+  summary: "write keys and signing requests for another CA",
+  declare(command) {
+    command.requiredOption("--out <directory>", "where to write them; keys that are there are kept");
+    examples(command, [["quorate certs csr --out requests", "for each member, and for quorate's client"]]);
+  },
+  run: loading(() => import("../certs/csr.js")),
+};
+
 const revoke: Subcommand = {
   summary: "make every member reject a certificate",
   declare(command) {
@@ -91,7 +100,7 @@ export const verb: VerbGroup = {
       ["quorate certs issue --help", "the options of a subcommand"],
     ]);
   },
-  subcommands: { list, issue, revoke, renew, "rotate-ca": rotateCa, export: exportFiles },
+  subcommands: { list, issue, csr, revoke, renew, "rotate-ca": rotateCa, export: exportFiles },
   byDefault: "list",
   ignoresOptionsOfSiblings: true,
 };

@@ -1,0 +1,28 @@
+/** `quorate certs csr`. Only the lines for the cluster file go to standard output. */
+import { basename, join } from "node:path";
+import { requestCertificates } from "../../library/certificates/request.js";
+import { wrap } from "../../render/wrap.js";
+import type { SecretOptions } from "../secrets.js";
+import { exit, type Session } from "../session.js";
+import { contextOf } from "../world.js";
+
+export async function run(
+  session: Session,
+  _args: readonly string[],
+  options: SecretOptions & { readonly out?: string },
+): Promise<number> {
+  const { out = "" } = options;
+  const requested = await requestCertificates(contextOf(session, options), { out });
+  const shown = (path: string): string => join(out, basename(path));
+  const next =
+    "Have each request signed with its names and usages. Save the certificate, followed by any intermediates, " +
+    `as NAME.crt beside it, and the root CA as ${shown(requested.ca)}. Then put these lines into the cluster file. ` +
+    "A cluster that runs on another CA gets there in three runs: see docs/guides/company-ca.md.";
+  session.answer(requested);
+  session.note(
+    ...requested.requests.map(({ csr, isNewKey }) => `${shown(csr)} (${isNewKey ? "new" : "existing"} key)`),
+  );
+  session.note("", ...wrap(next, session.layout.width), "");
+  session.print(...requested.lines);
+  return exit.done;
+}
