@@ -77,7 +77,7 @@ test("a cluster on its own CA changes to the company's in three runs, and is ren
   await follow("1. Trust both CAs");
   expect((await etcdctl(ofOldCa, "put", "kept", "yes")).code).toBe(0);
   expect(await healthyFor(["both.pem", "requests/client.crt", "requests/client.key"])).toBe(3);
-  expect(await follow("2. Change the certificates")).not.toMatch(/restart etcd/);
+  expect(await follow("2. Change the certificates")).not.toMatch(/restart it/);
   expect([await healthyFor(ofOldCa), await healthyFor(ofCompany)]).toEqual([3, 3]);
   await follow("3. Drop the old CA");
   expect([await healthyFor(ofOldCa), await healthyFor(ofCompany)]).toEqual([0, 3]);
