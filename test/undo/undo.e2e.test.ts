@@ -162,7 +162,8 @@ it("advises a command that prints an object which it leaves out, also after a co
   const ended = await restore("--namespace", "shop", "--deletion", String(await cluster.revision()));
   const advised = /`quorate (keys get [^`]+)`/.exec(ended.stdout)?.[1]?.split(" ") ?? [];
   expect(advised, said(ended)).toContain(key);
-  await compactAll();
+  await cluster.kv.compact(await cluster.revision(), { physical: true });
   await intoLive("/none/", "--before-deletion");
-  expect((await cluster.operator.quorate(...advised)).stdout).toBe("no object");
+  const printed = await cluster.operator.quorate(...advised);
+  expect(printed.stdout, `${advised.join(" ")}: ${said(printed)}`).toBe("no object");
 });
