@@ -34,6 +34,12 @@ test.each<[string, Partial<Client>, Partial<ClientAccess>, string[]]>([
   ["its endpoints are unknown, and none closes", { endpoints: undefined }, at(1, 2, 3, 4), []],
   ["a CA is added", {}, { cas: ["old", "new"] }, ["outdated"]],
   ["its CA is dropped", {}, { cas: ["new"] }, ["cut-off"]],
+  [
+    "it trusts both CAs, and its issuer is dropped",
+    { cas: ["old", "new"], issuer: "old" },
+    { cas: ["new"] },
+    ["cut-off"],
+  ],
   ["no host shows its CAs", {}, { cas: [] }, []],
   ["its user is removed", {}, { auth: { ...auth, users: {} } }, ["cut-off"]],
   ["its user is unknown, and one is removed", { user: undefined }, { auth: { ...auth, users: {} } }, ["unknown"]],

@@ -72,14 +72,19 @@ function servedSerial(url: string): string {
 test("a cluster on its own CA changes to the company's in three runs, and is renewed", async () => {
   await cluster.must("up", "--yes");
   await cluster.must("certs", "issue", "app", "--out", "app");
+  await cluster.export("flannel");
   await follow("Request the certificates");
   sign();
-  await follow("1. Trust both CAs");
+  expect(await follow("1. Trust both CAs")).toContain("E_CLIENT_OUTDATED");
+  await cluster.export("flannel");
   expect((await etcdctl(ofOldCa, "put", "kept", "yes")).code).toBe(0);
   expect(await healthyFor(["both.pem", "requests/client.crt", "requests/client.key"])).toBe(3);
   expect(await follow("2. Change the certificates")).not.toMatch(/restart it/);
   expect([await healthyFor(ofOldCa), await healthyFor(ofCompany)]).toEqual([3, 3]);
-  await follow("3. Drop the old CA");
+  expect((await cluster.asFlannel("get", "kept")).code).toBe(0);
+  expect(await follow("3. Drop the old CA")).toContain("E_CLIENT_CUT_OFF");
+  await cluster.export("flannel");
+  expect(await cluster.json("status")).toMatchObject({ clients: { problems: [] } });
   expect([await healthyFor(ofOldCa), await healthyFor(ofCompany)]).toEqual([0, 3]);
 
   await follow("Renew every year");

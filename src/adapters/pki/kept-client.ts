@@ -8,7 +8,7 @@ import { chainTo } from "./chain.js";
 import { pkiFolder } from "./files.js";
 import { issueClient } from "./issue-client.js";
 import { clientsFolder } from "./issued-clients.js";
-import { certificatesIn, validityOf } from "./pem.js";
+import { certificatesIn, fingerprintOf, validityOf } from "./pem.js";
 import { revokedSerials } from "./revocation-record.js";
 import { readLive, type SetFiles } from "./sets.js";
 
@@ -35,6 +35,13 @@ export async function keptClient(
   const [files, trusted] = [await stored(), await authority.trusted()];
   invariant(files !== undefined && trusted !== undefined, `${name} has a certificate`);
   return { ...files, "ca.pem": trusted };
+}
+
+/** The fingerprint of the trusted CA that the certificate from `keptClient` chains up to. */
+export function issuerOf(files: SetFiles): string | undefined {
+  const [leaf, ...between] = certificatesIn(files["client.pem"] ?? "", "client.pem");
+  const ca = leaf && chainTo(certificatesIn(files["ca.pem"] ?? "", "ca.pem"), leaf, between)?.at(-1);
+  return ca && fingerprintOf(ca);
 }
 
 const userOf = (pem: string): string => String(certificatesIn(pem, "client.pem")[0]?.toLegacyObject().subject.CN ?? "");

@@ -61,6 +61,8 @@ export interface ExportRecord {
     readonly password?: PasswordDigest | undefined;
     /** The CAs are fingerprints, as in `TrustAnchors`. */
     readonly cas: readonly string[];
+    /** This CA has issued the certificate in the export, if that has one. */
+    readonly issuer?: string | undefined;
   };
   /** The client is gone. Its entry stays, since its certificate would otherwise count as an earlier export. */
   readonly isForgotten?: true;

@@ -139,9 +139,12 @@ function trustUnmetGoals(request: PlanRequest, after: Facts, severity: Problem["
   const change = `the change to the CA ${desired.join(" and ")}`;
   if (phaseOf(request, after) === "wait") {
     const message = `${change} waits for clients with certificates of ${others.join(" and ")}: ${waiting.join(", ")}`;
+    const ca = request.spec.tls?.ca;
     const advice = adviceFor(
       request.spec,
-      byHand`give each a new one with ${withBlank(quorate("certs", "issue", "NAME"))}, together with its ca.pem, and run ${quorate("up")} again; or go on without them with --drop-old-ca`,
+      ca?.kind === "given" && ca.key === undefined
+        ? byHand`give each a certificate from the new CA's owner, and run ${quorate("up", "--drop-old-ca")}`
+        : byHand`give each a new one with ${withBlank(quorate("certs", "issue", "NAME"))}, together with its ca.pem, and run ${quorate("up")} again; or go on without them with --drop-old-ca`,
     );
     return [{ code: "E_CA_WAITS", member: undefined, message, severity: "degraded", ...advice }];
   }

@@ -12,6 +12,8 @@ export interface Client {
   readonly password?: "same" | "other" | "none" | undefined;
   /** These are the fingerprints of the CAs that the client trusts. */
   readonly cas?: readonly string[] | undefined;
+  /** This is the fingerprint of the CA of the client's certificate. */
+  readonly issuer?: string | undefined;
 }
 
 export interface ClientFault {
@@ -54,7 +56,9 @@ function endpointFault({ endpoints }: Client, before: ClientAccess, after: Clien
   return lacking.length === 0 ? undefined : inClient("outdated", `lacks ${lacking.join(", ")}`);
 }
 
-function caFault({ cas = [] }: Client, after: ClientAccess): ClientFault | undefined {
+function caFault({ cas = [], issuer }: Client, after: ClientAccess): ClientFault | undefined {
+  if (issuer !== undefined && after.cas.length > 0 && !after.cas.includes(issuer))
+    return inClient("cut-off", "has no access with its exported certificate, whose CA no member trusts");
   const untrusted = without(after.cas, cas);
   if (cas.length === 0 || untrusted.length === 0) return undefined;
   return untrusted.length === after.cas.length

@@ -1,6 +1,6 @@
 /** Writes the settings of a program that uses the cluster, and a client certificate of its own. */
 import { join, posix, relative } from "node:path";
-import { keptClient } from "../../../adapters/pki/kept-client.js";
+import { issuerOf, keptClient } from "../../../adapters/pki/kept-client.js";
 import { digestPassword } from "../../../adapters/pki/password-digest.js";
 import { QuorateError } from "../../../base/errors/errors.js";
 import type { AuthorityOptions } from "../../../adapters/pki/ca.js";
@@ -56,13 +56,14 @@ export async function exportClientFiles(
     const lacksPair = spec.tls !== undefined && pair === undefined;
     const written = await writeFolder(out, files);
     const password = login && (await digestPassword(login.password));
+    const { trusted: cas } = await world.authority.trustAnchors();
     await recordExport(world.ledger, {
       client,
       out: relative(spec.stateDir, out),
       hostDir: request.hostDir,
       etcdUser: request.etcdUser,
       scope,
-      given: { endpoints, user: needed, password, cas: (await world.authority.trustAnchors()).trusted },
+      given: { endpoints, user: needed, password, cas, issuer: pair && issuerOf(pair) },
     });
     return {
       files: written,

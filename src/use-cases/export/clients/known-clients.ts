@@ -21,6 +21,7 @@ export async function knownClients(spec: Spec, world: RecordsWorld): Promise<Kno
       user: record.given?.user ?? earlierUser(spec, record),
       password: await comparePassword(spec, world, record),
       cas: record.given?.cas,
+      issuer: record.given?.issuer,
       update: exportAgain(spec, record),
     })),
   );
