@@ -77,6 +77,14 @@ test("a CRL that the hosts lack is refused", async () => {
   expect((await site.plan()).problems).toMatchObject([{ code: "E_CUT_OFF", severity: "refuse" }]);
 });
 
+test("a host name that only quorate's certificate has names the exported client", async () => {
+  site.write(issued);
+  expect((await quorate("export", "flannel", "--out", "flannel")).code).toBe(0);
+  const own = opensslLeaf(site.folder, "ca", "own", { names: "DNS:admin.test" });
+  site.write(`{ ca: ${pairOf(ca)}, client: ${pairOf(own)} }`, "{ client-cert-allowed-hostname: admin.test }");
+  expect((await site.plan()).problems).toMatchObject([{ code: "E_CLIENT_CUT_OFF", client: "flannel" }]);
+});
+
 test("a direct change to a CA without its key is refused, with the three runs", async () => {
   const company = opensslCa(site.folder, "company");
   const pair = opensslLeaf(site.folder, "company", "of-company", { names });

@@ -1,5 +1,6 @@
 /** Plans and runs by the rule of new connections, on the fake world. */
 import { expect, test, vi } from "vitest";
+import { EtcdError } from "../../src/adapters/etcd/cluster.js";
 import { commonNameIn } from "../../src/base/tls/certificate.js";
 import type { Spec } from "../../src/cluster-file/spec.js";
 import { trustPaths } from "../../src/engine/observe/question.js";
@@ -92,6 +93,25 @@ test.each([
   [{ serial: "BAD" }, 1, "were not put back: they are revoked"],
 ])("after a failed handshake, earlier certificates with %j leave %i renewed", async (earlier, renewed, outcome) => {
   expect(await failingRenewal(earlier)).toEqual({ renewed, message: expect.stringContaining(outcome) });
+});
+
+test("a member that rejects handshakes after its restart is put back, without the long wait for its start", async () => {
+  const world = await running();
+  const { report, events } = await attempt(world, {
+    spec: withSettings({ "snapshot-count": "5000" }),
+    onEvent({ type }, { cluster }) {
+      if (type !== "run-started") return;
+      const member = cluster.member.bind(cluster);
+      const status = () => Promise.reject(new EtcdError("tls", "handshake failure"));
+      cluster.member = (url) => {
+        const { name, paths } = world.spec.members.find(({ client }) => client.url === url)!;
+        const isChanged = world.machine(name).files.text(paths.unit)?.includes("snapshot-count=5000") === true;
+        return isChanged ? { ...member(url), status } : member(url);
+      };
+    },
+  });
+  expect(report?.failure?.message).toContain("accepts no new connection since its restart: handshake failure");
+  expect(events.filter(({ type }) => type === "member-put-back")).toMatchObject([{ healthy: true }]);
 });
 
 test("the final check does not rest on the connections of the run", async () => {

@@ -63,6 +63,8 @@ export interface ExportRecord {
     readonly cas: readonly string[];
     /** This CA has issued the certificate in the export, if that has one. */
     readonly issuer?: string | undefined;
+    /** The certificate is absent if quorate has issued none. */
+    readonly certificate?: { readonly commonName: string; readonly names: readonly string[] } | undefined;
   };
   /** The client is gone. Its entry stays, since its certificate would otherwise count as an earlier export. */
   readonly isForgotten?: true;

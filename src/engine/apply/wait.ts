@@ -25,6 +25,8 @@ const startingHostPause = (waited: number): number => Math.min(4 * hostPause, Ma
 const hopelessPause = 20_000;
 /** A process that has run for so many milliseconds counts as started, although its peer port cannot be probed. */
 const unprobedMs = 10_000;
+/** A member that reads its database answers no handshake. One that rejects them for so many milliseconds will go on. */
+const rejectingMs = 10_000;
 
 /**
  * @throws QuorateError with the guard's own code when the guard still refuses at the timeout, E_MEMBER_FAILED when
@@ -91,6 +93,7 @@ export async function waitForEffect(
   const quorumWatch = new QuorumWatch(step.member, waiting);
   const connecting = new Connecting(step.member, world, watcher);
   let unprobedSince: number | undefined;
+  let rejectingSince: number | undefined;
   for (;;) {
     const open = missing(step, watcher.facts()).filter((source) => sources.includes(source));
     if (open.length === 0) return undefined;
@@ -98,6 +101,12 @@ export async function waitForEffect(
     unprobedSince = lacksOnlyProbe(step, watcher.facts()) ? (unprobedSince ?? now) : undefined;
     if (unprobedSince !== undefined && now - unprobedSince >= unprobedMs)
       return "etcd runs, but its peer port does not answer this machine; it is checked once a quorum runs";
+    const rejection = process === "restarts" ? failedHandshake(step.member, watcher) : undefined;
+    rejectingSince = rejection === undefined ? undefined : (rejectingSince ?? now);
+    if (rejectingSince !== undefined && now - rejectingSince >= rejectingMs) {
+      const message = `${step.member} accepts no new connection since its restart: ${rejection}`;
+      throw new QuorateError("E_NO_EFFECT", message, { where: step.member });
+    }
     if (now - started > (waiting.limitMs ?? timeoutMs)) throw await noEffect(step, watcher, now - started);
     const network = open.filter((source) => source !== "host");
     const around = network.includes("cluster");
@@ -124,6 +133,11 @@ export async function waitForEffect(
     if (missing(step, watcher.facts()).some((source) => sources.includes(source)))
       await world.clock.sleep(networkPause(now - started));
   }
+}
+
+function failedHandshake(member: string, watcher: Watcher): string | undefined {
+  const endpoint = watcher.observation().etcd[member];
+  return endpoint?.state === "silent" && endpoint.kind === "tls" ? endpoint.why : undefined;
 }
 
 /** A member that runs on its data need not serve before a quorum runs, so until then only its peer port could answer. */

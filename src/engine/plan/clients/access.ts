@@ -6,6 +6,8 @@ import { settingOf } from "../../observe/member-start.js";
 import { reachableHost, servingUrl, type Observation } from "../../observe/observation.js";
 import { casIn } from "../../observe/trusted-cas.js";
 import { servesBothWays } from "../desired.js";
+import { memberSide, type Side } from "../../../base/tls/side.js";
+import { tlsStateOf } from "../../observe/member-tls.js";
 
 export interface ClientAccess {
   /** These are the client URLs of all members. A member that is down keeps its URLs. */
@@ -14,6 +16,8 @@ export interface ClientAccess {
   readonly desired: readonly string[];
   /** These are the fingerprints of the CAs on the hosts that answer. */
   readonly cas: readonly string[];
+  /** These are the members' client ports, with the settings that decide which certificates they accept. */
+  readonly listeners?: readonly Side[];
   /** Users and roles are undefined when they are unknown. */
   readonly auth: AuthFacts | undefined;
 }
@@ -21,16 +25,25 @@ export interface ClientAccess {
 /** @param observed are the facts of the observation @param facts are those after a plan, if there is one */
 export function accessOf(spec: Spec, observation: Observation, observed: Facts, facts: Facts = observed): ClientAccess {
   const members = Object.entries(facts.members).filter(([, { listed }]) => listed !== "absent");
+  const isStarted = (name: string): boolean =>
+    !["", observed.members[name]?.config].includes(facts.members[name]?.config);
+  const present = tlsStateOf(spec, observation).members;
+  const ofFile = { ...spec.etcd.settings, "client-cert-auth": String(spec.tls?.anyClient !== true) };
+  const listeners = members.map(([name]) => {
+    const settings = isStarted(name) ? ofFile : (present[name]?.running ?? present[name]?.next);
+    return memberSide(name, "client", settings ?? {}, {});
+  });
   const endpoints = members.flatMap(([name, { config }]) => {
     const desired = spec.members.find((member) => member.name === name);
-    const isStarted = config !== "" && config !== observed.members[name]?.config;
-    const urls = isStarted && desired !== undefined ? [desired.client.url] : observedUrls(spec, observation, name);
+    const urls =
+      isStarted(name) && desired !== undefined ? [desired.client.url] : observedUrls(spec, observation, name);
     return config.includes(servesBothWays) ? urls.flatMap(withBothSchemes) : urls;
   });
   return {
     endpoints: [...new Set(endpoints)],
     desired: spec.members.map(({ client }) => client.url),
     cas: [...new Set(members.flatMap(([, { trustedCas }]) => casIn(trustedCas)))],
+    listeners,
     auth: facts.auth,
   };
 }

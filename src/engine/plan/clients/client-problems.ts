@@ -67,6 +67,10 @@ function problemOf(
   const remedies: Remedy[] = [];
   if (lines.length > 0) remedies.push(byHand`write these lines into the cluster file, and run ${quorate("up")}`);
   else if (needs("users")) remedies.push(byHand`run ${quorate("up")}`);
+  if (needs("allowed-names"))
+    remedies.push(
+      byHand`take that setting out, since exported certificates have no host names, and run ${quorate("up")}`,
+    );
   if (needs("client") || (client.user?.needsPassword === true && client.password !== "same"))
     remedies.push(client.update);
   return {

@@ -2,6 +2,9 @@
 import { allows, type NeededUser } from "../../../cluster-file/needed-user.js";
 import { equal } from "../../observe/facts.js";
 import type { ClientAccess } from "./access.js";
+import { canDial } from "../../../base/tls/can-dial.js";
+import type { LeafCertificate } from "../../../base/tls/certificate.js";
+import { clientSide } from "../../../base/tls/side.js";
 
 /** A program that uses the cluster. A field that is undefined is unknown. */
 export interface Client {
@@ -14,20 +17,26 @@ export interface Client {
   readonly cas?: readonly string[] | undefined;
   /** This is the fingerprint of the CA of the client's certificate. */
   readonly issuer?: string | undefined;
+  readonly certificate?: Pick<LeafCertificate, "commonName" | "names"> | undefined;
 }
 
 export interface ClientFault {
   /** An outdated client still works. With "unknown", a change may cut it off. */
   readonly state: "cut-off" | "outdated" | "unknown";
-  /** The fault is mended either in the client's settings, or in etcd's users. */
-  readonly mendedIn: "client" | "users";
+  /** The fault is mended in the client's settings, in etcd's users, or in the names that etcd allows. */
+  readonly mendedIn: "client" | "users" | "allowed-names";
   /** The text is a clause that follows the client's name. */
   readonly text: string;
 }
 
 /** @param after is the same as `before` when nothing changes */
 export function judgeClient(client: Client, before: ClientAccess, after: ClientAccess): ClientFault[] {
-  const faults = [endpointFault(client, before, after), caFault(client, after), userFault(client, before, after)];
+  const faults = [
+    endpointFault(client, before, after),
+    caFault(client, after),
+    nameFault(client, after),
+    userFault(client, before, after),
+  ];
   return faults.filter((fault) => fault !== undefined);
 }
 
@@ -64,6 +73,17 @@ function caFault({ cas = [], issuer }: Client, after: ClientAccess): ClientFault
   return untrusted.length === after.cas.length
     ? inClient("cut-off", "trusts no CA of the members")
     : inClient("outdated", "does not trust the new CA, and refuses every member that has a certificate of it");
+}
+
+function nameFault({ name, certificate }: Client, { listeners = [] }: ClientAccess): ClientFault | undefined {
+  const dialler = clientSide(name, { certificate });
+  // The certificate has no dates here, so any time will do.
+  const obstacles = listeners.map((listener) =>
+    canDial({ dialler, listener, host: undefined }, 0).obstacles.find(({ kind }) => kind === "allowed-name"),
+  );
+  const [first] = obstacles;
+  if (first === undefined || obstacles.includes(undefined)) return undefined;
+  return { state: "cut-off", mendedIn: "allowed-names", text: `has no access: its certificate ${first.reason}` };
 }
 
 function userFault({ user, password }: Client, before: ClientAccess, { auth }: ClientAccess): ClientFault | undefined {

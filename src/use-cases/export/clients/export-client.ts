@@ -63,7 +63,14 @@ export async function exportClientFiles(
       hostDir: request.hostDir,
       etcdUser: request.etcdUser,
       scope,
-      given: { endpoints, user: needed, password, cas, issuer: pair && issuerOf(pair) },
+      given: {
+        endpoints,
+        user: needed,
+        password,
+        cas,
+        issuer: pair && issuerOf(pair),
+        certificate: pair && { commonName, names: [] },
+      },
     });
     return {
       files: written,

@@ -22,6 +22,7 @@ export async function knownClients(spec: Spec, world: RecordsWorld): Promise<Kno
       password: await comparePassword(spec, world, record),
       cas: record.given?.cas,
       issuer: record.given?.issuer,
+      certificate: record.given?.certificate,
       update: exportAgain(spec, record),
     })),
   );
