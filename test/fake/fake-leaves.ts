@@ -42,6 +42,7 @@ export function upcomingSets(spec: Spec | undefined, present: InstalledCertifica
     client: { commonName: "root", names: [], usages: ["clientAuth"] },
     isClientIssued: true,
     peerCas: undefined,
-    canSign: true,
+    canSign: { desired: true, former: true },
+    hasCrl: false,
   };
 }

@@ -85,6 +85,16 @@ test("a host name that only quorate's certificate has names the exported client"
   expect((await site.plan()).problems).toMatchObject([{ code: "E_CLIENT_CUT_OFF", client: "flannel" }]);
 });
 
+test("a CRL that no key on this machine can sign is refused", async () => {
+  site.write(`{ ca: { cert: ${ca.cert} }, certificates: ${pairOf(byHostName)}, revocation: true }`);
+  expect((await site.plan()).problems).toMatchObject([{ code: "E_CA_KEY_ABSENT", severity: "refuse" }]);
+});
+
+test("a supplied key that is needed and missing is refused by the plan itself", async () => {
+  site.write(supplying({ ...byHostName, key: join(site.folder, "elsewhere.key") }));
+  expect((await site.plan()).problems).toMatchObject([{ code: "E_TLS_FILE", severity: "refuse" }]);
+});
+
 test("a direct change to a CA without its key is refused, with the three runs", async () => {
   const company = opensslCa(site.folder, "company");
   const pair = opensslLeaf(site.folder, "company", "of-company", { names });
@@ -142,9 +152,9 @@ test("another name for the peers takes the two runs that its refusal advises", a
   await succeed("up");
   site.write(`{ ca: ${pairOf(ca)}, peer-name: renamed }`);
   expect((await site.plan()).problems).toMatchObject([
-    { next: expect.stringContaining("`tls.peers: any` for one run") },
+    { next: expect.stringContaining("`tls.peers` to `any` for one run") },
   ]);
-  site.write(`{ ca: ${pairOf(ca)}, peer-name: renamed, peers: any }`);
+  site.write(`{ ca: ${pairOf(ca)}, peer-name: renamed, peers: "any" }`);
   await succeed("up");
   site.write(`{ ca: ${pairOf(ca)}, peer-name: renamed }`);
   await succeed("up");

@@ -56,7 +56,7 @@ test.each([{ goal: "stopped" as const }, { spec: sampleSpec() }])(
   },
 );
 
-/** The peer port of the first member with new certificates stops answering. @returns how many members have new ones */
+/** The peer port of the first member with new certificates fails handshakes. @returns how many members have new ones */
 async function failingRenewal(earlier: { notAfter?: number; serial?: string }) {
   const world = await running();
   const { spec } = world;
@@ -80,7 +80,9 @@ async function failingRenewal(earlier: { notAfter?: number; serial?: string }) {
   const { report } = await attempt(world, {
     goal: "renewed",
     onEvent({ type }, { cluster }) {
-      if (type === "step-started") cluster.peerServes = async () => false;
+      if (type !== "step-started") return;
+      cluster.peerServes = async () => false;
+      cluster.peerTlsError = () => "handshake failure";
     },
   });
   expect(report).toMatchObject({ outcome: "failed", stagesDone: 0, failure: { code: "E_TRUST_UNPROVEN" } });
@@ -93,6 +95,17 @@ test.each([
   [{ serial: "BAD" }, 1, "were not put back: they are revoked"],
 ])("after a failed handshake, earlier certificates with %j leave %i renewed", async (earlier, renewed, outcome) => {
   expect(await failingRenewal(earlier)).toEqual({ renewed, message: expect.stringContaining(outcome) });
+});
+
+test("a peer port that is slow to answer does not count against new certificates", async () => {
+  const world = await running();
+  world.operator.authority.changeCa();
+  const { report } = await attempt(world, {
+    onEvent(event, { cluster }) {
+      if (event.type === "step-started" && event.title.startsWith("renew")) cluster.peerServes = async () => false;
+    },
+  });
+  expect(report?.outcome).toBe("done");
 });
 
 test("a member that rejects handshakes after its restart is put back, without the long wait for its start", async () => {

@@ -110,6 +110,8 @@ export interface UpcomingLeaves {
   readonly installed: InstalledLeaves;
   /** That set is supplied or stored. */
   readonly isSigned: boolean;
+  /** The path of its supplied key, if that does not exist. */
+  readonly missingKey?: string | undefined;
   /** The certificates for the member's present keys. */
   readonly renewed: Readonly<Record<"server" | "peer", LeafCertificate>>;
 }
@@ -122,8 +124,10 @@ export interface UpcomingCertificates {
   readonly isClientIssued: boolean;
   /** The CAs of `tls.peer-ca`, by fingerprint. */
   readonly peerCas: readonly string[] | undefined;
-  /** The key of the CA that signs now is here. */
-  readonly canSign: boolean;
+  /** Whether the key of the desired CA is here, and that of the CA which signs until a rotation reaches it. */
+  readonly canSign: Readonly<Record<"desired" | "former", boolean>>;
+  /** The records have a CRL that is fit to be installed. */
+  readonly hasCrl: boolean;
 }
 
 /** CAs by fingerprint: the first 12 hex digits of the SHA-256 of the certificate. Each list is sorted. */

@@ -65,6 +65,8 @@ export function clientIdentity(context: TrustContext): ClientPart {
 
   async function issue(): Promise<ClientIdentity> {
     const stored = await storedFiles();
+    // A cluster that leaves a supplied CA gets its own one first. That begins a rotation, in which the stored pair stays.
+    if (stored !== undefined && cas.desired.trusted() === undefined) await cas.desired.signer();
     if (stored !== undefined && (fit(stored) || isCaExpired())) return identity(await withTrusted(stored));
     const profiles = { root: rootProfile, probe: probeProfile(spec) };
     const files = await issueSet(profiles, { ...context, ca: cas.signing() });

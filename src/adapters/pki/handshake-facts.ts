@@ -1,5 +1,6 @@
 /** What the rule of new connections needs to know of the certificates on hosts, and of those that are to come. */
 import type { X509Certificate } from "node:crypto";
+import { existsSync } from "node:fs";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { KeyType, LeafCertificate } from "../../base/tls/certificate.js";
 import type { KeyAlgorithm } from "../../cluster-file/spec.js";
@@ -9,13 +10,13 @@ import { leafIn, readableCertificates } from "./leaf-certificate.js";
 import { withNamesOf, type NextSets } from "./member-sets.js";
 import { fingerprintsOf } from "./pem.js";
 import { rootProfile, type Profile } from "./profile.js";
-import { revokedSerials } from "./revocation-record.js";
+import { readRevocations, revokedSerials } from "./revocation-record.js";
 
 type Sets = Readonly<Record<string, InstalledSet>>;
 
 export function handshakeFacts(
   { spec, tls, cas, peerCa, folder }: TrustContext,
-  sources: NextSets & Pick<Authority, "storedClient">,
+  sources: NextSets & Pick<Authority, "storedClient" | "judgeList">,
 ): Pick<Authority, "describe" | "upcoming"> {
   function knownCas(sets: Sets): X509Certificate[] {
     const onHosts = Object.values(sets).flatMap((set) => [set.ca, set.peerCa]);
@@ -31,7 +32,8 @@ export function handshakeFacts(
     if (ready !== undefined) {
       const known = knownCas(sets);
       const installed = { server: leafIn(ready.server, known, now), peer: leafIn(ready.peer, known, now) };
-      return { installed, isSigned: true, renewed };
+      const key = tls.supplied?.[name]?.key;
+      return { installed, isSigned: true, renewed, missingKey: key === undefined || existsSync(key) ? undefined : key };
     }
     const keyType = keyTypeFor(tls.algorithm);
     const installed = { server: { ...toBeIssued(server), keyType }, peer: { ...toBeIssued(peer), keyType } };
@@ -49,16 +51,18 @@ export function handshakeFacts(
     },
     async upcoming(sets, now) {
       const members = spec.members.map(async ({ name }) => [name, await leavesOf(name, sets, now)] as const);
-      const canSign = cas.signing().canSign();
-      const isClientIssued = tls.suppliedClient === undefined && cas.desired.canSign();
+      const canSign = { desired: cas.desired.canSign(), former: cas.signing().canSign() };
+      const { list } = readRevocations(folder);
+      const isClientIssued = tls.suppliedClient === undefined && canSign.desired;
       // quorate issues its own certificate again whenever the stored one is not fit.
-      const stored = isClientIssued && canSign ? undefined : await sources.storedClient();
+      const stored = isClientIssued && canSign.former ? undefined : await sources.storedClient();
       return {
         members: Object.fromEntries(await Promise.all(members)),
         client: stored === undefined ? toBeIssued(rootProfile) : leafIn(stored.cert, knownCas(sets), now),
         isClientIssued,
         peerCas: casIn(peerCa?.trusted()),
         canSign,
+        hasCrl: list !== undefined && sources.judgeList(list.sha256, now) !== "stale",
       };
     },
   };

@@ -38,6 +38,7 @@ export function openAuthority(spec: Spec, options: AuthorityOptions = {}): Autho
   const context = { spec, tls, cas, peerCa, folder: pkiFolder(spec), options };
   const client = clientIdentity(context);
   const { profilesFor, readyFor, ...sets } = memberSets(context);
+  const lists = revocations(context);
   let cleaning: Promise<void> | undefined;
   const clean = async (): Promise<void> => {
     if (await removeStrayKeys(context.folder)) options.warn?.(strayKeysWarning);
@@ -49,13 +50,13 @@ export function openAuthority(spec: Spec, options: AuthorityOptions = {}): Autho
     bundle: async (trustedCas) => cas.bundle(trustedCas),
     fingerprints,
     ...sets,
-    ...handshakeFacts(context, { profilesFor, readyFor, storedClient: client.storedClient }),
+    ...handshakeFacts(context, { ...client, ...lists, profilesFor, readyFor }),
     storedClient: client.storedClient,
     async client() {
       await (cleaning ??= clean());
       return client.client();
     },
-    ...revocations(context),
+    ...lists,
     ...(options.observing !== true && { memory: trustMemory(context) }),
     async adoptCa() {
       await cas.adopt();

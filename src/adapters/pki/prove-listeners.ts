@@ -8,7 +8,6 @@ import { issueSet } from "./leaf.js";
 import { probeProfile, rootProfile } from "./profile.js";
 import { servedCertificate, type Dialler } from "./served.js";
 import { mayRefuseProbe } from "./names.js";
-import { isRefusalOfCertificate } from "../../base/tls/alerts.js";
 
 /** Milliseconds for one handshake and one answer. */
 const timeoutMs = 5_000;
@@ -64,9 +63,9 @@ async function checkShown(
 ): Promise<string | undefined> {
   const place = { host: hostOf(url), port: Number(url.port) };
   const socketPath = await through?.(place).catch(() => undefined);
-  const { reason, code } = await servedCertificate(place.host, place.port, dialler, timeoutMs, socketPath);
+  const { reason, isRefused } = await servedCertificate(place.host, place.port, dialler, timeoutMs, socketPath);
   // Under TLS 1.2, a refusal of quorate's certificate ends the handshake before that of the listener is judged.
-  return isRefusalOfCertificate(code) ? undefined : reason;
+  return isRefused === true ? undefined : reason;
 }
 
 /**

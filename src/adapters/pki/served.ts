@@ -4,14 +4,15 @@ import { once } from "node:events";
 import { isIP } from "node:net";
 import { connect, type DetailedPeerCertificate, type TLSSocket } from "node:tls";
 import { dialTarget } from "../../cluster-file/route.js";
+import { isRefusalOfCertificate } from "../../base/tls/alerts.js";
 
 export interface Served {
   /** PEM, leaf first: what the listener sent, completed with `ca` if that issued it. Empty without TLS. */
   readonly chain: readonly string[];
   /** Why a client that trusts `ca` and dials this address rejects the listener, in one line; undefined: it does not. */
   readonly reason: string | undefined;
-  /** Node's code of the error that ended the handshake. */
-  readonly code?: string | undefined;
+  /** The listener has ended the handshake because of the dialler's certificate. */
+  readonly isRefused?: true;
 }
 
 export interface Dialler {
@@ -47,7 +48,7 @@ export async function servedCertificate(
   );
   const chain = chainOf(socket);
   socket.destroy();
-  return { chain, reason, code };
+  return { chain, reason, ...(isRefusalOfCertificate(code) && { isRefused: true }) };
 }
 
 /** Node links each certificate to its issuer and a root to itself. */

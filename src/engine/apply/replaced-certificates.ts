@@ -20,7 +20,7 @@ export interface Replaced {
   readonly step: CertificateStep;
   readonly observation: Observation;
   readonly connections: readonly NewConnection[];
-  /** The ports to which quorate could open a new connection. A firewall may keep it from the peer port. */
+  /** The ports at which quorate's handshake did not fail. */
   readonly openPorts: readonly Port[];
 }
 
@@ -71,8 +71,8 @@ async function handshake(name: string, port: Port, context: HostStageContext): P
   const member = memberNamed(spec, name);
   if (port === "peer") {
     const url = watcher.facts().members[name]?.listedPeerUrl || member.peer.url;
-    if (await cluster.peerServes(url, peerDeadlineMs)) return undefined;
-    return cluster.peerTlsError(url) ?? `${url} does not answer`;
+    // Silence says nothing against a certificate: a firewall may keep quorate from this port, or the host may be busy.
+    return (await cluster.peerServes(url, peerDeadlineMs)) ? undefined : cluster.peerTlsError(url);
   }
   const url = servingUrl(watcher.observation(), member);
   cluster.dialAnew?.(url);

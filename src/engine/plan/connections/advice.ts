@@ -19,7 +19,7 @@ export function remedyFor(context: TlsContext, { connection, kind }: Cut): Remed
   const isPending = context.goal !== "running" && connection.members.every((name) => serves(context, name));
   if (isPending && !isForced(context) && works(up)) return byHand`run ${quorate("up")} first`;
   if (kind === "passing" && works(withAnyPeer(up)))
-    return byHand`set \`tls.peers: any\` for one run of ${quorate("up")}, then take it out, and run that again; in between, the peer ports accept every certificate of the CA`;
+    return byHand`set \`tls.peers\` to \`any\` for one run of ${quorate("up")}, then take it out, and run that again; in between, the peer ports accept every certificate of the CA`;
   if (!keepsMembers(context) || !works(whenStopped(up)))
     return kind === "passing" ? inSeparateRuns(connection) : correction(context, connection);
   const together = byHand`run ${quorate("stop")}, and then ${quorate("up")}; the cluster does not serve in between`;
@@ -91,10 +91,10 @@ const corrections: Readonly<Record<Obstacle["kind"], Remedy>> = {
 
 function correction({ spec }: TlsContext, { port, listener, obstacles: [obstacle] }: NewConnection): Remedy {
   if (obstacle?.kind === "settings" && listener.allowed.length > 1)
-    return byHand`set \`tls.peers: any\`, so that quorate leaves out peer-cert-allowed-cn, or take the setting out`;
+    return byHand`set \`tls.peers\` to \`any\`, so that quorate leaves out peer-cert-allowed-cn, or take the setting out`;
   if (obstacle?.kind !== "allowed-name") return corrections[obstacle?.kind ?? "settings"];
   if (port === "client") return byHand`supply a certificate with that name as \`tls.client\`, or take the setting out`;
   return spec.etcd.settings["peer-cert-allowed-hostname"] === undefined
-    ? byHand`supply certificates with one common name, and write that as \`tls.peer-name\`; or set \`tls.peers: any\`, which opens the peer ports to every certificate of the CA`
+    ? byHand`supply certificates with one common name, and write that as \`tls.peer-name\`; or set \`tls.peers\` to \`any\`, which opens the peer ports to every certificate of the CA`
     : corrections["allowed-name"];
 }

@@ -2,7 +2,6 @@
  * Where two members that are meant to run, or quorate and a member, could open a new connection, they still can after
  * every stage. A plan that has no such order is refused.
  */
-import { byHand, quorate } from "../../../base/errors/advice.js";
 import { adviceFor } from "../../../platforms/of-cluster.js";
 import { connectionText } from "../../observe/new-connections.js";
 import { converge } from "../converge.js";
@@ -34,12 +33,8 @@ export function planKeepingConnections(given: HazardContext, found: readonly Pro
 }
 
 function problemsOf(context: TlsContext, order: Order): Problem[] {
-  const { cut, unsigned } = order;
-  if (unsigned !== undefined) {
-    const message = `${unsigned} needs new certificates before the members trust the new CA, and the key of the former CA is not here`;
-    const remedy = byHand`put \`tls.ca\` back, and run ${quorate("up")} for the other changes; then change the CA`;
-    return [refuse("E_CA_KEY_ABSENT", unsigned, message, adviceFor(context.spec, remedy))];
-  }
+  const { cut, lack } = order;
+  if (lack !== undefined) return [lack];
   if (cut !== undefined)
     return [refuse("E_CUT_OFF", undefined, cutText(cut), adviceFor(context.spec, remedyFor(context, cut)))];
   return context.goal === "running" ? [...leftBroken(context, order), ...openedPeerPorts(context, order)] : [];

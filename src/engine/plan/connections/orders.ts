@@ -1,10 +1,10 @@
 /** Tries the orders in which a plan can change certificates and settings, and takes the first that cuts nothing. */
-import { replacesCertificates, type Step } from "../../steps/kinds.js";
 import { converge } from "../converge.js";
 import { goals } from "../goals/goals.js";
 import type { Plan, Problem } from "../plan.js";
 import type { PlanRequest } from "../request.js";
 import { firstCut, type Cut } from "./first-cut.js";
+import { missingKey } from "./missing-keys.js";
 import { checkpointsOf, firstCheckpoint, type Checkpoint, type TlsContext } from "./simulate.js";
 
 export interface Order {
@@ -13,11 +13,11 @@ export interface Order {
   readonly first: Checkpoint;
   readonly last: Checkpoint;
   readonly cut: Cut | undefined;
-  /** A member that would need a certificate of the former CA, whose key is not here. */
-  readonly unsigned: string | undefined;
+  /** The refusal for a step that needs a private key which is not here. */
+  readonly lack: Problem | undefined;
 }
 
-export const isSafe = ({ cut, unsigned }: Order): boolean => cut === undefined && unsigned === undefined;
+export const isSafe = ({ cut, lack }: Order): boolean => cut === undefined && lack === undefined;
 
 /** @returns the usual order, certificates first, unless only the other one is safe */
 export function bestOrder(context: TlsContext, problems: readonly Problem[]): Order {
@@ -37,11 +37,6 @@ function tryOrder(context: TlsContext, request: PlanRequest, problems: readonly 
     first,
     last: later.at(-1) ?? first,
     cut: firstCut(first, later, goals[context.goal].fences === true),
-    unsigned: plan.stages.flatMap(({ steps }) => steps).find((step) => lacksSigner(step, context))?.member,
+    lack: missingKey(context, plan),
   };
-}
-
-function lacksSigner(step: Step, { outlook }: TlsContext): boolean {
-  if (!replacesCertificates(step) || step.issuer !== "former" || outlook.canSign) return false;
-  return step.kind === "renew-trust" || outlook.members[step.member]?.isSigned === false;
 }

@@ -1,0 +1,42 @@
+/** Finds the step that would fail midway, since it needs a private key that is not on this machine. */
+import { byHand, quorate } from "../../../base/errors/advice.js";
+import { adviceFor } from "../../../platforms/of-cluster.js";
+import { replacesCertificates, type Step } from "../../steps/kinds.js";
+import { refuse, type Plan, type Problem } from "../plan.js";
+import type { TlsContext } from "./simulate.js";
+
+export function missingKey(context: TlsContext, { stages }: Plan): Problem | undefined {
+  const steps = stages.flatMap((stage) => stage.steps);
+  return steps.map((step) => suppliedKeyOf(step, context) ?? caKeyOf(step, context)).find((one) => one !== undefined);
+}
+
+function suppliedKeyOf({ kind, member }: Step, { outlook }: TlsContext): Problem | undefined {
+  const path = kind === "install-trust" ? outlook.members[member]?.missingKey : undefined;
+  if (path === undefined) return undefined;
+  const message = `${member} needs its certificates installed, and the key ${path} does not exist`;
+  return refuse("E_TLS_FILE", member, message, "put that key on this machine");
+}
+
+function caKeyOf(step: Step, context: TlsContext): Problem | undefined {
+  const signer = signerFor(step, context);
+  if (signer === undefined || context.outlook.canSign[signer]) return undefined;
+  const needs = `${step.member} needs ${step.kind === "put-list" ? "a new CRL" : "new certificates"}`;
+  if (signer === "former") {
+    const message = `${needs} before the members trust the new CA, and the key of the former CA is not on this machine`;
+    const remedy = byHand`put \`tls.ca\` back, and run ${quorate("up")} for the other changes; then change the CA`;
+    return refuse("E_CA_KEY_ABSENT", step.member, message, adviceFor(context.spec, remedy));
+  }
+  const next = step.kind === "put-list" ? "put the CA's key in place, or set `tls.revocation` to false" : undefined;
+  return refuse("E_CA_KEY_ABSENT", step.member, `${needs}, and the CA's key is not on this machine`, next);
+}
+
+/** @returns undefined when the step installs nothing that has yet to be signed */
+function signerFor(step: Step, { outlook, facts }: TlsContext): "desired" | "former" | undefined {
+  if (step.kind === "put-list") {
+    const needsOtherSigner = step.signer === "desired" && facts.members[step.member]?.list === "former";
+    return outlook.hasCrl && !needsOtherSigner ? undefined : step.signer;
+  }
+  if (!replacesCertificates(step)) return undefined;
+  const isSigned = step.kind === "install-trust" && outlook.members[step.member]?.isSigned !== false;
+  return isSigned ? undefined : (step.issuer ?? "desired");
+}
