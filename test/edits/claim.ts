@@ -3,8 +3,7 @@ import type { Ended } from "../cli/quorate.js";
 import type { End } from "./edit.js";
 
 interface Problem {
-  /** A deviation has none. */
-  readonly code?: string;
+  readonly code: string;
   readonly message: string;
 }
 
@@ -13,7 +12,6 @@ interface Line {
   readonly problems?: readonly Problem[];
   readonly plan?: { readonly problems: readonly Problem[] };
   readonly failure?: Problem;
-  readonly deviations?: readonly Problem[];
 }
 
 export interface Claim {
@@ -33,13 +31,13 @@ export function claimOf({ code, stdout, stderr }: Ended): Claim {
     .map((line) => JSON.parse(line) as Line);
   const planned = lines.find(({ plan }) => plan !== undefined)?.plan?.problems ?? [];
   const problems = lines
-    .flatMap((line) => [line.problems, line.plan?.problems, line.failure, line.deviations].flatMap((one) => one ?? []))
+    .flatMap((line) => [line.problems, line.plan?.problems, line.failure].flatMap((one) => one ?? []))
     .filter((problem) => problem.code !== "E_VERSION_RISKY");
-  const said = [...new Set(problems.map((problem) => `${problem.code ?? "deviation"}: ${problem.message}`))];
+  const said = [...new Set(problems.map((problem) => `${problem.code}: ${problem.message}`))];
   const hasSteps = lines.some(({ type }) => type === "step-started");
   const isRefusal = !lines.some(({ type }) => type === "run-started" || type === "nothing-to-do");
   const isExplained = problems.length > 0 && problems.every((problem) => problem.code !== "E_BUG");
-  if ((code === 0 || code === 3) && planned.some((problem) => pauses.includes(problem.code ?? "")))
+  if ((code === 0 || code === 3) && planned.some((problem) => pauses.includes(problem.code)))
     return { end: "paused", said, hasSteps };
   if (code === 1 && isRefusal && isExplained) return { end: "refused", said, hasSteps };
   return { end: code === 0 ? "done" : "failed", said, hasSteps };

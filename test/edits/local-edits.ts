@@ -62,6 +62,7 @@ export const otherEdits: readonly Edit[] = [
   edit("client-listen", { "members.*.client.listen": ["0.0.0.0"] }),
   edit("peer-listen", { "members.*.peer.listen": ["0.0.0.0"] }),
   edit("rename", { "members.2.name": "m3" }, { own: "refused" }),
+  edit("rename-at-other-ports", { "members.2": fourth }),
   edit("add-member", { "members.3": fourth, "allow-even": true }, { own: "any", shared: "any" }),
   edit("add-users", users, { own: "done", supplied: "done" }),
   edit("remove-user", { "auth.users.report": undefined }, { users: "done" }),

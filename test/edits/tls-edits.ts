@@ -20,10 +20,7 @@ const issuing: readonly Edit[] = [
   harmless("longer-leaves", { "tls.validity.leaf": "2y" }),
   quiet("no certificate is due by either share", harmless("renew-earlier", { "tls.renew-at": "0.5" })),
   edit("keys-on-hosts", { "tls.keys": "host" }, { own: "done" }),
-  quiet(
-    "keys that have never left their hosts may stay",
-    edit("keys-at-operator", { "tls.keys": "operator" }, { open: "done" }),
-  ),
+  edit("keys-at-operator", { "tls.keys": "operator" }, { open: "done" }),
 ];
 
 const access: readonly Edit[] = [

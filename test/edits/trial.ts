@@ -31,6 +31,15 @@ export async function prepare(site: EditSite, one: EditCase): Promise<void> {
   await site.kill(site.members);
 }
 
+/** The manual asks for that before a change of addresses. The case has a network of its own. */
+async function addAddresses(site: EditSite, { members }: File): Promise<void> {
+  const addresses = members.flatMap(({ address, client, peer }) => [
+    client.address ?? address,
+    peer.address ?? address,
+  ]);
+  for (const address of new Set(addresses)) await site.must("ip", ["address", "replace", `${address}/8`, "dev", "lo"]);
+}
+
 function checkClaim({ end, edits }: EditCase, claim: Claim, exitCode: number | null): string[] {
   if (claim.end === "failed") return [`up is neither refused, paused nor done, and exits with ${exitCode}`];
   if (end !== "any" && end !== claim.end) return [`it must be ${end}`];
@@ -65,6 +74,7 @@ export async function tryEdit(site: EditSite, one: EditCase): Promise<Verdict> {
   const members = [...before.members, ...after.members];
   const state = stateOf(site, members);
 
+  await addAddresses(site, after);
   site.write(after);
   const stopWriter = startWriter(site, [before, after]);
   const ended = await site.quorate("up", "--yes", "--json");
