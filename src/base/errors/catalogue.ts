@@ -83,6 +83,7 @@ export const catalogue = define({
   E_NOT_LEFT: { title: "a member that is to be removed is still in the cluster", next: "bring the named members back and run the same command again" },
   E_FORMER_AWAY: { title: "the host of a removed member cannot be reached", ...step(byHand`run ${quorate("up")} when it is back`) },
   E_RENAMED: { title: "a member has another name in the cluster file", next: "correct the file if it has mixed up two members" },
+  E_EDIT_DEFERRED: { title: "an edit of the cluster file does not change what exists", next: "follow the advice for that field, or take the edit back" },
   E_NOT_MOVED: { title: "the cluster still reaches a member at its old address", next: "bring the member and its host back, and run the same command again" },
   E_ZOMBIE_MEMBERS: { title: "a member's v3 store has other members than the cluster", ...step(byHand`give each member that is named as removed or missing a new identity with ${withBlank(quorate("rebuild", "MEMBER", "--force"))}, and restart the members whose store still has one that was removed long ago`) },
   E_V2_CONTENT: { title: "etcd 3.6 would not start on a member's data", next: "remove the keys of the v2 API, or set `v2-deprecation: write-only-skip-check`, and run the same command again" },

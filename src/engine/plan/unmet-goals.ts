@@ -167,5 +167,5 @@ function authUnmetGoals({ spec }: PlanRequest, after: Facts, severity: Problem["
   if (users.length + roles.length === 0) return [];
   const extra = [...users.map((user) => `the user ${user}`), ...roles.map((role) => `the role ${role}`)].join(", ");
   const message = `etcd has ${extra}, which the file does not name`;
-  return [{ code: "E_AUTH_EXTRA", member: undefined, message, severity: "warn" }];
+  return [{ code: "E_AUTH_EXTRA", member: undefined, message, severity: "warn", limits: true }];
 }

@@ -1,6 +1,7 @@
 import { demandCurrentFile } from "../../cluster-file/replacements.js";
 import type { Plan } from "../../engine/plan/plan.js";
 import { digestOf } from "../../engine/plan/digest.js";
+import { withDeferredEdits } from "../../use-cases/change/applied-file.js";
 import { settledPlan } from "../../use-cases/change/settled-plan.js";
 import type { Survey } from "../../use-cases/change/survey.js";
 import type { Context } from "../context.js";
@@ -17,6 +18,8 @@ export interface Planned {
 export const plan = (context: Context, options: Allowances = {}): Promise<Planned> =>
   context.inWorld({ check: true, newPasswords: options.newPassword }, async (spec, world) => {
     demandCurrentFile(spec);
-    const planned = await settledPlan(spec, world, planningOf(spec, options));
+    const planned = await settledPlan(spec, world, planningOf(spec, options), (surveyed) =>
+      withDeferredEdits(surveyed, world.ledger, context.options.env),
+    );
     return { plan: planned.plan, survey: planned.surveyed, digest: digestOf(planned.plan) };
   });

@@ -1,5 +1,6 @@
 import { forgetSettledReplacements } from "../../adapters/records/healing.js";
 import { demandCurrentFile } from "../../cluster-file/replacements.js";
+import { withDeferredEdits } from "../../use-cases/change/applied-file.js";
 import { blockedPorts } from "../../use-cases/change/blocked-ports.js";
 import type { Context } from "../context.js";
 import { applyQuestion, changeAndCheck, type Change } from "./change.js";
@@ -25,5 +26,7 @@ const applyFile = (context: Context, options: UpOptions): Promise<ChangeResult> 
     const triesPorts = options.dryRun !== true && options.skipHostChecks !== true;
     const obstaclesTo: Change["obstaclesTo"] = async (_survey, plan) =>
       triesPorts ? blockedPorts(spec, plan, world) : [];
-    return changeAndCheck(context, { spec, world, planning, question: applyQuestion(spec), obstaclesTo }, options);
+    const closer: Change["closer"] = (surveyed) => withDeferredEdits(surveyed, world.ledger, context.options.env);
+    const change = { spec, world, planning, question: applyQuestion(spec), closer, obstaclesTo };
+    return changeAndCheck(context, change, options);
   });

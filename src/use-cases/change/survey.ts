@@ -82,6 +82,8 @@ export interface Survey<C extends Connection = Spec> {
   readonly later?: LaterRun | undefined;
   /** The clients that exports were made for. */
   readonly clients?: readonly KnownClient[] | undefined;
+  /** Notices of edits of the cluster file for which a plan has no step. */
+  readonly deferredEdits?: readonly Problem[] | undefined;
   /** What is to be restored, for that goal. */
   readonly restoration?: Restoration | undefined;
   /** The case, for a recovery. */
@@ -252,6 +254,7 @@ export function planOf(surveyed: Survey, options: PlanOptions = {}): Plan {
     ...pathWarnings,
     ...hazards({ ...context, ...ownership }),
     ...differingSourceHazards(context, surveyed.sources),
+    ...(surveyed.deferredEdits ?? []),
   ];
   const free = planKeepingConnections(context, found);
   const unfit = [...free.problems, ...hazardsOfSteps(context, free.plan)];

@@ -10,7 +10,7 @@ import { pendingHazards, replacedHazards } from "../hazards/replaced.js";
 import { closedHazards, ownerHazards, unitHazards } from "../hazards/places.js";
 import { formHazards, reachHazards } from "../hazards/reach.js";
 import { settingsHazards } from "../etcd-settings.js";
-import { circleHazards, nameHazards } from "../hazards/swapped.js";
+import { circleHazards, hostKindHazards, nameHazards } from "../hazards/swapped.js";
 import { clientHazards, listHazards, tlsHazards, tlsOffHazards, trustHazards } from "../hazards/trust.js";
 import { writeLimitHazards } from "../hazards/write-limits.js";
 import { sharedFileHazards } from "../hazards/shared-files.js";
@@ -78,6 +78,7 @@ export const running: GoalKind<"running"> = {
     unlistedHazards,
     nameHazards,
     circleHazards,
+    hostKindHazards,
     changeHazards,
     replacedHazards,
     pendingHazards,

@@ -1,5 +1,6 @@
 /** Cluster files in which two members are mixed up, or exchanged on purpose. */
 import { readListing } from "../../observe/member-list.js";
+import { hasClusterFile } from "../../../cluster-file/connection.js";
 import type { MemberSpec } from "../../../cluster-file/spec.js";
 import type { HazardCheck } from "../hazards.js";
 import { isBehind } from "../rules/roll.js";
@@ -33,5 +34,17 @@ export const circleHazards: HazardCheck = ({ spec, facts }) => {
   const names = circle.map(({ name }) => name).join(", ");
   const message = `in the file ${names} have each other's addresses, and none can move before the next one has`;
   const next = "correct the file if it has mixed them up; or give one of them a third address first";
+  return [{ code: "E_NOT_MOVED", member: undefined, message, severity: "refuse", next }];
+};
+
+/** One cluster file has one supervisor, so a plan could not stop the members of the other one. */
+export const hostKindHazards: HazardCheck = ({ spec, facts }) => {
+  const left = spec.former.filter(
+    ({ name, host }) =>
+      facts.members[name] !== undefined && spec.members.every((member) => member.host.kind !== host.kind),
+  );
+  if (left.length === 0 || !hasClusterFile(spec)) return [];
+  const message = "`hosts` has changed, but members cannot move between this machine and SSH hosts";
+  const next = "write the earlier value again; to move the data, restore a backup into a cluster with another name";
   return [{ code: "E_NOT_MOVED", member: undefined, message, severity: "refuse", next }];
 };
