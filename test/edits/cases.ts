@@ -22,7 +22,7 @@ export const basesOf = ({ on }: Edit): BaseName[] => Object.keys(on) as BaseName
 
 /** A harmless edit outside of `tls` fits every file, and the edits of the default file fit a supplied CA too. */
 function fits(one: Edit, base: BaseName): boolean {
-  if (base in one.on || (one.isHarmless === true && !tlsEdits.includes(one))) return true;
+  if (base in one.on || (one.isHarmless === true && !tlsEdits.some(({ id }) => id === one.id))) return true;
   return "own" in one.on && (base === "given-ca" || base === "users");
 }
 

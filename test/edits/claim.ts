@@ -4,6 +4,7 @@ import type { End } from "./edit.js";
 
 interface Problem {
   readonly code: string;
+  readonly member?: string | null;
   readonly message: string;
 }
 
@@ -21,8 +22,9 @@ export interface Claim {
   readonly hasSteps: boolean;
 }
 
-/** The manual has these two pauses, in which clients must change. */
-const pauses = ["E_PLAINTEXT", "E_CA_WAITS"];
+/** The manual has these two pauses, in which clients must change. To wait for a member is none. */
+const isPause = ({ code, member }: Problem): boolean =>
+  ["E_PLAINTEXT", "E_CA_WAITS"].includes(code) && typeof member !== "string";
 
 export function claimOf({ code, stdout, stderr }: Ended): Claim {
   const lines = `${stdout}\n${stderr}`
@@ -37,8 +39,7 @@ export function claimOf({ code, stdout, stderr }: Ended): Claim {
   const hasSteps = lines.some(({ type }) => type === "step-started");
   const isRefusal = !lines.some(({ type }) => type === "run-started" || type === "nothing-to-do");
   const isExplained = problems.length > 0 && problems.every((problem) => problem.code !== "E_BUG");
-  if ((code === 0 || code === 3) && planned.some((problem) => pauses.includes(problem.code)))
-    return { end: "paused", said, hasSteps };
+  if ((code === 0 || code === 3) && planned.some(isPause)) return { end: "paused", said, hasSteps };
   if (code === 1 && isRefusal && isExplained) return { end: "refused", said, hasSteps };
   return { end: code === 0 ? "done" : "failed", said, hasSteps };
 }

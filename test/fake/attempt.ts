@@ -20,6 +20,8 @@ export interface AttemptOptions {
   readonly operator?: FakeOperator;
   /** The current cluster file, if it was changed. */
   readonly spec?: Spec;
+  /** Its text, for the journal. */
+  readonly file?: string;
   readonly moveAside?: readonly string[];
   readonly replaceData?: readonly string[];
   /** Members to remove (`--remove`). */
@@ -121,6 +123,7 @@ export async function attempt(world: FakeWorld, options: AttemptOptions = {}): P
       only,
       fault,
       command: commands[goal],
+      file: options.file,
       listen: (event) => {
         events.push(event);
         options.onEvent?.(event, session);

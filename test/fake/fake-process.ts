@@ -74,7 +74,10 @@ export function launch(launching: Launch): FakeProcess {
   const place = { data: flag("data-dir"), wal: flags.get("wal-dir") };
   for (const path of [place.data, ...(place.wal === undefined ? [] : [dirname(place.wal)])])
     checkFolder(files, path, user);
-  const listen = { client: flag("listen-client-urls").split(","), peer: flag("listen-peer-urls").split(",") };
+  const listen = {
+    client: boundUrls(flag("listen-client-urls"), launching),
+    peer: boundUrls(flag("listen-peer-urls"), launching),
+  };
   for (const url of [...listen.peer, ...listen.client]) checkAddress(url, launching);
   const ca = flags.has("cert-file") ? readTrust(files, flag, user) : "";
   const found = readIdentity(files, place);
@@ -143,6 +146,14 @@ function checkFolder(files: FakeFiles, path: string, user: string): void {
     throw new LaunchFailure(`open ${within}/snap: permission denied`);
 }
 
+/** A listener on 0.0.0.0 is one on each IPv4 address of the machine. */
+function boundUrls(urls: string, { addresses }: Launch): string[] {
+  const ipv4 = addresses.filter((address) => !address.includes(":"));
+  return urls
+    .split(",")
+    .flatMap((url) => (url.includes("//0.0.0.0:") ? ipv4.map((address) => url.replace("0.0.0.0", address)) : [url]));
+}
+
 function checkAddress(url: string, { addresses }: Launch): void {
   const { hostname, host } = new URL(url);
   const address = hostname.replace(/^\[|\]$/g, "");
@@ -152,21 +163,16 @@ function checkAddress(url: string, { addresses }: Launch): void {
 
 /** etcd reads certificates and keys at every handshake, but the CA only once. */
 function readTrust(files: FakeFiles, flag: (name: string) => string, user: string): string {
-  for (const name of [
-    "cert-file",
-    "key-file",
-    "peer-cert-file",
-    "peer-key-file",
-    "trusted-ca-file",
-    "peer-trusted-ca-file",
-  ]) {
+  // A member that accepts any client has a CA only for its peers.
+  const caFlag = flag("trusted-ca-file") === "" ? "peer-trusted-ca-file" : "trusted-ca-file";
+  for (const name of ["cert-file", "key-file", "peer-cert-file", "peer-key-file", caFlag, "peer-trusted-ca-file"]) {
     const path = flag(name);
     const node = files.read(path);
     if (node === undefined) throw new LaunchFailure(`open ${path}: no such file or directory`);
     if (name.endsWith("key-file") && ownerOf(files, path) !== user)
       throw new LaunchFailure(`open ${path}: permission denied`);
   }
-  return files.text(flag("trusted-ca-file")) ?? "";
+  return files.text(flag(caFlag)) ?? "";
 }
 
 const ownerOf = (files: FakeFiles, path: string): string => files.stat(path)?.owner ?? "";

@@ -13,6 +13,7 @@ export const slowUnitFiles: readonly string[] = [
   "backup/unpack",
   "doctor/recorded",
   "doctor/repair",
+  "edits/pairs",
   "heal/healing",
   "heal/killed",
   "heal/simulations",
@@ -78,6 +79,8 @@ export const gateFiles: readonly string[] = [
   e2e("changes/restore"),
   e2e("recovery/quorum"),
   e2e("maintenance/rewritten-keys"),
+  // Edits of the cluster file
+  e2e("edits/edits"),
   // The last release
   e2e("releases/last-interface"),
   e2e("releases/last-cluster"),
