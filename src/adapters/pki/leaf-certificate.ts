@@ -52,13 +52,11 @@ const leadsTo = (ca: X509Certificate, leaf: X509Certificate, between: readonly X
   (leaf.checkIssued(ca) && leaf.verify(ca.publicKey)) ||
   chainTo([ca], leaf, between) !== undefined;
 
-export const isPem = (bytes: Buffer): boolean => bytes.includes("-----BEGIN");
-
 /** @returns the serials on a CRL in DER or PEM; undefined when the bytes are no CRL */
 export async function serialsOnCrl(bytes: Buffer): Promise<string[] | undefined> {
   const { X509Crl } = await x509();
   try {
-    const crl = new X509Crl(isPem(bytes) ? bytes.toString("utf8") : new Uint8Array(bytes));
+    const crl = new X509Crl(bytes.includes("-----BEGIN") ? bytes.toString("utf8") : new Uint8Array(bytes));
     return crl.entries.map(({ serialNumber }) => serialNumber);
   } catch {
     return undefined;

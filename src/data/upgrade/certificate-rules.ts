@@ -4,6 +4,7 @@ import { weakSignaturesOf } from "../../adapters/pki/certificate-problems.js";
 import { leafIn, readableCertificates } from "../../adapters/pki/leaf-certificate.js";
 import { fingerprintsOf } from "../../adapters/pki/pem.js";
 import { canDial } from "../../base/tls/can-dial.js";
+import { unreadCrlForm } from "../../base/tls/crl-form.js";
 import { memberSide } from "../../base/tls/side.js";
 import type { Range } from "../../base/versions/known-hazards.js";
 import { within } from "../../base/versions/versions.js";
@@ -19,7 +20,6 @@ const withGo124: readonly Range[] = [
   { from: "3.5.23", below: "3.6.0" },
   { from: "3.6.5" },
 ];
-const withOnlyDerLists: readonly Range[] = [{ from: "3.6.0" }];
 
 /** @param now milliseconds since the epoch */
 export function certificateFaults(members: readonly MemberTls[], to: string, now: number): CertificateFault[] {
@@ -38,10 +38,9 @@ export function certificateFaults(members: readonly MemberTls[], to: string, now
 
 function flawsAtLoad(flag: string, text: string, to: string): Flaw[] {
   if (flag.endsWith("crl-file")) {
-    const isRefused = text.includes("-----BEGIN") && within(to, withOnlyDerLists);
-    return isRefused
-      ? [{ reason: "is in PEM, so every handshake with a certificate would fail", mend: "convert" }]
-      : [];
+    const form = unreadCrlForm(text, to);
+    const reason = `is in ${form}, so every handshake with a certificate would fail`;
+    return form === undefined ? [] : [{ reason, mend: form === "PEM" ? "convert" : "replace" }];
   }
   const certificates = readableCertificates(text);
   const [first] = certificates;

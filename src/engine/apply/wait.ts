@@ -101,7 +101,7 @@ export async function waitForEffect(
     unprobedSince = lacksOnlyProbe(step, watcher.facts()) ? (unprobedSince ?? now) : undefined;
     if (unprobedSince !== undefined && now - unprobedSince >= unprobedMs)
       return "etcd runs, but its peer port does not answer this machine; it is checked once a quorum runs";
-    const rejection = process === "restarts" ? failedHandshake(step.member, watcher) : undefined;
+    const rejection = failedHandshake(step, watcher);
     rejectingSince = rejection === undefined ? undefined : (rejectingSince ?? now);
     if (rejectingSince !== undefined && now - rejectingSince >= rejectingMs) {
       const message = `${step.member} accepts no new connection since its restart: ${rejection}`;
@@ -135,9 +135,13 @@ export async function waitForEffect(
   }
 }
 
-function failedHandshake(member: string, watcher: Watcher): string | undefined {
-  const endpoint = watcher.observation().etcd[member];
-  return endpoint?.state === "silent" && endpoint.kind === "tls" ? endpoint.why : undefined;
+/** Why a member that runs with a new unit rejects quorate. A CRL makes it close the connection without an alert. */
+function failedHandshake(step: Step, watcher: Watcher): string | undefined {
+  const restart = kindOf(step).restart?.(step);
+  if (restart === undefined || watcher.facts().members[step.member]?.config !== restart.config) return undefined;
+  const endpoint = watcher.observation().etcd[step.member];
+  if (endpoint?.state !== "silent") return undefined;
+  return endpoint.kind === "tls" || ["ECONNRESET", "EPIPE"].includes(endpoint.code ?? "") ? endpoint.why : undefined;
 }
 
 /** A member that runs on its data need not serve before a quorum runs, so until then only its peer port could answer. */

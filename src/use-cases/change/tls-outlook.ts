@@ -1,9 +1,9 @@
 /** What a survey needs for the rule of new connections, besides its observation. */
 import { streamFile } from "../../adapters/host/stream-file.js";
-import { isPem, serialsOnCrl } from "../../adapters/pki/leaf-certificate.js";
+import { serialsOnCrl } from "../../adapters/pki/leaf-certificate.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { Crl } from "../../base/tls/side.js";
-import { compareVersions } from "../../base/versions/versions.js";
+import { unreadCrlForm } from "../../base/tls/crl-form.js";
 import type { MemberSpec } from "../../cluster-file/spec.js";
 import { installedSets } from "../../engine/observe/member-tls.js";
 import { reachableHost, type Observation } from "../../engine/observe/observation.js";
@@ -68,8 +68,8 @@ async function readCrl(
 async function crlIn(bytes: Buffer, path: string, version: string): Promise<Crl> {
   const serials = await serialsOnCrl(bytes);
   if (serials === undefined) return { unusable: `${path} has other content` };
-  const needsDer = compareVersions(version, "3.6.0") >= 0;
-  return needsDer && isPem(bytes) ? { unusable: `${path} is in PEM, and etcd ${version} reads only DER` } : { serials };
+  const form = unreadCrlForm(bytes.toString("utf8"), version);
+  return form === undefined ? { serials } : { unusable: `${path} is in ${form}, which etcd ${version} does not read` };
 }
 
 function ifQuorateError(error: unknown): undefined {

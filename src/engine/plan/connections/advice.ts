@@ -78,7 +78,7 @@ const corrections: Readonly<Record<Obstacle["kind"], Remedy>> = {
   settings: correctSettings,
   version: correctSettings,
   suite: correctSettings,
-  crl: byHand`put a CRL in DER at that path on every host, or take the setting out`,
+  crl: byHand`put a CRL of version 2 in DER at that path on every host, or take the setting out`,
   "key-type": byHand`add a suite for such keys to cipher-suites, or allow TLS 1.3`,
   expired: renew,
   "not-yet-valid": renew,

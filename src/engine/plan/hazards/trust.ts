@@ -72,8 +72,12 @@ export const trustHazards: HazardCheck = ({ spec, observation, facts }) =>
         byHand`that CA has expired: to change to the cluster file's, run ${quorate("stop")}, and then ${quorate("up")}`,
       );
       const problem: Problem = { code: "E_TRUST_REPLACED", member: member.name, message, severity: "refuse" };
-      if (spec.tls?.peerCa !== undefined && certificates.reasons.some((reason) => reason.startsWith("peer-ca")))
-        return [{ ...problem, ...adviceFor(spec, changePeerCa) }];
+      const peerCaFile = settingOf(member, reachableHost(observation, member.name), "peer-trusted-ca-file");
+      const isPeerCaChanged =
+        spec.tls?.peerCa === undefined
+          ? peerCaFile?.endsWith("/peer-ca.pem") === true
+          : certificates.reasons.some((reason) => reason.startsWith("peer-ca"));
+      if (isPeerCaChanged) return [{ ...problem, ...adviceFor(spec, changePeerCa) }];
       // With an own CA, the records that belong to this cluster may only be missing.
       return [certificates.caExpired === true && spec.tls?.ca.kind === "given" ? { ...problem, ...advice } : problem];
     }
