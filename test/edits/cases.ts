@@ -26,14 +26,14 @@ function fits(one: Edit, base: BaseName): boolean {
   return "own" in one.on && (base === "given-ca" || base === "users");
 }
 
-function endOf(base: BaseName, edits: readonly Edit[]): EditCase["end"] {
-  if (edits.length === 1) return edits[0]!.on[base] ?? "any";
+function endOf(base: BaseName, edits: readonly Edit[], version: string): EditCase["end"] {
+  if (edits.length === 1 && version === usualVersion) return edits[0]!.on[base] ?? "any";
   return edits.every(({ isHarmless }) => isHarmless) ? "done" : "any";
 }
 
 function caseOf(base: BaseName, edits: readonly Edit[], version = usualVersion): EditCase {
   const id = `${base}:${edits.map((one) => one.id).join("+")}${version === usualVersion ? "" : `@${version}`}`;
-  return { id, base, version, edits, end: endOf(base, edits) };
+  return { id, base, version, edits, end: endOf(base, edits, version) };
 }
 
 export const singlesOf = (edits: readonly Edit[]): EditCase[] =>

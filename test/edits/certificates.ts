@@ -41,7 +41,13 @@ const singles = {
 } satisfies Record<string, Request>;
 
 /** The certificate that each CRL revokes. */
-const lists = { unused: "client-renewed", client: "client", member: "hosts-m1", renewed: "renewed-m1" };
+const lists = {
+  unused: "client-renewed",
+  "version-1": "client-renewed",
+  client: "client",
+  member: "hosts-m1",
+  renewed: "renewed-m1",
+};
 
 export const pkiFile = (name: string): string => `../pki/${name}`;
 
@@ -65,7 +71,10 @@ function issue(directory: string, name: string, { issuer = "ca", commonName = na
 
 function revoke(directory: string, list: string, certificate: string): void {
   writeFileSync(join(directory, "index.txt"), "");
-  writeFileSync(join(directory, "ca.cnf"), "[ca]\ndefault_ca = own\n[own]\ndatabase = index.txt\n");
+  writeFileSync(join(directory, "number"), "01\n");
+  // Without a number, openssl makes a CRL of version 1, which newer versions of etcd cannot read.
+  const number = list === "version-1" ? "" : "crlnumber = number\n";
+  writeFileSync(join(directory, "ca.cnf"), `[ca]\ndefault_ca = own\n[own]\ndatabase = index.txt\n${number}`);
   const signer = ["ca", "-config", "ca.cnf", "-cert", "ca.pem", "-keyfile", "ca-key.pem", "-md", "sha256"];
   openssl(directory, ...signer, "-revoke", `${certificate}.pem`);
   openssl(directory, ...signer, "-gencrl", "-crldays", "30", "-out", "crl.pem");

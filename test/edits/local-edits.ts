@@ -28,14 +28,16 @@ export const flagEdits: readonly Edit[] = [
   setting("peer-hostname", "peer-cert-allowed-hostname", "etcd.example", { own: "refused", supplied: "done" }),
   setting("peer-localhost", "peer-cert-allowed-hostname", "localhost", { own: "any" }),
   setting("wrong-peer-hostname", "peer-cert-allowed-hostname", "db.example", { supplied: "refused" }),
-  setting("client-crl", "client-crl-file", crl("unused"), { supplied: "done" }),
+  setting("client-crl", "client-crl-file", crl("version-1"), { supplied: "done" }),
   setting("client-revoked", "client-crl-file", crl("client"), { supplied: "refused" }),
   setting("missing-crl", "client-crl-file", crl("missing"), { own: "refused" }),
   setting("peer-crl", "peer-crl-file", crl("unused"), { supplied: "done" }),
   setting("peer-revoked", "peer-crl-file", crl("member"), { supplied: "refused" }),
   setting("allowed-cn", "peer-cert-allowed-cn", "etcd", { own: "refused" }),
-  harmless("cors", { "etcd.settings.cors": "https://app.example" }),
-  setting("host-whitelist", "host-whitelist", "etcd.example", { own: "done", plaintext: "any" }),
+  setting("cors", "cors", "https://app.example", { own: "refused" }),
+  harmless("cors-with-port", { "etcd.settings.cors": "https://app.example:443" }),
+  setting("host-whitelist", "host-whitelist", "etcd.example", { own: "done", plaintext: "refused" }),
+  setting("whitelist-members", "host-whitelist", "etcd.example,127.0.0.1", { plaintext: "any" }),
 ];
 
 export const portEdits: readonly Edit[] = [

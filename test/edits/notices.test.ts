@@ -54,3 +54,25 @@ test("a renamed local member is recognized at its ports, and nobody is told to s
     },
   ]);
 });
+
+test.for([
+  ["*", false],
+  ["https://app.example:443,http://[::1]:80", false],
+  ["https://app.example", true],
+  ["http://app.example:80/", true],
+  ["*,http://app.example:80", true],
+] as const)("`cors: %s` is refused if etcd would not start with it", async ([value, isRefused]) => {
+  const site = (await FakeSite.of(file))!;
+  expect(await site.answerTo(changed(file, { "etcd.settings.cors": value }))).toMatchObject({ isRefused });
+});
+
+test.for([
+  ["10.0.0.10,10.0.0.11,10.0.0.12", []],
+  ["10.0.0.10,10.0.0.11", [expect.stringContaining("`host-whitelist` lacks 10.0.0.12,")]],
+] as const)("without TLS, `host-whitelist: %s` must have every member", async ([value, messages]) => {
+  const plaintext = fileOnHosts("plaintext", []);
+  const plan = await (await FakeSite.of(plaintext))!.plan(
+    changed(plaintext, { "etcd.settings.host-whitelist": value }),
+  );
+  expect(messagesOf(plan)).toEqual(messages);
+});

@@ -149,8 +149,13 @@ function acceptedValue(version: string, flag: string, value: string): Accepted {
   if (flag === "logger" && value === "capnslog" && compareVersions(version, "3.5.0") >= 0)
     return { value: "zap", why: "from 3.5 zap is the only logger" };
   if (flag === "v2-deprecation") return stageOf(version, value);
+  if (flag === "cors" && value !== "" && value !== "*" && !value.split(",").every(isOrigin))
+    return { expected: "`*`, or URLs with a port and no path", next: "write each origin like https://app.example:443" };
   return { value };
 }
+
+/** etcd reads an origin like the URL of a listener (client/pkg/types/urls.go). */
+const isOrigin = (text: string): boolean => /^(https?:\/\/[^/]*:\d*|unixs?:.+)$/i.test(text.trim());
 
 /** The first patches with `write-only-skip-check`, by line (server/etcdmain/config.go of the tags). */
 const skipCheckSince: Readonly<Record<string, string>> = { "3.5": "3.5.32", "3.6": "3.6.13", "3.7": "3.7.0" };

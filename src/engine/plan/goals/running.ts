@@ -1,6 +1,7 @@
 import { authHazards, deniedHazards } from "../hazards/auth.js";
 import { changeHazards, dataHazards } from "../hazards/data.js";
 import { replacementHazards } from "../hazards/expiry.js";
+import { hostWhitelistHazards } from "../hazards/host-whitelist.js";
 import { keyAlgorithmHazards } from "../hazards/key-algorithm.js";
 import { lockedOutHazards } from "../hazards/locked-out.js";
 import { machineHazards } from "../hazards/machine.js";
@@ -90,6 +91,7 @@ export const running: GoalKind<"running"> = {
     clientHazards,
     tlsHazards,
     settingsHazards,
+    hostWhitelistHazards,
     keyAlgorithmHazards,
     writeLimitHazards,
     deniedHazards,
