@@ -146,7 +146,6 @@ export const catalogue = define({
   E_RELEASE_GIVEN: { title: "the given directory or archive contains no usable etcd", next: "give a directory with etcd and etcdctl in it, a release archive (.tar.gz) or etcd's Debian packages" },
   E_RELEASE_NOT_FOUND: { title: "no source has this etcd", next: "set `release.from` in the cluster file to a directory with etcd and etcdctl, or to a release archive; see docs/guides/downloads.md" },
   E_RELEASE_CACHE: { title: "quorate's cache of binaries cannot be used", next: "free space or correct the owner of the directory, or set QUORATE_CACHE to another one" },
-
   E_VERSION_RISKY: { title: "a version with known risks", next: "prefer the newest patch of the same minor version" },
 
   // trust: the CA, certificates and keys
