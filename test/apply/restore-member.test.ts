@@ -38,7 +38,7 @@ async function reported(
     of: { ...of, b: { listedPeerUrl: url, ...of["b"] } },
   });
   const stage = stubs({ facts: () => facts, hosts: kept(unit("old")), ...change });
-  const context = { ...stage, emit: () => undefined } as unknown as HostStageContext;
+  const context = { ...stage, emit: () => undefined, replaced: new Map() } as unknown as HostStageContext;
   const one = { id: "1", step: { ...step, ...change.step }, since: 0 } as never;
   return ((await putBack(one, error, context)) as Error).message.replace("it failed. ", "");
 }

@@ -31,7 +31,8 @@ test("the unit of quorate is removed, so that the unit of the package is used ag
       host: () => ({ act: async (actions: HostAction[]) => void done.push(...actions) }),
       clock: { elapsed: () => 0, sleep: async () => undefined },
     },
-    ...{ emit: () => undefined },
+    emit: () => undefined,
+    replaced: new Map(),
   } as unknown as HostStageContext;
   const failure = await putBack({ id: "1", step } as never, new QuorateError("E_NOT_CONNECTED", "no"), stage);
   expect(String(failure)).toContain("a was restored to its earlier settings, and is healthy again");
