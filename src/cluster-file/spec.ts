@@ -46,6 +46,8 @@ export interface Spec extends Connection {
   readonly replacements?: readonly Replacement[] | undefined;
   /** The configuration digest that each member has now, by name. From an observation, not from the file. */
   readonly presentConfigs?: Readonly<Record<string, string>> | undefined;
+  /** The `peer-cert-allowed-cn` of each member that has one now. From an observation too. */
+  readonly presentPeerNames?: Readonly<Record<string, string>> | undefined;
   /** The names of the members whose hosts allow no user namespaces. From an observation too. */
   readonly withoutUserNamespaces?: readonly string[] | undefined;
   /** undefined: plaintext, which requires `tls: off` in the file. */

@@ -11,6 +11,7 @@ import { effectOf } from "../../src/engine/steps/kinds.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 import type { Spec } from "../../src/cluster-file/spec.js";
 import { arrange, formOnce } from "../properties/arrange.js";
+import { observedForUnits } from "../../src/engine/observe/present-configs.js";
 
 const version = "3.5.30";
 const spec = sampleSpec({ version, settings: { "snapshot-count": "5000" } });
@@ -428,4 +429,22 @@ describe("the marker of an adopted member", () => {
     expect(acceptedIn({ clusterId: "1", adopted }, { ...service, config: "own" }, true)).toEqual({ config: "own" });
     expect(acceptedIn(undefined, service, true)).toEqual({ config: "" });
   });
+});
+
+test.each([
+  [" --peer-cert-allowed-cn=shared", false],
+  ["", true],
+])("with supplied certificates and a peer name that 0.2.0 ignored, a unit with %j restarts: %s", (flag, restarts) => {
+  const supplied = Object.fromEntries(spec.members.map(({ name }) => [name, { cert: "/etcd.pem", key: "/key.pem" }]));
+  const ignored = { ...spec, tls: { ...spec.tls!, supplied } };
+  const named = { ...spec, tls: { ...ignored.tls, peerName: "shared" } };
+  const unit = `${foreignUnit.trimEnd()}${flag}\n`;
+  const surveyed = foreign((_host, name) => {
+    const adopted = { ...adoptedMarkerOf(name, ignored), unit: digestOf(unit) };
+    const marker = markerText({ member: name, clusterId: formed.formed?.clusterId ?? "", adopted });
+    return { marker, texts: { [spec.members[0]!.paths.unit]: unit } };
+  });
+  const observed = observedForUnits(named, surveyed.observation);
+  const plan = planOf({ ...surveyed, outlook: undefined, spec: { ...named, ...observed } });
+  expect([stepsOf(plan).includes("restart-member a"), codesOf(plan)]).toEqual([restarts, []]);
 });

@@ -1,5 +1,6 @@
 import type { Spec } from "../../cluster-file/spec.js";
 import { readMarker } from "./member-marker.js";
+import { settingOf } from "./member-start.js";
 import { reachableHost, type Observation } from "./observation.js";
 import { configIn } from "./unit-command.js";
 
@@ -7,8 +8,9 @@ import { configIn } from "./unit-command.js";
 export const observedForUnits = (
   spec: Spec,
   observation: Pick<Observation, "hosts">,
-): Pick<Spec, "presentConfigs" | "withoutUserNamespaces"> => ({
+): Pick<Spec, "presentConfigs" | "presentPeerNames" | "withoutUserNamespaces"> => ({
   presentConfigs: presentConfigs(spec, observation),
+  presentPeerNames: presentPeerNames(spec, observation),
   withoutUserNamespaces: spec.members
     .map(({ name }) => name)
     .filter((name) => reachableHost(observation, name)?.lacksUserNamespaces === true),
@@ -25,4 +27,17 @@ function presentConfigs({ members }: Spec, observation: Pick<Observation, "hosts
     if (config !== undefined) configs[name] = config;
   }
   return configs;
+}
+
+function presentPeerNames({ members }: Spec, observation: Pick<Observation, "hosts">): Record<string, string> {
+  const names: Record<string, string> = {};
+  for (const member of members) {
+    const host = reachableHost(observation, member.name);
+    const started = host?.service.config;
+    // After a killed run, the unit may be newer than the process.
+    if (started !== undefined && started !== configIn(host?.texts[member.paths.unit] ?? "")) continue;
+    const name = settingOf(member, host, "peer-cert-allowed-cn");
+    if (name !== undefined) names[member.name] = name;
+  }
+  return names;
 }

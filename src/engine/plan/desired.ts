@@ -73,6 +73,7 @@ function makeDesired(spec: Spec, member: MemberSpec, version: string, arch: stri
   const settings = settingsDigest(
     { argv, environment, user: own, files: service.openFiles, memory: service.memoryMax },
     spec.presentConfigs?.[member.name],
+    spec.presentPeerNames?.[member.name],
   );
   const phase = spec.tls?.phase;
   const both = spec.tls !== undefined && member.client.listen.some((url) => url.startsWith("http://"));

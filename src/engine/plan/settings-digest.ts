@@ -26,9 +26,17 @@ const digested: readonly ((settings: ProcessSettings) => object)[] = [
 
 /**
  * @param present the configuration digest that the member has now
+ * @param presentPeerName the name that it demands of peers now. Up to 0.2.0, the digest of an adoption with supplied
+ * certificates left that flag out
  * @returns the member's present digest if it stands for these settings, so that it keeps running; else the newest
  */
-export function settingsDigest(settings: ProcessSettings, present: string | undefined): string {
-  const digests = digested.map((partOf) => digestOf(JSON.stringify(partOf(settings))));
+export function settingsDigest(
+  settings: ProcessSettings,
+  present: string | undefined,
+  presentPeerName?: string,
+): string {
+  const argv = settings.argv.filter((word) => word !== `--peer-cert-allowed-cn=${presentPeerName}`);
+  const forms = presentPeerName === undefined ? [settings] : [settings, { ...settings, argv }];
+  const digests = forms.flatMap((form) => digested.map((partOf) => digestOf(JSON.stringify(partOf(form)))));
   return digests.find((digest) => present?.startsWith(digest)) ?? digests[0]!;
 }
