@@ -6,6 +6,8 @@ export interface AdoptCa extends StepBase<"adopt-ca"> {
   readonly member: string;
   /** Fingerprint of the CA, as in `Facts`. */
   readonly cas: string;
+  /** Somebody else signs with that CA. */
+  readonly lacksKey?: true;
 }
 
 export const adoptCa: StepKind<AdoptCa> = {
@@ -14,7 +16,10 @@ export const adoptCa: StepKind<AdoptCa> = {
   sign: () => "~",
   actsOn: "operator",
   timeoutMs: 10_000,
-  title: (step) => `sign with CA ${step.cas} from now on; replace quorate's own certificates`,
+  title: (step) =>
+    step.lacksKey === true
+      ? `record CA ${step.cas} as the issuer of all certificates`
+      : `sign with CA ${step.cas} from now on; replace quorate's own certificates`,
   effect: (step, now) => ({ ...now, signing: step.cas }),
   run: (_step, { world }) => world.authority.adoptCa(),
 };

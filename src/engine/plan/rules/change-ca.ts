@@ -28,10 +28,11 @@ const proof = (request: PlanRequest, what: { cas: string; shown: boolean; alone?
 export const adoptCa: Rule = (request, now) => {
   const cas = desiredCas(request);
   if (now.found?.accepted !== cas || now.signing === cas) return undefined;
-  return {
-    title: "sign with the new CA from now on",
-    steps: [{ kind: "adopt-ca" as const, member: firstOf(request.spec), cas }],
-  };
+  const step = { kind: "adopt-ca", member: firstOf(request.spec), cas } as const;
+  const ca = request.spec.tls?.ca;
+  return ca?.kind === "given" && ca.key === undefined
+    ? { title: "record the new CA", steps: [{ ...step, lacksKey: true }] }
+    : { title: "sign with the new CA from now on", steps: [step] };
 };
 
 export const forgetCa: Rule = (request, now) => {
