@@ -6,8 +6,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import fc from "fast-check";
 import { afterAll, describe, expect, onTestFinished, test, vi } from "vitest";
-import { leafIn, readableCertificates, serialsOnCrl } from "../../src/adapters/pki/leaf-certificate.js";
+import { leafIn, readableCertificates } from "../../src/adapters/pki/leaf-certificate.js";
 import { fingerprintsOf } from "../../src/adapters/pki/pem.js";
+import { crlIn } from "../../src/adapters/pki/read-crl.js";
 import { canDial } from "../../src/base/tls/can-dial.js";
 import { memberSide } from "../../src/base/tls/side.js";
 import { openssl, opensslCa, opensslLeaf } from "../pki/openssl.js";
@@ -100,7 +101,7 @@ async function sideOf(member: Member) {
   return memberSide("m", "peer", settingsOf(member), {
     certificate: leafIn(readFileSync(leaves[member[0]].cert, "utf8"), cas, Date.now()),
     trustedCas: fingerprintsOf(cas),
-    crl: { serials: (await serialsOnCrl(readFileSync(crl))) ?? [] },
+    crl: await crlIn(readFileSync(crl), crl, "3.6.16"),
   });
 }
 

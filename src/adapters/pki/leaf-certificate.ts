@@ -1,10 +1,9 @@
-/** Reads certificates and CRLs into the values of the rule of new connections. */
+/** Reads certificates into the values of the rule of new connections. */
 import type { X509Certificate } from "node:crypto";
 import { QuorateError } from "../../base/errors/errors.js";
 import { commonNameIn, keyTypeOf, usagesOf, type LeafCertificate } from "../../base/tls/certificate.js";
 import { chainTo } from "./chain.js";
 import { dateFaults } from "./judge.js";
-import { x509 } from "./library.js";
 import { alternativeNames, certificatesIn, fingerprintsOf } from "./pem.js";
 
 /** The certificates of a PEM text; none when it cannot be read. */
@@ -51,14 +50,3 @@ const leadsTo = (ca: X509Certificate, leaf: X509Certificate, between: readonly X
   ca.raw.equals(leaf.raw) ||
   (leaf.checkIssued(ca) && leaf.verify(ca.publicKey)) ||
   chainTo([ca], leaf, between) !== undefined;
-
-/** @returns the serials on a CRL in DER or PEM; undefined when the bytes are no CRL */
-export async function serialsOnCrl(bytes: Buffer): Promise<string[] | undefined> {
-  const { X509Crl } = await x509();
-  try {
-    const crl = new X509Crl(bytes.includes("-----BEGIN") ? bytes.toString("utf8") : new Uint8Array(bytes));
-    return crl.entries.map(({ serialNumber }) => serialNumber);
-  } catch {
-    return undefined;
-  }
-}

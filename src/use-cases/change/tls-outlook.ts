@@ -1,9 +1,8 @@
 /** What a survey needs for the rule of new connections, besides its observation. */
 import { streamFile } from "../../adapters/host/stream-file.js";
-import { serialsOnCrl } from "../../adapters/pki/leaf-certificate.js";
+import { crlIn } from "../../adapters/pki/read-crl.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { Crl } from "../../base/tls/side.js";
-import { unreadCrlForm } from "../../base/tls/crl-form.js";
 import type { MemberSpec } from "../../cluster-file/spec.js";
 import { installedSets } from "../../engine/observe/member-tls.js";
 import { reachableHost, type Observation } from "../../engine/observe/observation.js";
@@ -60,16 +59,11 @@ async function readCrl(
   const seen = await host.observe({ ...questionAbout(member, spec.service), stats: [path] });
   if (seen.reach !== "reachable") return undefined;
   if (seen.stats[path] === undefined) return { unusable: `${path} is missing` };
+  if (seen.stats[path].size > largestCrlBytes) return undefined;
+  // The size of a link is not that of its target.
   for await (const part of streamFile(host, path))
     return part.length > largestCrlBytes ? undefined : crlIn(Buffer.from(part), path, version);
   return undefined;
-}
-
-async function crlIn(bytes: Buffer, path: string, version: string): Promise<Crl> {
-  const serials = await serialsOnCrl(bytes);
-  if (serials === undefined) return { unusable: `${path} has other content` };
-  const form = unreadCrlForm(bytes.toString("utf8"), version);
-  return form === undefined ? { serials } : { unusable: `${path} is in ${form}, which etcd ${version} does not read` };
 }
 
 function ifQuorateError(error: unknown): undefined {
