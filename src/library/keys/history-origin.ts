@@ -1,5 +1,4 @@
 /** Where an advised command finds the values of a history. */
-import { nameOf } from "../../adapters/etcd/database/key-index.js";
 import { keepHistory } from "../../adapters/records/saved-histories.js";
 import type { KeyOrigin, KeySet } from "../../data/keys/key-set.js";
 import type { Change, KeyHistory } from "../../data/undo/history.js";
@@ -11,9 +10,10 @@ export const lastingOrigin = async (origin: KeyOrigin, { source }: KeyHistory): 
 export const locateIn =
   (histories: readonly KeyHistory[]): NonNullable<KeySet["locate"]> =>
   async (kv) => {
-    const name = nameOf(kv.key);
-    const writesIt = ({ key, value }: Change): boolean =>
-      key === name && value !== undefined && Buffer.compare(value.kv.value, kv.value) === 0;
+    const writesIt = ({ value }: Change): boolean =>
+      value !== undefined &&
+      Buffer.compare(value.kv.key, kv.key) === 0 &&
+      Buffer.compare(value.kv.value, kv.value) === 0;
     for (const history of histories) {
       const step = history.steps.find(({ changes }) => changes.some(writesIt));
       if (history.origin !== undefined && step !== undefined)
