@@ -94,7 +94,7 @@ export interface Cluster {
   /** Give up an unfinished restore, and return to the old data and units. */
   undoRestore(options?: job.ChangeOptions): Promise<job.ChangeResult>;
   /** Put the keys with a prefix back into the running cluster. */
-  restoreKeys(options: job.RestoreKeysOptions): Promise<job.RestoreKeysResult>;
+  restoreKeys(options: job.RestoreKeysOptions | job.RestoreNamedKeysOptions): Promise<job.RestoreKeysResult>;
   /** Call `work` with the keys of a backup or of the running cluster. They can be read only until it ends. */
   readKeys<T>(options: job.ReadKeysOptions, work: (keys: KeySet) => Promise<T>): Promise<T>;
   /** Call `work` with the changes of one key, the oldest first. They can be read only until it ends. */

@@ -54,7 +54,7 @@ export type { JobOptions } from "./job.js";
 export type { ActivityOptions } from "./keys/activity.js";
 export type { KeyHistoryOptions } from "./keys/key-history.js";
 export type { ReadKeysOptions } from "./keys/read-keys.js";
-export type { RestoreKeysOptions, RestoreKeysResult } from "./keys/restore-keys.js";
+export type { RestoreKeysOptions, RestoreKeysResult, RestoreNamedKeysOptions } from "./keys/restore-keys.js";
 export type { RestoreNamespaceOptions, RestoreNamespaceResult } from "./keys/restore-namespace.js";
 export type { WriteKeysOptions } from "./keys/write-keys.js";
 export type { RehearseOptions } from "./rehearse/rehearse.js";

@@ -126,7 +126,7 @@ it("restores a prefix with its leases, and journals no value", async () => {
 it("copies keys into another version with lower limits, also after a kill", async () => {
   other = await archivedCluster("3.4.23", undefined, { "max-txn-ops": "50" });
   const file = join(cluster.operator.folder, "keys.jsonl");
-  expect((await cluster.operator.must("export", "keys", "--out", file)).stderr).toContain("Wrote the keys of revision");
+  expect((await cluster.operator.must("export", "keys", "--out", file)).stderr).toMatch(/Wrote [1-9]\d* keys of/);
   expect(statSync(file).mode & 0o777).toBe(0o600);
   expect((await other.operator.killedAt(1, "import", "keys", file, "--yes")).code).toBe(255);
   shell(`q export keys | q import keys --yes -f ${other.spec.file}`);

@@ -1,9 +1,10 @@
 /** `quorate export keys`. */
-import { createWriteStream } from "node:fs";
+import { open, rm } from "node:fs/promises";
 import { resolve } from "node:path";
 import { pipeline } from "node:stream/promises";
+import { QuorateError } from "../../base/errors/errors.js";
 import { exportKeys } from "../../data/keys/export-keys.js";
-import { parseKey } from "../../data/keys/key-text.js";
+import { keyText, parseKey } from "../../data/keys/key-text.js";
 import { jsonText } from "../../render/printable.js";
 import { exit, type Session } from "../session.js";
 import { printEach } from "./output.js";
@@ -13,16 +14,39 @@ export function run(session: Session, options: SourceOptions & { readonly out?: 
   const { out, prefix = "", from = options.vault === undefined ? living : "latest" } = options;
   const source = sourceOf(options.snapshot === undefined ? { ...options, from } : options);
   return withKeys(session, { ...options, checkHash: true }, source, async (keys) => {
-    const lines = exportKeys(keys, parseKey(prefix));
-    async function* text(): AsyncGenerator<string> {
-      for await (const line of lines) yield `${jsonText(line)}\n`;
+    let count = 0;
+    async function* lines(): AsyncGenerator<object> {
+      for await (const line of exportKeys(keys, parseKey(prefix))) {
+        if ("keys" in line) count = Number(line.keys);
+        yield line;
+      }
     }
-    if (out === undefined) await printEach(session, lines, jsonText);
+    if (out === undefined) await printEach(session, lines(), jsonText);
     else {
-      const file = resolve(session.terminal.cwd, out);
-      await pipeline(text, createWriteStream(file, { flags: "wx", mode: 0o600, flush: true }));
-      session.note(`Wrote the keys of revision ${keys.revision} to ${out}.`);
+      await writeNewFile(resolve(session.terminal.cwd, out), lines());
+      session.note(`Wrote ${count} ${count === 1 ? "key" : "keys"} of revision ${keys.revision} to ${out}.`);
     }
+    if (count === 0 && prefix !== "") session.warn(`! No key begins with "${keyText(parseKey(prefix))}".`);
     return exit.done;
   });
+}
+
+/** A file that is not complete is removed, so that the same command can run again. */
+async function writeNewFile(path: string, lines: AsyncIterable<object>): Promise<void> {
+  const file = await open(path, "wx", 0o600).catch((error: NodeJS.ErrnoException) => {
+    if (error.code !== "EEXIST") throw error;
+    throw new QuorateError("E_USAGE", "the file of --out exists, and an export overwrites none", {
+      where: path,
+      next: "name another file, or remove this one",
+    });
+  });
+  async function* text(): AsyncGenerator<string> {
+    for await (const line of lines) yield `${jsonText(line)}\n`;
+  }
+  try {
+    await pipeline(text, file.createWriteStream({ flush: true }));
+  } catch (error) {
+    await rm(path, { force: true });
+    throw error;
+  }
 }

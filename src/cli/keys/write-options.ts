@@ -8,6 +8,9 @@ export const declareKeyChoice = (command: Command): Command =>
       .option("--delete-extra", "delete keys with the prefix that only the cluster has"),
   );
 
+export const declareToPrefix = (command: Command): Command =>
+  command.option("--to-prefix <prefix>", "write copies below this prefix, without leases");
+
 export const declareWriting = (command: Command): Command =>
   command
     .option("--missing-only", "write only the keys that the cluster lacks; overwrite nothing")

@@ -23,6 +23,8 @@ import { printDifferences } from "./output.js";
 
 export interface WriteOptions extends KeyChoice, ChangeOptions, SecretOptions {
   readonly prefix?: string;
+  readonly names?: readonly string[] | undefined;
+  readonly toPrefix?: string | undefined;
   readonly dryRun?: boolean;
 }
 
@@ -37,7 +39,7 @@ export async function followKeys(
   job: (context: Context, chosen: RestoreKeysOptions) => Promise<ChangeResult>,
 ): Promise<number> {
   const context = contextOf(session, options);
-  const { deleteExtra, dropLeases, missingOnly, exact, prefix = "" } = options;
+  const { deleteExtra, dropLeases, missingOnly, exact, names, toPrefix, prefix = "" } = options;
   const following = followChange(session, context, {
     ...options,
     preview: `${session.command} --dry-run`,
@@ -54,6 +56,8 @@ export async function followKeys(
     missingOnly,
     exact,
     prefix: parseKey(prefix),
+    names: names?.map(parseKey),
+    toPrefix: toPrefix === undefined ? undefined : parseKey(toPrefix),
   });
   if (options.dryRun !== true) return printDone(session, result, `The keys are written to ${result.plan.cluster}.`);
   const { plan, survey } = result;

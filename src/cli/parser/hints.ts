@@ -47,8 +47,6 @@ export function hintFor({ code }: CommanderError, { program, command, words }: T
         return "leave out --dry-run and --yes: it prints its plan, and changes nothing unless you agree";
       return call === "logs" && has("--hosts") ? logOrLogs : undefined;
     case "commander.excessArguments": {
-      if (call === "keys restore" || call === "keys undelete")
-        return "name the keys with --prefix, and a backup with --from";
       if (call === "backups") return backupsOrKeys;
       const flag = (["--data-dir", "--ssh"] as const).find(has);
       return call === "doctor" && flag !== undefined ? repeatFlag(flag) : undefined;

@@ -41,6 +41,8 @@ export interface KeysJob extends ChangingJob {
   readonly source: SourceChoice & DeletionChoice;
   readonly options: Pick<JobFlags, "deleteExtra" | "dropLeases" | "missingOnly" | "exact"> & {
     readonly prefix: string;
+    readonly names?: readonly string[] | undefined;
+    readonly toPrefix?: string | undefined;
   };
 }
 

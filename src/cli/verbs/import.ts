@@ -1,6 +1,6 @@
 /** `quorate import WHAT`: write what `quorate export` wrote into the running cluster. */
 import { declareConnection } from "../connection/flags.js";
-import { declareExact, declareKeyChoice } from "../keys/write-options.js";
+import { declareExact, declareKeyChoice, declareToPrefix } from "../keys/write-options.js";
 import { declareSecrets } from "../secrets.js";
 import { declareChange, examples, loading, type Subcommand, type VerbGroup } from "../verb.js";
 
@@ -13,7 +13,7 @@ const keys: Subcommand = {
       .addOption(
         command.createOption("--partial", "accept a file from which lines were removed").conflicts("deleteExtra"),
       );
-    declareSecrets(declareChange(declareExact(declareKeyChoice(command))));
+    declareSecrets(declareChange(declareExact(declareToPrefix(declareKeyChoice(command)))));
     declareConnection(command);
     examples(command, [
       ["quorate import keys keys.jsonl", "show each difference, and ask"],

@@ -3,7 +3,7 @@ import type { Command } from "commander";
 import { declareConnection } from "../connection/flags.js";
 import { declareSnapshot } from "../keys/snapshot-options.js";
 import { diff, get, history, ls } from "../keys/subcommands.js";
-import { declareExact, declareKeyChoice, declareWriting } from "../keys/write-options.js";
+import { declareExact, declareKeyChoice, declareToPrefix, declareWriting } from "../keys/write-options.js";
 import { declareMoment } from "../moment-options.js";
 import { declareSecrets } from "../secrets.js";
 import { declareVault } from "../vault-options.js";
@@ -20,6 +20,7 @@ import {
 } from "../verb.js";
 
 function declarePuttingBack(command: Command): void {
+  command.argument("[key...]", "exactly these keys, in place of --prefix");
   declareSnapshot(declareExact(command));
   underHeading(command, "Consent", () =>
     declareChange(command)
@@ -39,9 +40,9 @@ const restore: Subcommand = {
       "--from <backup>",
       "a backup (its name, number or label) or a file; default: the latest restore-tested backup",
     );
-    declarePuttingBack(declareMoment(declareKeyChoice(command)));
+    declarePuttingBack(declareMoment(declareToPrefix(declareKeyChoice(command))));
     examples(command, [
-      ["quorate keys restore --prefix /app/", "nothing restarts"],
+      ["quorate keys restore /app/a", "exactly this key"],
       ["quorate keys restore --prefix /app/ --from a.db", "from a file"],
       ["quorate keys restore --prefix /app/ --revision 500", "as they were then"],
     ]);

@@ -11,6 +11,9 @@ export function keyText(key: Uint8Array): string {
   return Buffer.from(key).toString(encoding).replaceAll(unsafe, escaped);
 }
 
+/** As `keyText`, in a form that a command does not take for an option. */
+export const keyArgument = (key: Uint8Array): string => keyText(key).replace(/^-/, "\\x2d");
+
 /** The reverse of `keyText`. */
 export const parseKey = (text: string): Uint8Array =>
   Buffer.concat(

@@ -10,14 +10,14 @@ import { etcdErrorName, isTooLarge } from "../../adapters/etcd/keys/error-names.
 import { compare, op } from "../../adapters/etcd/keys/txn.js";
 import { lockOf, type ExactChoice } from "../coordination/coordination.js";
 import { keyDifferences, type KeyDifference } from "./differences.js";
+import { onlyNamed, readableKey, type KeySelection } from "./key-selection.js";
 import type { KeySet } from "./key-set.js";
 import { keyText } from "./key-text.js";
 import { livingKeys } from "./living-keys.js";
 
 /** The values are kept out of the plan, because plans are written to journals. */
-export interface KeyWrites extends ExactChoice {
+export interface KeyWrites extends ExactChoice, KeySelection {
   readonly source: KeySet;
-  readonly prefix: Uint8Array;
   /** From the cluster to the source. */
   readonly differences: readonly KeyDifference[];
 }
@@ -145,10 +145,11 @@ const guardOf = ({ key, before }: KeyDifference): ReturnType<typeof compare.modR
   compare.modRevision(key, "=", before?.modRevision ?? 0n);
 
 /** Reads the cluster again. @returns the planned keys that differ from the source @throws QuorateError E_KEYS_READ */
-export async function unwrittenKeys(member: Member, { source, prefix, differences }: KeyWrites): Promise<string[]> {
+export async function unwrittenKeys(member: Member, writes: KeyWrites): Promise<string[]> {
+  const { source, prefix, differences } = writes;
   const planned = new Set(differences.map(({ key }) => keyText(key)));
   const left: string[] = [];
-  const live = await livingKeys(member, "the cluster", undefined, prefix);
+  const live = onlyNamed(await livingKeys(member, "the cluster", undefined, readableKey(writes)), writes);
   for await (const { key } of keyDifferences(live, source, prefix))
     if (planned.has(keyText(key))) left.push(keyText(key));
   return left;

@@ -6,7 +6,9 @@ import { KeyValue } from "../../adapters/etcd/proto/kv.js";
 import { inWorkFolder } from "../../base/files/work-folder.js";
 import { bytesIn, parseEntry } from "./export-entry.js";
 import { indexedKeys } from "./indexed-keys.js";
+import { hasPrefix } from "./key-selection.js";
 import type { KeySet } from "./key-set.js";
+import { keyText } from "./key-text.js";
 import { Spool } from "./spool.js";
 
 /** Estimate of the heap that the index needs for a key, besides its name. Values stay on disk. */
@@ -17,6 +19,12 @@ const idOf = (hex = "0"): bigint => BigInt.asIntN(64, BigInt(`0x${hex}`));
 const tooManyKeys = (source: string, count: number): QuorateError =>
   new QuorateError("E_KEYS_FILE", `${source} has more keys than fit into memory: about ${count} do`, {
     next: "export and import one --prefix at a time, or raise Node's limit with NODE_OPTIONS=--max-old-space-size=MiB",
+  });
+
+/** `--delete-extra` deletes within the header's prefix, so that must be the prefix of the keys. */
+const outsideOfPrefix = (place: string, scope: Uint8Array): QuorateError =>
+  new QuorateError("E_KEYS_FILE", `${place}: a key does not begin with the export's prefix "${keyText(scope)}"`, {
+    next: "to change the prefix, import the unchanged export with --to-prefix PREFIX",
   });
 
 /**
@@ -40,6 +48,9 @@ export const withExportedKeys = <T>(
     // A line is never quoted: it may contain a secret.
     const invalid = (message: string): QuorateError =>
       new QuorateError("E_KEYS_FILE", `${source}, line ${line}: ${message}`);
+    const demandWithin = (key: Uint8Array, scope: Uint8Array | undefined): void => {
+      if (scope !== undefined && !hasPrefix(key, scope)) throw outsideOfPrefix(`${source}, line ${line}`, scope);
+    };
     try {
       for await (const json of lines) {
         line += 1;
@@ -47,9 +58,11 @@ export const withExportedKeys = <T>(
         // `trim` removes a byte order mark too.
         const data = parseEntry(json.trim());
         if (typeof data === "string") throw invalid(data);
-        if (data.type === "keys")
-          header = { revision: BigInt(data.revision), scope: Buffer.from(data.prefixBase64, "base64") };
-        else if (data.type === "lease") leases.set(idOf(data.id), BigInt(data.ttl));
+        if (data.type === "keys") {
+          const scope = Buffer.from(data.prefixBase64, "base64");
+          if (!partial) for (const name of index.keys()) demandWithin(Buffer.from(name, "latin1"), scope);
+          header = { revision: BigInt(data.revision), scope };
+        } else if (data.type === "lease") leases.set(idOf(data.id), BigInt(data.ttl));
         else if (data.type === "end") count = data.keys;
         else {
           const key = bytesIn("key", data.key, data.keyBase64);
@@ -57,6 +70,7 @@ export const withExportedKeys = <T>(
           if (typeof key === "string") throw invalid(key);
           if (typeof value === "string") throw invalid(value);
           if (key.length === 0) throw invalid("the key is empty");
+          demandWithin(key, header?.scope);
           room -= bytesPerKey + key.length;
           if (room < 0) throw tooManyKeys(source, index.size);
           if (index.has(nameOf(key))) throw invalid("an earlier line has the same key");

@@ -2,7 +2,6 @@
 import { savePossibleValues } from "../../adapters/records/saved-histories.js";
 import { adviceWord } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
-import { keyText } from "../../data/keys/key-text.js";
 import type { KeySet } from "../../data/keys/key-set.js";
 import { obviousCandidate, type Candidate } from "../../data/undo/candidates.js";
 import type { Deletion } from "../../data/undo/deletion-report.js";
@@ -18,12 +17,14 @@ import { withSnapshotFile, type ReadingChoice } from "../files/snapshot-file.js"
 import { inTransfer, type JobOptions } from "../job.js";
 import { locateIn } from "./history-origin.js";
 import { withMemberPlaces } from "./member-places.js";
-import { noDeletion } from "./no-deletion.js";
+import { noDeletion, textOf } from "./no-deletion.js";
 import type { DeletionChoice } from "./restore-source.js";
 
 /** What is restored. */
 export interface Target {
   readonly subject: Subject;
+  /** The keys of the subject, if the operator has named each. */
+  readonly names?: ReadonlySet<string> | undefined;
   readonly place?: NamespacePlace | undefined;
 }
 
@@ -50,7 +51,7 @@ export function withKeysBeforeDeletion<T>(
         onSaved: (path) => void onEvent?.({ type: "history-saved", path }),
       }),
     );
-    const chosen = chosenAmong(found.candidates, options.deletions ?? []);
+    const chosen = chosenAmong(found.candidates, options.deletions ?? [], target);
     const undone = chosen.map(({ deletion }) => deletion);
     const deletions = found.candidates.map(({ deletion }) => deletion);
     if (chosen.some(({ isHidden }) => isHidden))
@@ -74,11 +75,15 @@ export function withKeysBeforeDeletion<T>(
 }
 
 /** @returns none unless all that are named were found */
-function chosenAmong(candidates: readonly Candidate[], ids: readonly string[]): Candidate[] {
+function chosenAmong(candidates: readonly Candidate[], ids: readonly string[], { names }: Target): Candidate[] {
   const named = candidates.filter(({ deletion }) => ids.includes(deletion.id));
   if (ids.length > 0) return ids.every((id) => named.some(({ deletion }) => deletion.id === id)) ? named : [];
-  const obvious = obviousCandidate(candidates);
-  return obvious === undefined ? [] : [obvious];
+  // Named keys may have been deleted at different times.
+  const ofEachKey = [...(names ?? [])]
+    .map((name) => candidates.filter(({ values }) => values.has(name)))
+    .filter((own) => own.length > 0);
+  const obvious = (ofEachKey.length > 0 ? ofEachKey : [candidates]).map(obviousCandidate);
+  return obvious.includes(undefined) ? [] : candidates.filter((one) => obvious.includes(one));
 }
 
 async function noChoice(
@@ -87,11 +92,13 @@ async function noChoice(
   ids: readonly string[],
 ): Promise<QuorateError> {
   const { subject, place } = target;
-  const prefix = keyText(Buffer.from(subject.prefix, "latin1"));
-  const what = place === undefined ? `of keys that begin with "${prefix}"` : `in the namespace ${place.namespace}`;
+  const prefix = textOf(subject.prefix);
+  const names = target.names && [...target.names].map(textOf);
+  const keys = names?.map((name) => `"${name}"`).join(" or ") ?? `keys that begin with "${prefix}"`;
+  const what = place === undefined ? `of ${keys}` : `in the namespace ${place.namespace}`;
   const open = candidates.filter(({ deletion }) => !deletion.isUndone);
   const example = (open[0] ?? candidates[0])?.deletion.id;
-  if (example === undefined) return noDeletion(histories, what, place === undefined ? subject.prefix : undefined);
+  if (example === undefined) return noDeletion(histories, what, place === undefined ? { prefix, names } : undefined);
   const absent = ids.find((id) => !candidates.some(({ deletion }) => deletion.id === id));
   const message =
     absent === undefined

@@ -1,6 +1,8 @@
+import { readableKey } from "../../data/keys/key-selection.js";
 import { nameOfKey } from "../../data/kubernetes/selection.js";
 import { defaultRoot } from "../../data/kubernetes/object-key.js";
 import type { Deletion } from "../../data/undo/deletion-report.js";
+import { checkedSelection } from "../../use-cases/keys/compare-keys.js";
 import type { ChangeResult } from "../change/result.js";
 import type { Context } from "../context.js";
 import type { ReadKeysOptions } from "./read-keys.js";
@@ -13,17 +15,33 @@ export interface RestoreKeysOptions extends Omit<WriteKeysOptions, "keys">, Read
   readonly prefix: string | Uint8Array;
 }
 
+export interface RestoreNamedKeysOptions extends Omit<RestoreKeysOptions, "prefix"> {
+  /** Exactly these keys. */
+  readonly names: readonly (string | Uint8Array)[];
+}
+
 export interface RestoreKeysResult extends ChangeResult {
   /** The deletions that the plan undoes, with the sources of their values. Absent for a backup or a point in time. */
   readonly deletions?: readonly Deletion[];
 }
 
 /** Put chosen keys of a backup, or those of a deletion, back into the running cluster. */
-export function restoreKeys(context: Context, options: RestoreKeysOptions): Promise<RestoreKeysResult> {
-  const prefix = nameOfKey(options.prefix ?? "");
-  const subject = { prefix, has: (key: string) => key.startsWith(prefix), kubernetesRoot: defaultRoot };
-  return readKeysToRestore(context, options, { subject }, async (keys, deletions) => ({
-    ...(await writeKeys(context, { ...options, keys })),
-    ...(deletions.length > 0 && { deletions }),
-  }));
+export async function restoreKeys(
+  context: Context,
+  options: RestoreKeysOptions | RestoreNamedKeysOptions,
+): Promise<RestoreKeysResult> {
+  const selection = checkedSelection(options);
+  const prefix = nameOfKey(selection.prefix);
+  const names = selection.names && new Set(selection.names.map(nameOfKey));
+  const has = (key: string): boolean => names?.has(key) ?? key.startsWith(prefix);
+  const target = { subject: { prefix, has, kubernetesRoot: defaultRoot }, names };
+  return readKeysToRestore(
+    context,
+    { ...options, prefix: readableKey(selection) },
+    target,
+    async (keys, deletions) => ({
+      ...(await writeKeys(context, { ...options, keys })),
+      ...(deletions.length > 0 && { deletions }),
+    }),
+  );
 }

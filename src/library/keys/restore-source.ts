@@ -127,7 +127,7 @@ function withKeysAt<T>(context: Context, options: Options, revision: bigint, wor
     const saved = await inTransfer(options, (transfer) => saveClusterHistory(connection, world, transfer)).catch(
       asFailure,
     );
-    if (saved instanceof QuorateError) return work(await clusterKeys(connection, world, revision), []);
+    if (saved instanceof QuorateError) return work(await clusterKeys(connection, world, revision, options.prefix), []);
     options.onEvent?.({ type: "history-saved", path: saved.newest });
     const path = (await newestWith(revision, [saved.newest, ...saved.earlier])) ?? saved.newest;
     return withSavedHistory(path, (database) =>

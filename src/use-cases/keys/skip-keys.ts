@@ -3,20 +3,20 @@ import { asEtcdError, type Member } from "../../adapters/etcd/cluster.js";
 import { refusalIn } from "../../adapters/etcd/keys/error-names.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { asFailure } from "../../data/backup/failure.js";
-import { patroniScopes, type JudgedKey } from "../../data/coordination/coordination.js";
+import { patroniScopes, roleIn, type JudgedKey } from "../../data/coordination/coordination.js";
 import { holdersLeases, whySkipped, type SkippedKey } from "../../data/coordination/live-writes.js";
 import { readingsOf } from "../../data/coordination/patroni.js";
 import type { KeyDifference } from "../../data/keys/differences.js";
+import { commonPrefix, onlyNamed, type KeySelection } from "../../data/keys/key-selection.js";
 import type { KeySet } from "../../data/keys/key-set.js";
 import { keyText, parseKey } from "../../data/keys/key-text.js";
 import type { KeyChoice } from "./compare-keys.js";
 
-export interface ComparedSets {
+export interface ComparedSets extends KeySelection {
   readonly member: Member;
   readonly live: KeySet;
   /** The source has its leases here, even if they are dropped. */
   readonly source: KeySet;
-  readonly prefix: Uint8Array;
 }
 
 /** @returns the differences that must not be written, each with its reason @throws QuorateError E_KEYS_READ */
@@ -36,9 +36,15 @@ export async function skippedAmong(
     isUndo: sets.source.isPartial === true,
     dropsLeases: dropLeases,
   };
+  // Like `config`, this key says what the PostgreSQL cluster is, and makes no node a leader.
+  const isAskedFor = ({ key, cause }: SkippedKey): boolean =>
+    sets.names !== undefined &&
+    !situation.isUndo &&
+    cause === "patroni" &&
+    roleIn(situation.scopes, key) === "initialize";
   for (const one of differences) {
     const why = whySkipped(dropLeases ? await withOldLease(one, sets.source) : one, situation);
-    if (why !== undefined) skipped.set(one, why);
+    if (why !== undefined && !isAskedFor(why)) skipped.set(one, why);
   }
   return skipped;
 }
@@ -53,7 +59,7 @@ async function scopesOf(differences: readonly KeyDifference[], sets: ComparedSet
   const { live, source, prefix } = sets;
   const asked = new Set(differences.flatMap(({ key }) => readingsOf(keyText(key)).map(({ scope }) => scope)));
   if (asked.size === 0) return asked;
-  const widest = [...asked].map(parseKey).reduce((one, other) => (other.length < one.length ? other : one), prefix);
+  const widest = commonPrefix([...asked].map(parseKey));
   const isEvidence = (key: Uint8Array): boolean => readingsOf(keyText(key)).some(({ scope }) => asked.has(scope));
   const evidence: JudgedKey[] = [];
   async function read(keys: KeySet, below: Uint8Array): Promise<void> {
@@ -64,9 +70,9 @@ async function scopesOf(differences: readonly KeyDifference[], sets: ComparedSet
   const failure = await read(live, widest).catch(asFailure);
   if (failure === undefined) return patroniScopes(evidence);
   if (refusalIn(failure.message) !== "permission-denied") throw failure;
-  await read(live, prefix);
+  await read(onlyNamed(live, sets), prefix);
   const scopes = patroniScopes(evidence);
-  demandJudged(differences, scopes, prefix);
+  demandJudged(differences, scopes, sets);
   return scopes;
 }
 
@@ -74,11 +80,15 @@ async function scopesOf(differences: readonly KeyDifference[], sets: ComparedSet
  * A scope that the user may not read can be Patroni's. A member's key shows that by its own value, and `config` is
  * written in either case.
  */
-function demandJudged(differences: readonly KeyDifference[], scopes: ReadonlySet<string>, prefix: Uint8Array): void {
+function demandJudged(
+  differences: readonly KeyDifference[],
+  scopes: ReadonlySet<string>,
+  { prefix, names }: KeySelection,
+): void {
+  const wasRead = (scope: string): boolean => names === undefined && parseKey(scope).length >= prefix.length;
   for (const { key } of differences)
     for (const { scope, role } of readingsOf(keyText(key))) {
-      if (scopes.has(scope) || parseKey(scope).length >= prefix.length || role === "member" || role === "config")
-        continue;
+      if (scopes.has(scope) || wasRead(scope) || role === "member" || role === "config") continue;
       throw new QuorateError(
         "E_KEYS_READ",
         `${keyText(key)} may be a key of Patroni, and this user cannot read ${scope} to find out`,
