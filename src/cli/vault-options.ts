@@ -58,6 +58,19 @@ export function keyArguments(session: Session, options: VaultOptions): string[] 
   ];
 }
 
+/** The locations and keys as they were typed, for an advised command on backups. */
+export const vaultWordsOf = ({
+  vault = [],
+  signingKey,
+  identity = [],
+  backupPassphraseFile,
+}: VaultOptions): string[] => [
+  ...vault.flatMap((url) => ["--vault", url]),
+  ...(signingKey === undefined ? [] : ["--signing-key", signingKey]),
+  ...identity.flatMap((path) => ["--identity", path]),
+  ...(backupPassphraseFile === undefined ? [] : ["--backup-passphrase-file", backupPassphraseFile]),
+];
+
 export function storeOptionsOf(session: Session, options: VaultOptions): StoreOptions {
   const { cwd, env, interactive } = session.terminal;
   const file = (path: string | undefined): string | undefined => (path ? resolve(cwd, path) : undefined);

@@ -20,6 +20,8 @@ export type { Login };
 export interface Connection {
   /** The cluster's name in messages and backups. */
   readonly name: string;
+  /** A connection file with endpoints has given the name. */
+  readonly isNamed?: boolean | undefined;
   readonly members: readonly MemberEndpoint[];
   /** The ID of the platform that runs the members, where that is known and is not quorate itself. */
   readonly platform?: string | undefined;

@@ -53,7 +53,7 @@ export function fileContext(file: string, options: ContextOptions): Context {
     async inApi(work) {
       const spec = await readSpec();
       const api = await openClusterApi(spec);
-      const vaults = openBackups(backup, spec);
+      const vaults = openBackups(backup, spec, api.cluster);
       return closeAfter(spec, api, () => work(spec, { ...vaults, ...api }).finally(() => vaults.close()));
     },
     async inVaults(work) {

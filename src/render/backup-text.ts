@@ -12,6 +12,7 @@ import type { TextLayout } from "./error-text.js";
 import { size } from "./size.js";
 import { titledTable } from "./table.js";
 import { fitted, hanging } from "./wrap.js";
+import type { Backups } from "../library/backups/backups.js";
 
 /** 40s, 12m, 5h or 3d; "?" for a time that is unknown or in the future. */
 export function shortSpan(milliseconds = NaN): string {
@@ -66,12 +67,14 @@ function comparisonGaps({ compared, member, version, source }: Manifest, unseen:
  * What an operator must know about a new backup, one paragraph each.
  * @param unseen voters that no endpoint has led to
  * @param flags what an advised command must repeat without a cluster file
+ * @param vaultFlags the same with the locations and keys, for a command on backups
  */
 export function backupWarnings(
   { name, manifest }: Backup,
   passedOver: readonly PassedOver[],
   unseen: readonly string[] = [],
   flags = "",
+  vaultFlags = flags,
 ): string[] {
   const { stale, lineage, v2Missing, controlPlaneMissing, neededToken } = manifest;
   const hasHosts = !isOfConnection(manifest);
@@ -86,8 +89,8 @@ export function backupWarnings(
     warnings.push(`The files of the control plane are not in this backup: ${controlPlaneMissing}.`);
   if (neededToken !== undefined) warnings.push(tokenWarning(neededToken));
   if (lineage?.breaksFrom !== undefined) {
-    const back = hasHosts ? `${quorateText(flags, "restore")} brings that backup back` : "restore that backup";
-    const accept = quorateText(flags, "backup", "--accept-break");
+    const back = hasHosts ? `${quorateText(vaultFlags, "restore")} brings that backup back` : "restore that backup";
+    const accept = quorateText(vaultFlags, "backup", "--accept-break");
     warnings.push(
       `This copy does not continue backup ${lineage.breaksFrom}, so it is restored only by its name, and nothing was ` +
         `pruned. If the cluster has lost its data, ${back}. If its data is right, run ${accept}.`,
@@ -95,7 +98,7 @@ export function backupWarnings(
   } else if (stale !== undefined)
     warnings.push(
       `This copy may lack writes or have wrong data: ${stale}. It does not count as a backup, and is restored only ` +
-        (hasHosts ? `by its name: ${quorateText(flags, "restore", name)}.` : `by its name, ${name}.`),
+        (hasHosts ? `by its name: ${quorateText(vaultFlags, "restore", name)}.` : `by its name, ${name}.`),
     );
   return warnings;
 }
@@ -125,7 +128,7 @@ export const troubleLines = (
 
 /** What the table of backups does not explain. @param cluster the one at the endpoints, without a cluster file */
 export function listingHints(
-  { backups, problems }: Pick<BackupState, "backups" | "problems">,
+  { backups, problems, unlisted, elsewhere }: Pick<Backups, "backups" | "problems" | "unlisted" | "elsewhere">,
   cluster: string | undefined,
   layout: TextLayout,
 ): string[] {
@@ -139,6 +142,10 @@ export function listingHints(
   const others = new Set(backups.map((row) => row.cluster).filter((name) => name !== cluster));
   if (cluster !== undefined && others.size > 0)
     hints.push(`This cluster is ${cluster}. Backups of ${[...others].join(", ")} are not counted or pruned for it.`);
+  if (backups.length === 0 && unlisted !== undefined)
+    hints.push(`These locations have backups of ${unlisted.join(", ")}. To list them, name a location with --vault.`);
+  if (backups.length === 0 && elsewhere !== undefined)
+    hints.push(`Members with this name on another host have backups in ${elsewhere.join(", ")}.`);
   if (backups[0]?.neededToken !== undefined) hints.push(tokenWarning(backups[0].neededToken));
   return hints.flatMap((text) => signedLines("!", text, layout));
 }
@@ -179,7 +186,7 @@ export function backupsTable(
   }));
   const body =
     rows.length === 0
-      ? ["No backup was found. Name any other backup location with --vault."]
+      ? ["No backup of this cluster was found. Name any other location with --vault."]
       : titledTable(cells, layout);
   const legend: string[] = [];
   if (rows.some(({ stale, breaksFrom }) => stale !== undefined && breaksFrom === undefined))

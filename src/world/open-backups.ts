@@ -5,19 +5,27 @@ import { specBehind, type Connection } from "../cluster-file/connection.js";
 import type { Spec } from "../cluster-file/spec.js";
 import type { S3VaultSpec } from "../cluster-file/vault-url.js";
 import { followingStore } from "../data/backup/following-store.js";
-import type { Connected, Store, StoreOptions } from "../data/backup/store.js";
+import type { Connected, ServesHistory, Store, StoreOptions } from "../data/backup/store.js";
 import { clusterIdOf, predecessorsOf } from "./cluster-id.js";
 import { releaseForTrials, scratchEtcdFrom } from "./open-scratch-etcd.js";
 import { clock } from "./real-clock.js";
 import type { BackupWorld, World } from "./world.js";
 
-/** Open only the vaults: those of `options.from`, or else those of the spec. Nothing is connected or created yet. */
-export function openBackups(options: StoreOptions, cluster?: Connection): BackupWorld & Pick<World, "close"> {
+/**
+ * Open only the vaults: those of `options.from`, or else those of the spec. Nothing is connected or created yet.
+ * @param api shows whether a workload still serves, where one of the same name has later backups
+ */
+export function openBackups(
+  options: StoreOptions,
+  cluster?: Connection,
+  api?: World["cluster"],
+): BackupWorld & Pick<World, "close"> {
   const spec = cluster && specBehind(cluster);
   let store: Promise<Store> | undefined;
   async function openStore(): Promise<Store> {
     const { storeOf, workloadStoreOf } = await import("../data/backup/open-store.js");
-    return cluster?.workload ? workloadStoreOf(options, cluster, cluster.workload) : storeOf(options, spec);
+    if (cluster?.workload === undefined) return storeOf(options, spec);
+    return workloadStoreOf(options, cluster, cluster.workload, servingAt(cluster, api));
   }
   return {
     clock,
@@ -27,10 +35,21 @@ export function openBackups(options: StoreOptions, cluster?: Connection): Backup
   };
 }
 
+function servingAt({ members }: Connection, api: World["cluster"] | undefined): ServesHistory {
+  return async (backup) => {
+    const { servesHistoryOf } = await import("../data/backup/live-lineage.js");
+    return servesHistoryOf(
+      backup,
+      members.flatMap(({ client }) => api?.member(client.url) ?? []),
+    );
+  };
+}
+
 /** The cluster's ID is asked for at the first use. Without an answer, the vaults can still be read. */
 export function openBackupsOfEndpoints(
   options: StoreOptions,
   connection: Connection,
+  api: World["cluster"],
   askId: () => Promise<string>,
 ): BackupWorld & Pick<World, "close"> {
   let store: Promise<Store> | undefined;
@@ -38,7 +57,7 @@ export function openBackupsOfEndpoints(
     const { connectionStoreOf, forCluster } = await import("../data/backup/open-store.js");
     const predecessors = await predecessorsOf(connection, connected.clusterId, options.env ?? process.env);
     store ??= connectionStoreOf(options, connection);
-    return forCluster(await store, options, connection, { ...connected, predecessors });
+    return forCluster(await store, options, connection, { ...connected, predecessors }, servingAt(connection, api));
   }
   return {
     clock,
@@ -55,11 +74,16 @@ export function backupsForRepair(
   cluster: World["cluster"],
 ): BackupWorld & Pick<World, "close"> {
   const { backup = {}, env = process.env } = options;
-  if (spec.machines === undefined || backup.from !== undefined) return openBackups(backup, spec);
+  if (spec.machines === undefined || backup.from !== undefined) return openBackups(backup, spec, cluster);
   const endpoints = { ...spec, records: undefined };
   // Whatever answers beside a list from a disk or a backup has bootstrapped an empty cluster.
   const known = spec.memberList?.source === "answer" ? undefined : spec.memberList?.clusterId;
-  const shared = openBackupsOfEndpoints(backup, endpoints, async () => known ?? clusterIdOf(spec, cluster, env));
+  const shared = openBackupsOfEndpoints(
+    backup,
+    endpoints,
+    cluster,
+    async () => known ?? clusterIdOf(spec, cluster, env),
+  );
   let chosen: Promise<Store> | undefined;
   async function choose(): Promise<Store> {
     const { connectionStoreOf } = await import("../data/backup/open-store.js");

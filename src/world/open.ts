@@ -110,7 +110,9 @@ export async function openConnection(
   const clusterId = async (): Promise<string> => (id ??= await askId());
   const backup = { env, ...options.backup };
   const hasName = (spec ?? connection.workload) !== undefined;
-  const vaults = hasName ? openBackups(backup, connection) : openBackupsOfEndpoints(backup, connection, askId);
+  const vaults = hasName
+    ? openBackups(backup, connection, api.cluster)
+    : openBackupsOfEndpoints(backup, connection, api.cluster, askId);
   const isFound = spec === undefined && (connection.workload ?? connection.machines) !== undefined;
   const ofMembers = isFound
     ? (await import("./member-programs.js")).openMemberPrograms(connection, options.sudoPassword)

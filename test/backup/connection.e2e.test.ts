@@ -88,7 +88,9 @@ test("clusters of one name, with one key and one vault, prune and read only thei
   const backup = { to: ["./vault"], verify: false, keep: { last: 1 } };
   desk.write("single.yaml", { name: "same", endpoints: [endpointOf(single)], backup });
   desk.write("three.yaml", { name: "same", endpoints: [endpointOf(three)], backup });
-  for (const file of ["single.yaml", "three.yaml", "three.yaml"]) await desk.ends(0, "backup", "-f", file);
+  await desk.ends(0, "backup", "-f", "single.yaml");
+  await desk.ends(0, "backup", "-f", "three.yaml", "--accept-break");
+  await desk.ends(0, "backup", "-f", "three.yaml");
   expect(desk.stored().map((name) => name.slice(0, 4))).toEqual(["0001", "0003"]);
   expect((await desk.list(0, "-f", "single.yaml")).map(({ clusterId }) => clusterId)).toEqual([
     await idOf(single),

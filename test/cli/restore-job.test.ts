@@ -51,7 +51,7 @@ test.each([
   ["-n shop --drop-v2", "--drop-v2 cannot be used with --namespace"],
   ["--keep-uids", "only for --namespace"],
   ["--drop-leases", "needs both --into-live and --prefix"],
-  ["--initial-cluster-token t", "needs both --to-dir"],
+  ["--initial-cluster-token t", "needs --to-dir"],
   ["--name a --name b", "--name is the name of the cluster"],
 ])("refuses restore %s", async (line, message) => {
   const { code, err } = await quorate(["restore", ...line.split(" ")], { width: 200 });

@@ -155,7 +155,7 @@ test.each([
   [`${toFolder} x=http://x:1,y=http://x:1`, "repeats a URL"],
   [`${toFolder} ${members} --name z`, "is not in --initial-cluster"],
   [`${toFolder} ${members} --name x`, "different IDs or revisions"],
-  [`restore --snapshot a --initial-cluster ${members}`, "needs both --to-dir"],
+  [`restore --snapshot a --initial-cluster ${members}`, "needs --to-dir"],
   ["backup verify 12 --snapshot a", "either a backup or a file"],
   ["backup ls --snapshot a --revision 99", "has the revisions 1 to 43, but not 99"],
   ["backup cat /none --snapshot a", "quorate keys ls --snapshot a"],

@@ -18,7 +18,7 @@ import type { Round } from "../../use-cases/backup/backup-round.js";
 import type { ConnectionFlags } from "../connection/flags.js";
 import { followJob } from "../follow-job.js";
 import { exit, type Session } from "../session.js";
-import type { VaultOptions } from "../vault-options.js";
+import { vaultWordsOf, type VaultOptions } from "../vault-options.js";
 import { contextOf } from "../world.js";
 
 interface Options extends VaultOptions, ConnectionFlags {
@@ -42,7 +42,7 @@ export async function run(session: Session, _args: readonly string[], options: O
   const connection = await context.readConnection();
   try {
     const round = await takeBackup(context, { ...options, ...following, verify });
-    print(session, round, connection, Date.now());
+    print(session, round, connection, options, Date.now());
     if (specBehind(connection) === undefined && lacksEtcd(round)) {
       if (round.taken !== undefined) session.note(...signedLines("!", etcdAdvice, session.layout));
       return exit.degraded;
@@ -86,6 +86,7 @@ function print(
   session: Session,
   { taken, verified, copied, pruned, problems }: Round,
   connection: Connection,
+  options: VaultOptions,
   now: number,
 ): void {
   const { layout } = session;
@@ -127,8 +128,10 @@ function print(
     session.warn(...signedLines("!", `Before this backup, in ${vault}: ${message}. ${mountAdvice}`, layout));
   for (const unknown of taken?.unknownKeys ?? [])
     session.warn(...signedLines("!", unknownKeyWarning(unknown, connection.file !== undefined), layout));
+  const flags = connectionFlags(connection);
+  const vaultFlags = flags + connectionFlags({ words: vaultWordsOf(options) });
   if (taken !== undefined)
-    for (const text of backupWarnings(taken.backup, passedOver, taken.unseen, connectionFlags(connection)))
+    for (const text of backupWarnings(taken.backup, passedOver, taken.unseen, flags, vaultFlags))
       session.warn(...signedLines("!", text, layout));
   session.note(...vaultProblemLines(problems, layout));
 }

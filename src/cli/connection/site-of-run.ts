@@ -6,7 +6,7 @@ import { instructionsFor } from "../../platforms/instructions.js";
 import { siteOfCluster } from "../../platforms/of-cluster.js";
 import type { Site } from "../../platforms/site.js";
 import type { Session } from "../session.js";
-import type { VaultOptions } from "../vault-options.js";
+import { vaultWordsOf, type VaultOptions } from "../vault-options.js";
 import type { Verb } from "../verb.js";
 import { clusterOfRun, fileWords } from "./access.js";
 import { wordsOf } from "./from-flags.js";
@@ -20,9 +20,8 @@ export function adviseOn(thrown: unknown, session: Session, verb: Verb, options:
     if (error instanceof QuorateError) error.putInWords((remedies) => instructionsFor(remedies, site));
 }
 
-function siteOfRun(session: Session, { readsNoClusterFile }: Verb, { vault = [], signingKey }: VaultOptions): Site {
-  const key = signingKey === undefined ? [] : ["--signing-key", signingKey];
-  const vaultWords = [...vault.flatMap((url) => ["--vault", url]), ...key];
+function siteOfRun(session: Session, { readsNoClusterFile }: Verb, options: VaultOptions): Site {
+  const vaultWords = vaultWordsOf(options);
   const cluster = clusterOfRun(session);
   if (cluster !== undefined) return { ...siteOfCluster(cluster), vaultWords };
   const usesFile =

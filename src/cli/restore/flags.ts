@@ -122,7 +122,10 @@ function declareDeletion(command: Command): void {
 function declareDirectories(command: Command): void {
   command
     .option("--to-dir, --to-folder <path>", "write a data directory for each member there; nothing is started")
-    .option("--initial-cluster <members>", "with --to-dir: NAME=PEER-URL,… of all members")
+    .option(
+      "--initial-cluster <members>",
+      "with --to-dir: NAME=PEER-URL,… of all members; default: those of the backup",
+    )
     .option(
       "--initial-cluster-token <token>",
       "with --to-dir: the token from which the IDs are made; default: a new one",

@@ -31,7 +31,7 @@ export interface DirectoriesJob {
   readonly source: SourceChoice;
   readonly options: Pick<JobFlags, "initialClusterToken" | "bumpRevision" | "dropV2" | "exact"> & {
     readonly folder: string;
-    readonly initialCluster: string;
+    readonly initialCluster: string | undefined;
     readonly names: readonly string[] | undefined;
   };
 }
@@ -102,9 +102,9 @@ function consentIn(flags: RestoreFlags): ChangingJob["consent"] {
 
 function directoryOptions(flags: RestoreFlags): DirectoriesJob["options"] {
   const { toFolder: folder, initialCluster, name: names } = flags;
-  if (!folder || initialCluster === undefined)
-    throw new QuorateError("E_USAGE", "writing data directories needs both --to-dir and --initial-cluster", {
-      next: "name the members as for etcd: --initial-cluster a=https://a:2380,b=https://b:2380",
+  if (!folder)
+    throw new QuorateError("E_USAGE", "writing data directories needs --to-dir", {
+      next: "name the directory for them with --to-dir",
     });
   return { folder, initialCluster, names, ...pick(flags, "initialClusterToken", "bumpRevision", "dropV2", "exact") };
 }

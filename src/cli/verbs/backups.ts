@@ -41,7 +41,7 @@ export const verb: Verb = {
       ...lastRehearsalLines(listed, Date.now(), session.layout),
     );
     session.note(...troubleLines({ overdue, problems }, session.layout));
-    session.note(...listingHints({ backups, problems }, cluster, session.layout));
+    session.note(...listingHints(listed, cluster, session.layout));
     return overdue.length + problems.length === 0 ? exit.done : exit.degraded;
   },
 };

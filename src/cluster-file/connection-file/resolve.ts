@@ -61,6 +61,7 @@ export function resolveConnection(file: ConnectionFile, context: FileContext): C
       : connectionTo({ ...options, endpoints: endpointTexts(file).map(({ text }) => text) });
   return {
     ...connection,
+    ...(name !== undefined && file.endpoints !== undefined && { isNamed: true }),
     ...sectionsOf(file, context),
     ...(file.heal !== undefined && { heal: resolveHeal(file.heal) }),
     file: context.file,

@@ -63,15 +63,28 @@ export interface Catalogue {
   readonly refused: readonly Refused[];
   /** Vaults that could not be read. What they hold is unknown. */
   readonly unreachable: readonly VaultProblem[];
-  /** Without a cluster file: those of other clusters. A restored cluster has a new ID, so its past is among them. */
+  /** Those of other clusters. Without a cluster file, the past of a restored cluster is among them, under its old ID. */
   readonly others?: Pick<Catalogue, "backups" | "refused">;
   /** Those of `others` that are known to be of this cluster under another ID. */
   readonly earlier?: Pick<Catalogue, "backups" | "refused">;
   /** The name with the highest number, of any cluster. */
   readonly highest?: string | undefined;
-  /** These two as in `Store`. */
+  /** Absent when only the recent backups were read. */
+  readonly successors?: Successors | undefined;
+  /** These as in `Store`. */
+  readonly elsewhere?: Store["elsewhere"];
   readonly isOfOnePlace?: true;
   readonly namedBy?: Store["namedBy"];
+}
+
+/** How the cluster's history goes on under other IDs or on other hosts. Clusters are named as in their manifests. */
+export interface Successors {
+  /** The cluster whose backups are the latest, where the target's own are not, or where it has none. */
+  readonly present?: string | undefined;
+  /** The last backup of each cluster that may have later data still. Only the operator can tell. */
+  readonly contenders: readonly Backup[];
+  /** The cluster, its predecessors, and all its possible successors. */
+  readonly related: readonly string[];
 }
 
 /** Whether it was taken with `--allow-stale` from a member that was not known to have the cluster's data. */

@@ -1,5 +1,5 @@
 /** The catalogue is read from the signed documents in the vaults. There is no index that could differ from them. */
-import type { Backup, Catalogue } from "./backup.js";
+import { isStale, type Backup, type Catalogue, type Successors } from "./backup.js";
 import { problemIn, type VaultProblem } from "./failure.js";
 import { rivalsIn } from "./histories.js";
 import { highestFirst } from "./names.js";
@@ -8,6 +8,7 @@ import { isOfPredecessor } from "./owner.js";
 import { withPin } from "./pins.js";
 import { readVault, type Entry } from "./read-vault.js";
 import type { Store } from "./store.js";
+import { successorsIn } from "./successors.js";
 
 /**
  * Never rejects because of a vault or of what it holds.
@@ -27,13 +28,27 @@ export async function readCatalogue(store: Store, { recent = false } = {}): Prom
   if (recent && rivalsIn(own).length > 0) return readCatalogue(withReadKeys);
   const [highest] = entries.map(({ copy }) => copy.name).sort(highestFirst);
   const catalogue = { ...own, unreachable, highest, ...(store.isOfOnePlace && { isOfOnePlace: store.isOfOnePlace }) };
-  if (store.connected === undefined) return catalogue;
+  const withOthers = { ...catalogue, ...othersIn(entries, store) };
+  return recent ? withOthers : { ...withOthers, successors: await successorsOf(withOthers, store) };
+}
+
+function othersIn(entries: readonly Entry[], store: Store): Partial<Catalogue> {
   const others = entries.filter(({ isOther }) => isOther);
+  if (store.connected === undefined) return { others: gathered(others), elsewhere: store.elsewhere };
   const earlier = others.filter(({ copy }) => {
     const manifest = "manifest" in copy ? copy.manifest : copy.claim?.manifest;
     return manifest !== undefined && isOfPredecessor(store, manifest);
   });
-  return { ...catalogue, others: gathered(others), earlier: gathered(earlier), namedBy: store.namedBy };
+  return { others: gathered(others), earlier: gathered(earlier), namedBy: store.namedBy };
+}
+
+/** Nothing has replaced a cluster that serves its own history. It is asked only where that changes the answer. */
+async function successorsOf(catalogue: Catalogue, store: Store): Promise<Successors | undefined> {
+  const found = successorsIn(catalogue, store);
+  const last = catalogue.backups.find((backup) => !isStale(backup));
+  if (found === undefined || last === undefined || store.cluster === undefined) return found;
+  if (found.present === undefined && found.contenders.length === 0) return found;
+  return (await store.target?.serves(last.manifest)) === true ? { contenders: [], related: found.related } : found;
 }
 
 function gathered(shown: readonly Entry[]): Pick<Catalogue, "backups" | "refused"> {

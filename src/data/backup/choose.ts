@@ -1,10 +1,11 @@
 import { byHand, joined, onVaults } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
-import { isStale, type Backup, type Catalogue, type Refused } from "./backup.js";
+import { isAfterBreak, isStale, type Backup, type Catalogue, type Refused } from "./backup.js";
 import { errorOf, type VaultProblem } from "./failure.js";
 import { rivalsIn } from "./histories.js";
 import { isLabel } from "./label.js";
 import { highestFirst, minuteOf, numberOf } from "./names.js";
+import { namesakesIn } from "./namesakes.js";
 import { inOrder } from "./order.js";
 import { ownAndEarlier, ownAndOthers } from "./owner.js";
 
@@ -52,16 +53,19 @@ function chooseNamed(catalogue: Catalogue, which: string): Backup {
   );
   if (found[0] !== undefined) return found[0];
   const [doubt] = [...refused.filter(fits), ...unreachable];
-  throw doubt === undefined ? new QuorateError("E_BACKUP_ABSENT", `there is no backup ${which}`) : errorOf(doubt);
+  throw doubt === undefined ? absent(`there is no backup ${which}`, catalogue) : errorOf(doubt);
 }
 
 function chooseNewest(catalogue: Catalogue, which: "proven" | "latest"): Backup {
   const { backups, refused, unreachable } = ownAndEarlier(catalogue);
-  const found = backups.filter((backup) => !isStale(backup));
+  const { present, contenders = [] } = catalogue.successors ?? {};
+  const counted = backups.filter((backup) => !isStale(backup));
+  const found = counted.filter(({ manifest }) => manifest.cluster === (present ?? manifest.cluster));
   const earlier = new Set(catalogue.isOfOnePlace ? found : catalogue.earlier?.backups);
   demandOne(
     which,
     found.filter((backup) => !earlier.has(backup)).map(({ manifest }) => manifest.cluster),
+    newestOfEach(found),
   );
   const chosen = found.find(({ proof }) => which === "latest" || proof !== undefined);
   const passedOver = found.slice(0, chosen && found.indexOf(chosen));
@@ -73,7 +77,8 @@ function chooseNewest(catalogue: Catalogue, which: "proven" | "latest"): Backup 
       error.advise([...error.instructions.remedies, joined("; ", byHand`or name the backup ${chosen.name}`)]);
     throw error;
   }
-  if (found[0] === undefined) throw noneCounts(backups, catalogue.others);
+  if (found[0] === undefined) throw noneCounts(backups, catalogue);
+  demandNoContender(found[0], contenders);
   demandOneHistory({ backups, refused }, found[0]);
   if (chosen !== undefined) return chosen;
   throw new QuorateError("E_BACKUP_ABSENT", "no backup is restore-tested", {
@@ -81,10 +86,11 @@ function chooseNewest(catalogue: Catalogue, which: "proven" | "latest"): Backup 
   });
 }
 
-function demandOne(which: string, names: readonly string[]): void {
+function demandOne(which: string, names: readonly string[], shown: readonly Backup[] = []): void {
   const choices = [...new Set(names)];
   if (choices.length <= 1) return;
   throw new QuorateError("E_BACKUP_ABSENT", `"${which}" is ambiguous: ${choices.join(", ")}`, {
+    found: summariesOf(shown),
     remedies: [byHand`give the whole name of a backup; ${onVaults("backups")} lists them`],
   });
 }
@@ -110,14 +116,28 @@ function summaryOf({ name, signed, manifest: { cluster, revision, source } }: Ba
   return `${name} of ${cluster} (revision ${revision}, ${keys}${signed ? "" : ", not trusted without its --signing-key"})`;
 }
 
+const summariesOf = (backups: readonly Backup[]): string | undefined =>
+  backups.slice(0, mostListed).map(summaryOf).join("; ") || undefined;
+
+const newestOfEach = (backups: readonly Backup[]): Backup[] => namesakesIn(backups, undefined).map(({ last }) => last);
+
 const howToName = "as the argument, or with --from where the argument is a key";
+
+function demandNoContender(newest: Backup, contenders: readonly Backup[]): void {
+  if (contenders.length === 0) return;
+  const message = `a cluster with later backups may have replaced ${newest.manifest.cluster}, or may be a copy of it`;
+  throw new QuorateError("E_BACKUP_BREAK", message, {
+    found: summariesOf([...contenders.slice(0, mostListed - 1), newest]),
+    remedies: [byHand`name the backup that has the right data (${howToName}); ${onVaults("backups")} lists all`],
+  });
+}
 
 function demandOneHistory(catalogue: Pick<Catalogue, "backups" | "refused">, newest: Backup): void {
   const rivals = rivalsIn(catalogue).filter(({ backup }) => backup.manifest.cluster === newest.manifest.cluster);
   if (rivals[0] === undefined) return;
   const accept = onVaults("backup", "--accept-break");
   throw new QuorateError("E_BACKUP_BREAK", rivals[0].message, {
-    found: [newest, ...rivals.map(({ backup }) => backup)].slice(0, mostListed).map(summaryOf).join("; "),
+    found: summariesOf([newest, ...rivals.map(({ backup }) => backup)]),
     remedies: [
       byHand`name the backup that has the right data (${howToName}); if the cluster has it now, run ${accept}`,
     ],
@@ -125,8 +145,11 @@ function demandOneHistory(catalogue: Pick<Catalogue, "backups" | "refused">, new
 }
 
 /** @param stale all that this cluster has */
-function noneCounts(stale: readonly Backup[], others: Catalogue["others"]): QuorateError {
-  if (stale[0] !== undefined)
+function noneCounts(stale: readonly Backup[], catalogue: Catalogue): QuorateError {
+  const { backups = [], refused = [] } = catalogue.others ?? {};
+  const counted = newestOfEach(backups);
+  // The data from before a break is likely to be what the operator wants, and not the copy after it.
+  if (stale[0] !== undefined && !(stale.some(isAfterBreak) && counted.length > 0))
     return new QuorateError(
       "E_BACKUP_ABSENT",
       "there are only stale copies, which may lack writes or have wrong data",
@@ -134,16 +157,20 @@ function noneCounts(stale: readonly Backup[], others: Catalogue["others"]): Quor
         next: `to use the newest of them, name the backup ${stale[0].name}`,
       },
     );
-  const newestOfEach = new Map<string, Backup>();
-  for (const backup of others?.backups ?? [])
-    if (!isStale(backup) && !newestOfEach.has(backup.manifest.cluster))
-      newestOfEach.set(backup.manifest.cluster, backup);
-  if (newestOfEach.size > 0)
+  if (backups.length > 0)
     return new QuorateError("E_BACKUP_ABSENT", "no backup is known to be of this cluster", {
-      found: [...newestOfEach.values()].slice(0, mostListed).map(summaryOf).join("; "),
+      found: summariesOf(counted.length > 0 ? counted : backups),
       remedies: [
-        byHand`to use the backup of another cluster ID, name it (${howToName}); ${onVaults("backups")} lists all`,
+        byHand`to use the backup of another cluster ID or host, name it (${howToName}); ${onVaults("backups")} lists all`,
       ],
     });
-  return others?.refused[0] ? errorOf(others.refused[0]) : new QuorateError("E_BACKUP_ABSENT", "there is no backup");
+  return refused[0] ? errorOf(refused[0]) : absent("there is no backup", catalogue);
+}
+
+function absent(message: string, { elsewhere = [] }: Catalogue): QuorateError {
+  if (elsewhere[0] === undefined) return new QuorateError("E_BACKUP_ABSENT", message);
+  return new QuorateError("E_BACKUP_ABSENT", `${message} in the default location of these members`, {
+    found: `backups of members with the same name on another host, in ${elsewhere.join(", ")}`,
+    remedies: [byHand`see ${onVaults("backups", "--vault", elsewhere[0])}, and name a backup with the same --vault`],
+  });
 }

@@ -8,10 +8,11 @@ import { rivalProblems, rivalsIn } from "./histories.js";
 import { removeAttempt } from "./leftovers.js";
 import type { Manifest } from "./manifest.js";
 import { newName } from "./names.js";
+import { namesakesIn } from "./namesakes.js";
 import { abandoned, lastStored, noteBegun, noteStored } from "./notes.js";
 import { numberingAfter, type Numbering } from "./numbering.js";
 import { inOrder } from "./order.js";
-import { demandKnownCluster } from "./owner.js";
+import { demandKnownCluster, isOfConnection } from "./owner.js";
 import type { Store } from "./store.js";
 import type { Described } from "./succession.js";
 
@@ -25,6 +26,8 @@ export interface Destination extends Numbering {
   readonly setBack: readonly VaultProblem[];
   /** The backup that a new one must continue: the newest that counts, or else the newest under an unknown key. */
   readonly last: Described | undefined;
+  /** Under the name of a connection file: the last backup of each other ID that was read, the newest first. */
+  readonly namesakes: readonly Described[];
   /** The backups have a break that nobody has accepted. */
   readonly breaks: readonly VaultProblem[];
   /** The newest backup of this cluster under each of the last keys that this machine does not trust. */
@@ -60,10 +63,17 @@ export async function prepareDestination(store: Store, whole = false): Promise<D
     reachable,
     failures,
     last,
+    namesakes: lastOfNamesakes(catalogue, store),
     setBack: refused.filter(({ code }) => code === "E_BACKUP_MISSING"),
     breaks: rivalProblems(rivals),
     unknownKeys: unknownKeysIn(catalogue),
   };
+}
+
+function lastOfNamesakes({ others }: Catalogue, { target }: Store): Backup[] {
+  if (target?.isNamed !== true || others === undefined) return [];
+  const ofEndpoints = others.backups.filter(({ manifest }) => isOfConnection(manifest));
+  return namesakesIn(ofEndpoints, target.name).map(({ last }) => last);
 }
 
 /** The first backup after those of an earlier release reads all, since theirs name no other series. */

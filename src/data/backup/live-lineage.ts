@@ -1,15 +1,18 @@
 /** What a live member shows of its data, for the comparison with a backup. */
-import { ifEtcdFails } from "../../adapters/etcd/cluster.js";
+import { ifEtcdFails, type Member } from "../../adapters/etcd/cluster.js";
 import { evidenceOf } from "../lineage/collect.js";
+import { compareLineage } from "../lineage/compare.js";
 import { identityInStatus, type Checkpoint, type DataIdentity } from "../lineage/identity.js";
 import { countAt, currentHash } from "./fingerprint.js";
 import type { Manifest } from "./manifest.js";
 import type { Source } from "./source.js";
+import { identityInManifest } from "./succession.js";
 
 type Answering = Pick<Source, "member" | "status">;
 
 /** Milliseconds for each request. */
 const deadline = 60_000;
+const statusMs = 5_000;
 /** Bytes. A larger database is read once more for its hash only in doubt. */
 const hashedUpTo = 64n << 20n;
 
@@ -20,6 +23,18 @@ export async function liveIdentity(source: Answering, earlier: Manifest | undefi
     earlier && checkpointLike(earlier, source).catch(ifEtcdFails(undefined)),
   ]);
   return { ...identityInStatus(source.status), ...evidence, checkpoint };
+}
+
+/** Whether a member that has a leader has the cluster ID of a backup, and shows no break since. */
+export async function servesHistoryOf(backup: Manifest, members: readonly Member[]): Promise<boolean> {
+  const statuses = await Promise.all(members.map((member) => member.status(statusMs).catch(ifEtcdFails(undefined))));
+  for (const [index, member] of members.entries()) {
+    const status = statuses[index];
+    if (status?.clusterId !== backup.clusterId || status.leaderId === "0") continue;
+    const { reason } = compareLineage(identityInManifest(backup), await liveIdentity({ member, status }, backup));
+    if (reason === undefined) return true;
+  }
+  return false;
 }
 
 /** The source at the revision of an earlier backup. @throws EtcdError, also when that is compacted or not reached */

@@ -9,6 +9,7 @@ const version = matching(/^\d+\.\d+\.\d+[\w.+-]*$/);
 /** Of a cluster, a member or a file. */
 export const namePattern = /^\w[\w.-]*$/;
 const name = matching(namePattern);
+const clusterId = matching(/^[0-9a-f]{1,16}$/);
 const strings = z.readonly(z.array(z.string()));
 
 /** `size` and `sha256` describe the object in the vault; `plainSize` is the size of its content. */
@@ -23,7 +24,7 @@ const seriesNumbers = z.record(series, z.int());
 
 /** Signed, but never encrypted: listing and retention need no identity. */
 export const manifestShape = z.object({
-  ...{ cluster: name, clusterId: matching(/^[0-9a-f]{1,16}$/), takenAt: z.iso.datetime() },
+  ...{ cluster: name, clusterId, takenAt: z.iso.datetime() },
   /** The source: its name and its version of etcd. */
   ...{ member: name, version },
   /** The version of quorate. */
@@ -60,6 +61,12 @@ export const manifestShape = z.object({
       accepts: z.optional(seriesNumbers),
       /** The backup that this one does not continue. It then has `stale`, which earlier releases understand too. */
       breaksFrom: z.optional(z.string()),
+      /** The first backup with the same `cluster`, unless that is this one. Earlier releases lack these three. */
+      since: z.optional(z.string()),
+      /** Without a cluster file: digests of the endpoints through which it was taken. */
+      endpoints: z.optional(strings),
+      /** The IDs of the clusters from which this one goes on, each with the number of its last backup at that time. */
+      succeeds: z.optional(z.record(clusterId, z.int())),
     }),
   ),
   /** Why the keys of the v2 API are missing, although the source may have had some. */

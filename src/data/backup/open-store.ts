@@ -1,4 +1,5 @@
-import { access, constants } from "node:fs/promises";
+import { existsSync } from "node:fs";
+import { access, constants, readdir } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import type { Bucket } from "../../adapters/vault/vault.js";
 import { backupDefaults, backupOf, type BackupSpec } from "../../cluster-file/backup-spec.js";
@@ -13,9 +14,11 @@ import { clusterFolder, clustersFolder, userStateFolder } from "../../base/files
 import { makeFolder } from "../../adapters/pki/files.js";
 import { openBucket, openVault } from "../../adapters/vault/open-vault.js";
 import { ageKeys } from "./age-keys.js";
+import { backupsFolder } from "./names.js";
+import { endpointDigest, nameInKey } from "./namesakes.js";
 import { nameWithId } from "./owner.js";
 import { signingKeys, type KeyPlaces } from "./signing-key.js";
-import type { Connected, Keyring, Store, StoreOptions } from "./store.js";
+import type { Connected, Keyring, ServesHistory, Store, StoreOptions } from "./store.js";
 
 /** The vaults of a cluster file, or those of `options.from`. */
 export async function storeOf(options: StoreOptions, spec: Spec | undefined): Promise<Store> {
@@ -48,34 +51,54 @@ export async function connectionStoreOf(options: StoreOptions, connection: Conne
 }
 
 /** All clusters without a file share the default vault, and so do the files in one directory that have no `name`. */
-function meaningOfVaults({ name, backup, machines, records }: Connection): Pick<Store, "namedBy" | "isOfOnePlace"> {
+function meaningOfVaults({
+  name,
+  isNamed,
+  backup,
+  machines,
+  records,
+}: Connection): Pick<Store, "namedBy" | "isOfOnePlace"> {
   if (backup !== undefined && backup.to.length > 0) return { namedBy: "file" };
   if (machines !== undefined && records !== undefined) return { isOfOnePlace: true };
-  return name === defaultName ? {} : { namedBy: "file" };
+  return name === defaultName && isNamed !== true ? {} : { namedBy: "file" };
 }
 
 /** The backups of members in containers belong to their place, whichever ID a restore has given them. */
 export async function workloadStoreOf(
   options: StoreOptions,
   connection: Connection,
-  { key }: Workload,
+  { key }: Pick<Workload, "key">,
+  serves: ServesHistory,
 ): Promise<Store> {
   const store = await connectionStoreOf(options, connection);
+  const isDefault = options.from === undefined && !connection.backup?.to.length;
   const places = { stateDir: connection.records, clusters: clustersFolder(options.env ?? process.env) };
   return {
     ...store,
     cluster: key,
+    target: { name: nameInKey(key), isNamed: false, endpoints: [], serves },
+    elsewhere: isDefault ? await vaultsOfOtherHosts(places.clusters, key) : undefined,
     records: connection.records && join(connection.records, "backup-notes"),
     keys: keyringOf(options, store.settings, places),
   };
+}
+
+/** The user's state directory may have been copied from a lost host. */
+async function vaultsOfOtherHosts(clusters: string, key: string): Promise<string[]> {
+  const keys = await readdir(clusters).catch(() => []);
+  return keys
+    .filter((other) => other !== key && nameInKey(other) === nameInKey(key))
+    .map((other) => join(clusters, other, "backups"))
+    .filter((vault) => existsSync(join(vault, backupsFolder)));
 }
 
 /** The same vaults, with the name, the notes and the signing key of the cluster that the endpoints lead to. */
 export async function forCluster(
   store: Store,
   options: StoreOptions,
-  { records }: Connection,
+  { records, members, isNamed = false }: Connection,
   connected: Connected,
+  serves: ServesHistory = async () => false,
 ): Promise<Store> {
   const { name, clusterId } = connected;
   const env = options.env ?? process.env;
@@ -87,6 +110,7 @@ export async function forCluster(
   return {
     ...store,
     connected,
+    target: { name, isNamed, endpoints: members.map(({ client }) => endpointDigest(client.url)), serves },
     cluster: clusterId && nameWithId(name, clusterId),
     records: stateDir && clusterId && join(stateDir, "backup-notes", clusterId),
     keys: { ...store.keys, ...signingKeys(places, options, store.settings.trust) },

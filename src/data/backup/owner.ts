@@ -1,7 +1,7 @@
 /**
  * Whose backups are whose, since clusters may share a vault. Without a cluster file, a backup belongs to a name and an
- * ID, so retention never touches another cluster's. Those of another ID are chosen only for a recorded predecessor.
- * Pure.
+ * ID, so retention never touches another cluster's. Those of another ID are chosen only for a recorded predecessor,
+ * or where the manifests show that they have the cluster's history. Pure.
  */
 import { QuorateError } from "../../base/errors/errors.js";
 import type { Catalogue } from "./backup.js";
@@ -32,15 +32,37 @@ export function isOfPredecessor({ connected, isOfOnePlace }: Store, { clusterId,
   );
 }
 
-/** Whether the cluster at the endpoints has answered with another ID, and nothing links the two. */
-export const isOfOtherCluster = (store: Store, manifest: Manifest): boolean =>
-  (store.connected?.clusterId ?? manifest.clusterId) !== manifest.clusterId && !isOfPredecessor(store, manifest);
+/** Whether it has another name, or the cluster at the endpoints has another ID, and no record links the two. */
+export function isOfOtherCluster(store: Store, manifest: Manifest): boolean {
+  const { connected, target } = store;
+  if (connected === undefined) return !isOwn(store, manifest);
+  if (connected.clusterId === undefined) return target?.isNamed === true && !isOwn(store, manifest);
+  return connected.clusterId !== manifest.clusterId && !isOfPredecessor(store, manifest);
+}
 
-/**
- * What is read unless a backup is named: the backups of the cluster and of its predecessors. When there are none,
- * vaults that the caller has named are taken to have the right cluster's.
- */
-export function ownAndEarlier({ backups, refused, unreachable, others, earlier, namedBy }: Catalogue): Catalogue {
+/** What is read unless a backup is named: the backups of the cluster's successor, its own, and its predecessors'. */
+export function ownAndEarlier(catalogue: Catalogue): Catalogue {
+  const recorded = ownAndRecorded(catalogue);
+  if (catalogue.successors?.present === undefined) return recorded;
+  const { backups, refused } = ofCluster(catalogue, catalogue.successors.present);
+  return {
+    backups: [...new Set([...backups, ...recorded.backups])],
+    refused: [...new Set([...refused, ...recorded.refused])],
+    unreachable: recorded.unreachable,
+  };
+}
+
+/** @param cluster as in its manifests */
+export function ofCluster(catalogue: Catalogue, cluster: string): Pick<Catalogue, "backups" | "refused"> {
+  const { backups, refused } = ownAndOthers(catalogue);
+  return {
+    backups: backups.filter(({ manifest }) => manifest.cluster === cluster),
+    refused: refused.filter(({ claim }) => claim?.manifest.cluster === cluster),
+  };
+}
+
+/** When there are none, vaults that the caller has named are taken to have the right cluster's. */
+function ownAndRecorded({ backups, refused, unreachable, others, earlier, namedBy }: Catalogue): Catalogue {
   const known = {
     backups: earlier?.backups.length ? inOrder([...backups, ...earlier.backups]) : backups,
     refused: [...refused, ...(earlier?.refused ?? [])],

@@ -13,6 +13,8 @@ export interface BackupState {
   /** The newest backup that is not known to be damaged, and the newest proven one. */
   readonly latest: BackupRow | undefined;
   readonly proven: BackupRow | undefined;
+  /** With a cluster file: the other clusters that have backups in its locations. */
+  readonly unlisted?: readonly string[] | undefined;
   /** What the schedule asks for now. */
   readonly due: "backup" | "proof" | undefined;
   /** When the schedule asks for the next backup, in ISO 8601; not in the future when one is due. */

@@ -6,6 +6,7 @@ import type { Member } from "../../adapters/etcd/cluster.js";
 import type { Secret } from "../../adapters/pki/secret.js";
 import type { Predecessor } from "../../cluster-file/predecessor.js";
 import type { Vault } from "../../adapters/vault/vault.js";
+import type { Manifest } from "./manifest.js";
 
 /** The vaults of a cluster, and the keys for what is in them. */
 export interface Store {
@@ -22,8 +23,26 @@ export interface Store {
   readonly isOfOnePlace?: true;
   /** Without a cluster file: who has said that the cluster's backups are in these vaults. Absent: nobody has. */
   readonly namedBy?: "caller" | "file" | undefined;
+  /** Present for a cluster without a cluster file, also for a workload. */
+  readonly target?: StoreTarget | undefined;
+  /** Directories that are not read, and have backups of a workload with this name on another host. */
+  readonly elsewhere?: readonly string[] | undefined;
   close(): Promise<void>;
 }
+
+/** What a command knows of its cluster without any record. */
+export interface StoreTarget {
+  /** As in its manifests, without the ID or the host. */
+  readonly name: string;
+  /** A connection file with endpoints has given it this name. */
+  readonly isNamed: boolean;
+  /** Their digests. None for a workload, whose ports may be forwarded anew by each command. */
+  readonly endpoints: readonly string[];
+  readonly serves: ServesHistory;
+}
+
+/** Whether the cluster serves now, and nothing shows a break since this backup. */
+export type ServesHistory = (backup: Manifest) => Promise<boolean>;
 
 export interface Connected {
   readonly name: string;

@@ -37,6 +37,10 @@ export function compareLineage(reference: DataIdentity, data: DataIdentity): Lin
   return broken ?? { relation: isConfirmed(reference, data) ? "continues" : "unknown" };
 }
 
+/** The same for data that a restore may have made, which gives it a new ID, and begins Raft's numbers again. */
+export const compareRestored = (reference: DataIdentity, data: DataIdentity): Lineage =>
+  compareLineage(reference, { ...data, clusterId: undefined, raftTerm: undefined, raftIndex: undefined });
+
 /** Whether a recovery has left this data behind, and has gone on with the reference. */
 export const isBeforeRecovery = (reference: DataIdentity, data: DataIdentity): boolean =>
   compareLineage(reference, data).reason?.kind === "before-recovery";

@@ -12,20 +12,23 @@ export interface Backups extends BackupState, LastRehearsals {
   readonly zone?: string | undefined;
   /** Without a cluster file: `cluster` in the rows of the cluster at the endpoints, if its ID is known. */
   readonly cluster?: string | undefined;
+  /** Directories that were not read, and have backups of a workload with this name on another host. */
+  readonly elsewhere?: readonly string[] | undefined;
 }
 
 /** The catalogue, newest first, what is due, and the last rehearsals. */
 export const backups = (context: Context): Promise<Backups> =>
   context.inVaults(async (world, spec) => {
     const state = await backupState(world, { withOthers: true });
-    const { vaults, cluster, connected, settings } = await world.backups();
+    const { vaults, cluster, connected, target, elsewhere, settings } = await world.backups();
     // Vaults that were named without a cluster belong to no records.
     const last = (spec ?? cluster ?? connected) === undefined ? {} : await rehearsalsToList(context);
     return {
       ...state,
       zone: settings.zone,
       vaults: vaults.map(({ url }) => url),
-      ...(connected && { cluster }),
+      ...(target && { cluster }),
+      ...(elsewhere?.length && { elsewhere }),
       ...last,
     };
   });

@@ -21,15 +21,20 @@ export async function restoreToFolder(context: Context, options: RestoreToFolder
     throw new QuorateError("E_USAGE", "only chosen keys can be restored from an earlier revision of a file", {
       next: "leave out --revision",
     });
-  const plan = planFolders({ ...options, folder: resolve(context.cwd, options.folder) });
-  if (snapshot !== undefined)
+  const choice = { ...options, folder: resolve(context.cwd, options.folder) };
+  if (snapshot !== undefined) {
+    const plan = planFolders(choice);
     return withUnpacked(context, snapshot, options, (unpacked) =>
       inFileWork(options, (progress) => writeFolders(plan, { ...unpacked, others: [] }, Date.now(), progress)),
     );
+  }
+  // A mistake in the members is reported before the transfer.
+  const given = options.initialCluster === undefined ? undefined : planFolders(choice);
   return context.inVaults((world) =>
     inWorkFolder(async (folder) => {
       const source = sourceOf(world, context, options);
       const fetched = await inTransfer(options, (transfer) => source.fetch(folder, transfer));
+      const plan = given ?? planFolders(choice, await fetched.readMembers?.());
       const now = world.clock.now();
       const written = await inFileWork(options, (progress) => writeFolders(plan, fetched, now, progress));
       if (fetched.clusterId !== undefined) {

@@ -29,6 +29,7 @@ export interface SourceChoice extends BackupChoice {
 /** @throws QuorateError E_USAGE for choices that exclude each other */
 export function sourceOf(world: BackupWorld, reader: Reader, options: SourceChoice & JobOptions): RestoreSource {
   const { backup, revision, time, snapshot, skipHashCheck, onEvent } = options;
+  const onNotes = (notes: readonly string[]): void => void onEvent?.({ type: "snapshot-notes", notes });
   const isMoment = (revision ?? time) !== undefined;
   if (revision !== undefined && time !== undefined)
     throw new QuorateError("E_USAGE", "--revision and --time exclude each other");
@@ -36,14 +37,10 @@ export function sourceOf(world: BackupWorld, reader: Reader, options: SourceChoi
     if (backup !== undefined || isMoment)
       throw new QuorateError("E_USAGE", "name either a backup or a file with --snapshot");
     const path = inputAt(reader.cwd, snapshot);
-    return snapshotSource(
-      path,
-      { skipHashCheck, ...inputAccessOf(reader) },
-      (notes) => void onEvent?.({ type: "snapshot-notes", notes }),
-    );
+    return snapshotSource(path, { skipHashCheck, ...inputAccessOf(reader) }, onNotes);
   }
   if (skipHashCheck === true) throw new QuorateError("E_USAGE", "--skip-hash-check is only for --snapshot");
-  if (!isMoment) return backupSource(world, backup);
+  if (!isMoment) return backupSource(world, backup, onNotes);
   const moment = { name: backup, revision, time };
   return momentSource(world, moment, (reached) => void onEvent?.({ type: "moment-reached", reached }));
 }

@@ -20,6 +20,11 @@ export async function backupState(
   const [latest, proven] = [state.latest, state.proven].map((row) => backups.find(({ name }) => name === row?.name));
   const { others } = catalogue;
   if (!withOthers || others === undefined) return { ...state, backups, latest, proven };
+  if (store.target === undefined) {
+    const manifests = [...others.backups, ...others.refused.flatMap(({ claim }) => claim ?? [])];
+    const unlisted = [...new Set(manifests.map(({ manifest }) => manifest.cluster))];
+    return { ...state, backups, latest, proven, ...(unlisted.length > 0 && { unlisted }) };
+  }
   // Other clusters have keys of their own. That matters only when nothing else can be shown.
   const refused = catalogue.backups.length + catalogue.refused.length + others.backups.length > 0 ? [] : others.refused;
   return {

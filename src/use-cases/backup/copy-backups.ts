@@ -11,7 +11,7 @@ import { copyBackup, type CopyChoices } from "../../data/backup/copy-backup.js";
 import { asFailure, stopIfAborted, type VaultProblem } from "../../data/backup/failure.js";
 import type { Transfer } from "../../data/backup/fetch.js";
 import { noteChanged, noteFill } from "../../data/backup/notes.js";
-import { ownAndEarlier } from "../../data/backup/owner.js";
+import { ofCluster, ownAndEarlier, ownAndOthers } from "../../data/backup/owner.js";
 import { recordProof } from "../../data/backup/record-proof.js";
 import { retainedIn, underRetention } from "../../data/backup/restore-points.js";
 import type { Store } from "../../data/backup/store.js";
@@ -28,7 +28,13 @@ export async function copyInto(
   transfer: Transfer = {},
 ): Promise<Copied> {
   const catalogue = await readCatalogue(store);
+  demandSource(store, targets, catalogue);
   const own = ownAndEarlier(catalogue);
+  const clusters = [...own.backups.map(({ manifest }) => manifest.cluster), ...(catalogue.successors?.related ?? [])];
+  // Each cluster has a retention of its own. Of the source of a copy, only the backups up to that copy count.
+  const parts = [...new Set(clusters)].map((cluster) =>
+    ofCluster(own.backups.some(({ manifest }) => manifest.cluster === cluster) ? own : catalogue, cluster),
+  );
   // Where there is none at all, the choice says why.
   const named = which !== undefined || own.backups.length === 0 ? chooseBackup(catalogue, which) : undefined;
   const refused = own.refused.flatMap(({ name, vault, code, message }) =>
@@ -37,18 +43,36 @@ export async function copyInto(
   const run = new CopyRun(store, catalogue, { ...transfer, rechecks: named !== undefined }, refused);
   for (const to of targets) {
     const isListed = store.settings.to.some(({ url }) => url === to.url);
-    const retained = new Set(isListed ? retainedIn(to, own, store.settings) : own.backups);
-    const wanted = own.backups.filter((backup) => retained.has(backup) || soundCopies(backup).length === 0);
+    const retained = new Set(parts.flatMap((part) => (isListed ? retainedIn(to, part, store.settings) : part.backups)));
+    const wanted = parts
+      .flatMap(({ backups }) => backups)
+      .filter((backup) => retained.has(backup) || soundCopies(backup).length === 0);
     const { isCutShort } = await run.fill(to, named === undefined ? wanted : [named]);
     if (named === undefined && !isCutShort) await noteFill(store, to, "ended");
   }
   return run.end();
 }
 
+/** What the target has already must not pass for a copy of a mistyped or unmounted source. */
+function demandSource({ vaults }: Store, targets: readonly Vault[], catalogue: Catalogue): void {
+  const sources = vaults.filter((vault) => !targets.includes(vault)).map(({ url }) => url);
+  const { backups, refused, unreachable } = ownAndOthers(catalogue);
+  const notEmpty = new Set([
+    ...backups.flatMap(({ copies }) => copies.map(({ vault }) => vault.url)),
+    ...[...refused, ...unreachable].map(({ vault }) => vault),
+  ]);
+  if (sources.length === 0 || sources.some((url) => notEmpty.has(url))) return;
+  throw new QuorateError("E_BACKUP_ABSENT", "there is no backup in the source, so nothing was copied", {
+    where: sources.join(", "),
+    next: "check the path, and that its disk is mounted; --vault names the source, and --to the target",
+  });
+}
+
 /** For a schedule: gives each target what its `keep` retains. Damage that is known already is left to the operator. */
 export async function fillLocations(store: Store, targets: readonly Vault[], transfer: Transfer = {}): Promise<Copied> {
   const catalogue = await readCatalogue(store);
-  const own = underRetention(catalogue, { ...store, cluster: store.cluster ?? onlyClusterIn(catalogue) });
+  const cluster = store.cluster ?? catalogue.successors?.present ?? onlyClusterIn(catalogue);
+  const own = underRetention(catalogue, { ...store, cluster });
   const run = new CopyRun(store, catalogue, transfer, []);
   const fills = targets.map((to) => {
     const isDamaged = ({ name, copies }: Backup): boolean =>

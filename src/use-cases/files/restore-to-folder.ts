@@ -19,8 +19,8 @@ import type { RestoredFolders } from "./restored-folders.js";
 export interface FolderChoice extends Pick<RestoreChoices, "bumpRevision" | "dropV2" | "exact"> {
   /** Gets one folder for each member, with the member's name. */
   readonly folder: string;
-  /** All members, as for etcd: NAME=PEER-URL,NAME=PEER-URL. */
-  readonly initialCluster: string;
+  /** All members, as for etcd: NAME=PEER-URL,NAME=PEER-URL. Default: the voters at the time of the backup. */
+  readonly initialCluster?: string | undefined;
   /** Gives the cluster and its members their IDs. By default a new one, so that no old member can join. */
   readonly initialClusterToken?: string | undefined;
   /** Write only the folders of these members. It needs `bumpRevision` and the token, which all runs must share. */
@@ -33,11 +33,11 @@ export interface FolderPlan extends FolderChoice {
   readonly written: readonly ListedMember[];
 }
 
-/** Checks the choice before any source is read. @throws QuorateError E_USAGE, E_FILE_EXISTS */
-export function planFolders(choice: FolderChoice): FolderPlan {
+/** @param saved the members that a backup lists @throws QuorateError E_USAGE, E_FILE_EXISTS */
+export function planFolders(choice: FolderChoice, saved: readonly ListedMember[] = []): FolderPlan {
   const { initialClusterToken, bumpRevision } = choice;
   const token = initialClusterToken ?? `restore-${randomBytes(8).toString("hex")}`;
-  const members = newMembers(choice.initialCluster, token);
+  const members = newMembers(choice.initialCluster ?? initialClusterOf(saved), token);
   const all = members.map(({ name }) => name);
   const { names = all } = choice;
   const unknown = names.find((name) => !all.includes(name));
@@ -53,6 +53,16 @@ export function planFolders(choice: FolderChoice): FolderPlan {
     });
   demandAbsent(choice.folder, names);
   return { ...choice, token, members, written };
+}
+
+/** A member that was added and never started has no name. */
+function initialClusterOf(saved: readonly ListedMember[]): string {
+  const voters = saved.filter(({ isLearner, name }) => !isLearner && name !== "");
+  const entries = voters.flatMap(({ name, peerUrls }) => peerUrls.map((url) => `${name}=${url}`));
+  if (entries.length > 0) return entries.join(",");
+  throw new QuorateError("E_USAGE", "this source needs both --to-dir and --initial-cluster", {
+    next: "name the members as for etcd: --initial-cluster a=https://a:2380,b=https://b:2380",
+  });
 }
 
 /** @param now milliseconds since the epoch @throws DamagedDatabase; QuorateError E_USAGE, E_FILE_EXISTS */

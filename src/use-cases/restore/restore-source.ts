@@ -8,12 +8,14 @@ import type { Manifest } from "../../data/backup/manifest.js";
 import { isStale, type Backup, type Catalogue } from "../../data/backup/backup.js";
 import { readCatalogue } from "../../data/backup/catalogue.js";
 import { chooseBackup } from "../../data/backup/choose.js";
-import { fetchSnapshot, type Transfer } from "../../data/backup/fetch.js";
-import { ownAndEarlier } from "../../data/backup/owner.js";
+import { fetchSnapshot, readContext, type Transfer } from "../../data/backup/fetch.js";
+import { wasTakenAt } from "../../data/backup/namesakes.js";
+import { isOfOtherCluster, ofCluster, ownAndEarlier } from "../../data/backup/owner.js";
 import { compareWithManifest, showsManifest } from "../../data/backup/proof.js";
+import type { Store } from "../../data/backup/store.js";
 import { unpackSnapshot, type UnpackOptions } from "../../data/backup/unpack/unpack-snapshot.js";
 import { fetchV2Keys } from "../../data/backup/v2-part.js";
-import type { V2Key } from "../../adapters/etcd/cluster.js";
+import type { ListedMember, V2Key } from "../../adapters/etcd/cluster.js";
 import type { KnownRevision } from "../../engine/plan/revision-bump.js";
 import type { BackupWorld } from "../../world/world.js";
 
@@ -40,6 +42,8 @@ export interface FetchedSnapshot {
   readonly version?: string;
   /** The number of keys that a restore must give. */
   readonly keys?: number | undefined;
+  /** The members at the time of a backup. */
+  readonly readMembers?: () => Promise<readonly ListedMember[]>;
   /** The keys of the v2 API, which only a backup can have. */
   readonly v2Keys?: readonly V2Key[] | undefined;
   /** Milliseconds in which exactly these bytes were restored with that version; absent when they never were. */
@@ -68,25 +72,47 @@ export const snapshotSource = (
 const isUnpacked = (path: string, given: string, folder: string): boolean =>
   path.startsWith(`${folder}/`) && !path.startsWith(given);
 
-/** An untested backup is first compared with its manifest. @param name as for `chooseBackup`; the latest proven backup by default */
-export const backupSource = (world: BackupWorld, name?: string): RestoreSource => ({
+/**
+ * An untested backup is first compared with its manifest.
+ * @param name as for `chooseBackup`; the latest proven backup by default
+ * @param listen called when the backup is another cluster's
+ */
+export const backupSource = (
+  world: BackupWorld,
+  name?: string,
+  listen?: (notes: readonly string[]) => void,
+): RestoreSource => ({
   asked: name ?? "",
   async fetch(folder, transfer) {
     const [store, file] = [await world.backups(), join(folder, "snapshot.db")];
     const catalogue = await readCatalogue(store);
     const backup = chooseBackup(catalogue, name);
     const { manifest, proof } = backup;
+    if (isOfOtherCluster(store, manifest)) listen?.([otherClusterNote(backup, store)]);
     await fetchSnapshot(store, backup, file, transfer);
     const keys = manifest.source.revision === manifest.revision ? manifest.source.keys : undefined;
     const { backups } = ownAndEarlier(catalogue);
     const newer = backups.slice(0, Math.max(0, backups.indexOf(backup)));
     const hasLater = newer.some((one) => !isStale(one)) || (await readChain(backup)).segments.length > 0;
-    const fetched = { ...described(backup, catalogue), file, keys, hasLater, v2Keys: await fetchV2Keys(store, backup) };
+    const fetched = {
+      ...described(store, backup, catalogue),
+      file,
+      keys,
+      hasLater,
+      v2Keys: await fetchV2Keys(store, backup),
+    };
     if (proof !== undefined) return { ...fetched, provenMs: proof.rtoMs - proof.fetchMs };
     await checkUntested(world, file, manifest);
     return fetched;
   },
 });
+
+function otherClusterNote(backup: Backup, { target }: Store): string {
+  const difference = wasTakenAt(backup, target?.endpoints)
+    ? "had these endpoints, and another ID than the cluster that last answered there"
+    : "has another name, ID or host than this cluster";
+  return `Backup ${backup.name} is of ${backup.manifest.cluster}, which ${difference}.`;
+}
 
 /** The state at a revision or a time: a backup, and its archive up to there. */
 export const momentSource = (
@@ -99,7 +125,7 @@ export const momentSource = (
     const [store, file] = [await world.backups(), join(folder, "snapshot.db")];
     const { manifest, ...reached } = await snapshotAt(store, { ...moment, ...transfer }, file);
     listen?.(reached);
-    const base = described(reached.backup, await readCatalogue(store));
+    const base = described(store, reached.backup, await readCatalogue(store));
     const title = `${base.title} at revision ${manifest.revision}`;
     const v2Keys = await fetchV2Keys(store, reached.backup);
     await checkUntested(world, file, manifest);
@@ -123,15 +149,20 @@ async function checkUntested(world: BackupWorld, file: string, manifest: Manifes
   await compareWithManifest(scratch.member, manifest, file).finally(() => scratch.stop());
 }
 
-const described = ({ name, manifest }: Backup, catalogue: Catalogue): Omit<FetchedSnapshot, "file"> => ({
-  isTemporary: true,
-  ...{
-    title: `${manifest.stale === undefined ? "backup" : "the stale copy"} ${name} of ${manifest.cluster}`,
-    at: Date.parse(manifest.takenAt),
-  },
-  ...{ clusterId: manifest.clusterId, version: manifest.version },
-  others: ownAndEarlier(catalogue).backups.map(({ manifest: other }) => ({
-    revision: BigInt(other.revision),
-    at: Date.parse(other.takenAt),
-  })),
-});
+function described(store: Store, backup: Backup, catalogue: Catalogue): Omit<FetchedSnapshot, "file"> {
+  const { stale, cluster, takenAt, clusterId, version } = backup.manifest;
+  // Clients may have seen the revisions of any possible successor.
+  const related = (catalogue.successors?.related ?? []).flatMap((one) => ofCluster(catalogue, one).backups);
+  return {
+    isTemporary: true,
+    title: `${stale === undefined ? "backup" : "the stale copy"} ${backup.name} of ${cluster}`,
+    at: Date.parse(takenAt),
+    clusterId,
+    version,
+    others: [...new Set([...ownAndEarlier(catalogue).backups, ...related])].map(({ manifest }) => ({
+      revision: BigInt(manifest.revision),
+      at: Date.parse(manifest.takenAt),
+    })),
+    readMembers: async () => (await readContext(store, backup)).members,
+  };
+}

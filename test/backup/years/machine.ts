@@ -23,7 +23,7 @@ export class Machine {
     readonly keep: Keep,
   ) {}
 
-  store(vault: Vault, owner: Pick<Store, "cluster" | "connected">): Store {
+  store(vault: Vault, owner: Pick<Store, "cluster" | "connected" | "namedBy" | "target">): Store {
     const keys = {
       signer: async () => this.key.privateKey,
       trusted: async () => [...this.trusted],
@@ -43,10 +43,10 @@ export class Machine {
     const highestFirst = backups.toSorted((a, b) => numberOf(b.name) - numberOf(a.name));
     const number = 1 + Math.max(0, ...[...backups, ...(others?.backups ?? [])].map(({ name }) => numberOf(name)));
     const last = highestFirst.find(({ manifest }) => manifest.stale === undefined);
-    return { ...destination, number, last, follows: undefined, breaks: [] };
+    return { ...destination, number, last, follows: undefined, breaks: [], namesakes: [] };
   }
 
-  async finish(destination: Destination, data: Data, trueTime: number, acceptBreak: boolean) {
+  async finish(destination: Destination, data: Data, trueTime: number, acceptBreak: boolean, extra = false) {
     const { store, series, follows } = destination;
     const now = trueTime + this.skewMs;
     const judged = await lineageOfBackup({ ...destination, records: {}, source: sourceOf(data), acceptBreak });
@@ -56,7 +56,8 @@ export class Machine {
       const revision = `${data.revision}`;
       const manifest: Manifest = {
         ...judged,
-        ...(!this.isReleased && { series, follows }),
+        ...(!this.isReleased && { series, follows, extra }),
+        ...(this.isReleased && { lineage: { ...judged.lineage, since: undefined, endpoints: undefined } }),
         cluster: store.cluster!,
         clusterId: data.clusterId,
         takenAt: new Date(now).toISOString(),
