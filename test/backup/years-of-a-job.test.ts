@@ -58,3 +58,20 @@ test("at the same endpoints, a restore finds the newest data without a question"
 
 test("beside a clone and on new hosts, a restore finds the newest data or asks", () =>
   assertYears(Object.keys(actions) as Kind[], { mayAsk: true }));
+
+test("a laptop that remembers the first ID gets the data from before the second disaster", async () => {
+  const model = new JobModel();
+  await model.backUp();
+  model.restore();
+  model.pass(24, 1);
+  await model.backUp();
+  expect(await model.latest("first")).toBe(model.stored[1]?.name);
+});
+
+test("an empty cluster with another token gets the data from before it", async () => {
+  const model = new JobModel();
+  await model.backUp();
+  model.empty();
+  await model.backUp();
+  expect(await model.latest("serving")).toBe(model.stored[0]?.name);
+});
