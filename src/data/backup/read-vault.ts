@@ -112,10 +112,8 @@ async function readCopy(store: Store, vault: Vault, name: string, objects: Vault
       const claim = isForeign ? { name, manifest, signed: false, signedBy, copies, proof: undefined } : undefined;
       return [{ copy: { name, ...problemIn(vault, unsigned), ...(claim && { claim }) }, isOther }];
     }
-    // With a cluster file, only the numbers of other clusters' backups matter.
-    const isListed = !isOther || store.connected !== undefined;
-    const proof = isListed ? await lastProof(store, vault, name, objects) : undefined;
-    const pinRecord = isListed ? await readPinRecord(store, vault, objects) : undefined;
+    const proof = await lastProof(store, vault, name, objects);
+    const pinRecord = await readPinRecord(store, vault, objects);
     const lost = partsOf(manifest).find((part) => objects.find((one) => one.name === part.name)?.size !== part.size);
     const damage = lost === undefined ? proof?.failure : `${lost.name} is missing or has the wrong size`;
     const copy: Copy = { vault, objects, proof, damage, ...(pinRecord && { pinRecord }) };
