@@ -74,6 +74,10 @@ export type JobEvent =
   | { readonly type: "history-saved"; readonly path: string }
   /** The history of a key goes on without the backups, or without some of them. */
   | { readonly type: "backups-unread"; readonly why: string }
+  /** These backups, the oldest first, may have further changes of a key. A history that names the first reads them. */
+  | { readonly type: "backups-left-out"; readonly backups: readonly string[] }
+  /** This backup has a revision of the wanted number, but the cluster does not continue it. */
+  | { readonly type: "other-history"; readonly backup: string; readonly why: string; readonly isUsed: boolean }
   /** A restore of keys has an older source than etcd's history, as this deleted key shows; see `beforeDeletion`. */
   | { readonly type: "history-is-newer"; readonly key: string }
   /** An undo cannot tell which of several values these keys had last. The file has all of them in full. */

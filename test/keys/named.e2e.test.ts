@@ -75,3 +75,14 @@ test("an export's prefix is changed by --to-prefix, and not by an edit of its ke
   expect(await below("/d/")).toBe("/d/1 a /d/2 c");
   expect(await below("/e/")).toBe("/e/1 a /e/2 c");
 });
+
+test("a user to whom etcd gives no status is told how to read the old value", async () => {
+  await etcdctl(etcd, "put /app/1 new", "user add root:pw", "user add app:pw", "role add app");
+  await etcdctl(etcd, "user grant-role app app", "role grant-permission app readwrite /app/1", "auth enable");
+  for (const source of ["--from latest", "--revision 2"]) {
+    const refused = await ends(etcd, 1, `keys restore /app/1 ${source} --user app:pw --yes`);
+    const [get = ""] = /keys get KEY --revision \d+( --from [\w-]+)?/.exec(refused) ?? [];
+    expect(refused).toContain("put KEY");
+    expect(await ends(etcd, 0, `${get.replace("KEY", "/app/1")} --user app:pw`)).toMatch(/^old/);
+  }
+});

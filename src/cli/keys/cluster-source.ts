@@ -3,12 +3,13 @@ import type { KeySet } from "../../data/keys/key-set.js";
 import type { Usage } from "../../data/keys/usage/usage.js";
 import { du, type DuOptions } from "../../library/files/du.js";
 import { readKeys, type ReadKeysOptions } from "../../library/keys/read-keys.js";
-import { reachedLines } from "../../render/archive-text.js";
+import { readCheckedKeys, revisionInCluster } from "../../library/keys/revision-source.js";
 import type { ConnectionFlags } from "../connection/flags.js";
 import { followJob, type OnEvent } from "../follow-job.js";
 import type { Session } from "../session.js";
 import type { VaultOptions } from "../vault-options.js";
 import { contextOf } from "../world.js";
+import { printSourceEvent } from "./source-events.js";
 
 type Flags = VaultOptions & ConnectionFlags;
 
@@ -18,8 +19,21 @@ export function withClusterKeys<T>(
   reading: ReadKeysOptions,
   work: (keys: KeySet) => Promise<T>,
 ): Promise<T> {
-  const onEvent: OnEvent = (event) => event.type === "moment-reached" && session.note(...reachedLines(event.reached));
+  const onEvent: OnEvent = (event) => printSourceEvent(session, event);
   return readKeys(contextOf(session, flags), { ...reading, onEvent }, work);
+}
+
+export async function withKeysOfRevision<T>(
+  session: Session,
+  flags: Flags,
+  reading: ReadKeysOptions,
+  work: Record<"live" | "stored", (keys: KeySet) => Promise<T>>,
+): Promise<T> {
+  const context = contextOf(session, flags);
+  const options: ReadKeysOptions = { ...reading, onEvent: (event) => printSourceEvent(session, event) };
+  return (await revisionInCluster(context, options)) === undefined
+    ? readCheckedKeys(context, options, work.stored)
+    : readKeys(context, { ...options, living: true }, work.live);
 }
 
 export const duOfCluster = (session: Session, flags: Flags, options: DuOptions): Promise<Usage> =>

@@ -8,7 +8,7 @@ import { exit, type Session } from "../session.js";
 import { isPath } from "./from-option.js";
 import { objectChoiceOf, type ObjectOptions } from "./object-options.js";
 import { printDifferences } from "./output.js";
-import { living, withKeys, type KeySource, type ReadingOptions } from "./source.js";
+import { isLiving, living, withKeys, type KeySource, type ReadingOptions } from "./source.js";
 
 interface DiffOptions extends ReadingOptions, ObjectOptions {
   readonly snapshot?: readonly string[];
@@ -19,8 +19,14 @@ export async function run(session: Session, words: readonly string[], options: D
   const sides: KeySource[] = [...files, ...words.map((word) => sideOf(word, session.terminal.cwd))];
   if (sides.length > 2) throw new QuorateError("E_USAGE", `a diff compares two sides, not ${sides.length}`);
   const [earlier = { name: "latest" }, later = { name: living }] = sides;
+  const prefersLive = options.vault === undefined || isLiving(earlier.name) || isLiving(later.name);
   const withSide = (side: KeySource, work: (keys: KeySet) => Promise<number>): Promise<number> =>
-    withKeys(session, side.snapshot === undefined ? { ...options, skipHashCheck: false } : options, side, work);
+    withKeys(
+      session,
+      side.snapshot === undefined ? { ...options, prefersLive, skipHashCheck: false } : options,
+      side,
+      work,
+    );
   const objects = objectChoiceOf(options);
   const { allKinds, showSecrets } = options;
   const prefix = parseKey(options.prefix ?? "");

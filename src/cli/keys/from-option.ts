@@ -13,8 +13,6 @@ export const isPath = (word: string, cwd: string): boolean =>
 /** @returns options in which `from` is only the name of a backup @throws QuorateError E_USAGE */
 export function withSourceNamed(options: SourceOptions, cwd: string): SourceOptions {
   const { from, ...rest } = options;
-  // An earlier backup may be the one that leads to the point in time.
-  if (from === "latest" && (options.revision ?? options.time) !== undefined) return rest;
   if (from === undefined || !isPath(from, cwd)) return options;
   if (options.vault !== undefined)
     throw new QuorateError("E_USAGE", `--from ${from} is a path, and --vault names another source`, {

@@ -1,10 +1,10 @@
 /** `quorate keys history KEY`. */
 import type { KeyValue } from "../../adapters/etcd/keys/api.js";
-import { adviceWord } from "../../base/errors/advice.js";
+import { adviceWord, byHand, onVaults } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { connectionFlags } from "../../cluster-file/connection.js";
 import type { HistoryEntry } from "../../data/keys/history-entry.js";
-import { parseKey } from "../../data/keys/key-text.js";
+import { keyArgument, parseKey } from "../../data/keys/key-text.js";
 import { storedFormOf } from "../../data/kubernetes/decode/stored-form.js";
 import { objectChanges } from "../../data/kubernetes/field-changes.js";
 import type { ObjectChanges } from "../../data/kubernetes/object-changes.js";
@@ -28,6 +28,7 @@ export async function run(session: Session, [key = ""]: readonly string[], optio
   if (key === "") throw new QuorateError("E_USAGE", "the key is empty");
   let previous: KeyValue | undefined;
   let changes = 0;
+  let leftOut: readonly string[] = [];
   const lineOf = (entry: HistoryEntry): string => {
     const kv = entry.type === "change" ? entry.kv : undefined;
     const fields = previous && kv && changesOf(previous, kv, options);
@@ -40,6 +41,7 @@ export async function run(session: Session, [key = ""]: readonly string[], optio
   const { width } = session.layout;
   const onEvent: OnEvent = (event) => {
     printSnapshotNotes(session, event);
+    if (event.type === "backups-left-out") leftOut = event.backups;
     if (event.type === "backups-unread")
       session.warn(...hanging("! ", `The backups were not all read: ${event.why}`, width));
   };
@@ -47,8 +49,24 @@ export async function run(session: Session, [key = ""]: readonly string[], optio
     printEach(session, history, lineOf),
   );
   if (!isLiving(from) && snapshot === undefined) session.note(...wrap(laterChangesNote(session, key), width));
-  if (changes === 0) throw new QuorateError("E_NO_KEY", `none of these revisions has the key ${key}`);
+  const [oldest] = leftOut;
+  if (changes === 0) throw noChange(key, leftOut);
+  if (oldest !== undefined)
+    session.note(...wrap(`The ${notRead(leftOut)}. For more changes, use \`--from ${oldest}\`.`, width));
   return exit.done;
+}
+
+const notRead = (backups: readonly string[]): string =>
+  backups.length === 1
+    ? `backup ${backups[0]} was not read`
+    : `${backups.length} backups from ${backups[0]} to ${backups.at(-1)} were not read`;
+
+function noChange(key: string, leftOut: readonly string[]): QuorateError {
+  const message = `none of these revisions has the key ${key}`;
+  const [oldest] = leftOut;
+  if (oldest === undefined) return new QuorateError("E_NO_KEY", message);
+  const read = onVaults("keys", "history", keyArgument(parseKey(key)), "--from", oldest);
+  return new QuorateError("E_NO_KEY", `${message}, but ${notRead(leftOut)}`, { remedies: [byHand`run ${read}`] });
 }
 
 /** A backup location can be read without any cluster, and then no command is known that reaches one. */

@@ -12,6 +12,8 @@ import { printSnapshotNotes, type HashOptions, type SnapshotOptions } from "./sn
 
 export interface ReadingOptions extends VaultOptions, ConnectionFlags, HashOptions {
   readonly prefix?: string;
+  /** A revision without a source is the running cluster's, and not that of the backups. */
+  readonly prefersLive?: boolean;
 }
 
 export interface SourceOptions extends ReadingOptions, MomentOptions, SnapshotOptions {
@@ -57,6 +59,8 @@ export async function withKeys<T>(
   };
   if (source.snapshot !== undefined)
     return readKeysOfFile(readerOf(session, options), source.snapshot, reading, announced);
-  const { withClusterKeys } = await import("./cluster-source.js");
+  const { withClusterKeys, withKeysOfRevision } = await import("./cluster-source.js");
+  if (options.prefersLive === true && source.name === undefined)
+    return withKeysOfRevision(session, options, reading, { live: announced, stored: work });
   return withClusterKeys(session, options, reading, reading.living === true ? announced : work);
 }

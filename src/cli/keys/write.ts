@@ -7,7 +7,6 @@ import type { Context } from "../../library/context.js";
 import type { JobEvent } from "../../library/events.js";
 import type { RestoreKeysOptions } from "../../library/keys/restore-keys.js";
 import { writeKeys as write } from "../../library/keys/write-keys.js";
-import { reachedLines } from "../../render/archive-text.js";
 import { skippedJson, skippedLines } from "../../render/coordination-text.js";
 import { count, planLines } from "../../render/plan-text.js";
 import type { KeyChoice } from "../../use-cases/keys/write-keys.js";
@@ -20,6 +19,7 @@ import type { ChangeOptions } from "../verb.js";
 import { contextOf } from "../world.js";
 import { printDeletionEvent } from "./deletion.js";
 import { printDifferences } from "./output.js";
+import { printSourceEvent } from "./source-events.js";
 
 export interface WriteOptions extends KeyChoice, ChangeOptions, SecretOptions {
   readonly prefix?: string;
@@ -45,7 +45,7 @@ export async function followKeys(
     preview: `${session.command} --dry-run`,
     onEvent(event) {
       printDeletionEvent(session, event);
-      if (event.type === "moment-reached") session.note(...reachedLines(event.reached));
+      printSourceEvent(session, event);
       return event.type === "keys-compared" ? printComparison(session, event) : undefined;
     },
   });

@@ -1,6 +1,6 @@
 /** The changes of one key, through the backups of a cluster and the segments after each. */
 import { Event_EventType } from "../../adapters/etcd/proto/kv.js";
-import { isUsable } from "../backup/backup.js";
+import { isUsable, type Backup, type Catalogue } from "../backup/backup.js";
 import { readCatalogue } from "../backup/catalogue.js";
 import { chooseBackup } from "../backup/choose.js";
 import { errorOf, stopIfAborted } from "../backup/failure.js";
@@ -14,6 +14,11 @@ import { storedHistory } from "../keys/key-history.js";
 import { readChain, type Chain } from "./chain.js";
 import { contentsIn } from "./contents.js";
 
+export interface ArchiveReading extends Transfer {
+  /** Gets the names of backups that are not read and may have further changes, the oldest first. */
+  onLeftOut(backups: readonly string[]): void;
+}
+
 /**
  * A later backup is fetched only where the archive does not lead to it.
  * @param from the first backup; by default the oldest that has an archive, or else the latest
@@ -23,11 +28,11 @@ export async function* archivedHistory(
   store: Store,
   key: Uint8Array,
   from: string | undefined,
-  transfer: Transfer,
+  transfer: ArchiveReading,
 ): AsyncGenerator<HistoryEntry, void> {
   let known = 0n;
   let exists = false;
-  for (const chain of await chainsFrom(store, from)) {
+  for (const chain of await chainsFrom(store, from, transfer)) {
     const { backup, end } = chain;
     if (BigInt(backup.manifest.revision) > known) {
       const read = await withBackupDatabase(store, backup, transfer, async ({ file }) =>
@@ -54,13 +59,17 @@ export async function* archivedHistory(
 }
 
 /** The oldest first. A cluster that was restored or emptied has another history. */
-async function chainsFrom(store: Store, from: string | undefined): Promise<Chain[]> {
-  const catalogue = await readCatalogue(store);
-  const chosen = chooseBackup(catalogue, from ?? "latest");
+export function backupsAround(catalogue: Catalogue, chosen: Backup): Backup[] {
   const ofCluster = ownAndOthers(catalogue).backups.filter((one) => one.manifest.cluster === chosen.manifest.cluster);
-  const backups = withRevisionsOf(ofCluster, chosen)
+  return withRevisionsOf(ofCluster, chosen)
     .filter((one) => one.name === chosen.name || isUsable(one))
     .reverse();
+}
+
+async function chainsFrom(store: Store, from: string | undefined, reading: ArchiveReading): Promise<Chain[]> {
+  const catalogue = await readCatalogue(store);
+  const chosen = chooseBackup(catalogue, from ?? "latest");
+  const backups = backupsAround(catalogue, chosen);
   const place = backups.findIndex(({ name }) => name === chosen.name);
   const chains: Chain[] = [];
   for (const backup of backups.slice(from === undefined ? 0 : place)) {
@@ -68,5 +77,8 @@ async function chainsFrom(store: Store, from: string | undefined): Promise<Chain
     if (chain.unreachable[0] !== undefined) throw errorOf(chain.unreachable[0]);
     if (chains.length > 0 || chain.segments.length > 0 || backup.name === chosen.name) chains.push(chain);
   }
+  const compacted = BigInt(chains[0]?.backup.manifest.compactRevision ?? 0);
+  const older = backups.filter(({ manifest }) => BigInt(manifest.compactRevision) < compacted);
+  if (older.length > 0) reading.onLeftOut(older.map(({ name }) => name));
   return chains;
 }

@@ -13,28 +13,25 @@ export function storedHistory(file: BoltFile, key: Uint8Array, after = 0n, exist
   const { compactRevision } = storeState(file);
   const kept: HistoryEntry[] = [];
   const later: HistoryEntry[] = [];
-  let isKept = false;
   for (const { revision, deleted, kv } of changesIn(file)) {
     if (Buffer.compare(kv.key, key) !== 0) continue;
     const isCompacted = revision <= compactRevision;
-    isKept ||= isCompacted;
-    if (revision <= after) continue;
     const copy = deleted ? undefined : { ...kv, key, value: Buffer.from(kv.value) };
     (isCompacted ? kept : later).push({ type: "change", revision, kv: copy, seenAt: undefined });
   }
-  if (compactRevision <= after) return later;
-  if (existed && !isKept) kept.push({ type: "gone", revision: compactRevision });
-  return [...kept, { type: "compacted", revision: compactRevision }, ...later];
+  return historyAfter([...kept, { type: "compacted", revision: compactRevision }, ...later], after, existed);
+}
+
+/** What the whole history of a database adds to one that is known up to a revision. */
+export function historyAfter(whole: readonly HistoryEntry[], after: bigint, existed: boolean): HistoryEntry[] {
+  const [first] = whole;
+  const gone: HistoryEntry[] = existed && first?.type === "compacted" ? [{ ...first, type: "gone" }] : [];
+  return [...gone, ...whole].filter(({ type, revision }) => revision > after || type === "end");
 }
 
 /** As `storedHistory`, with its end. @throws DamagedDatabase; like `confirm` */
-export async function* historyOfDatabase(
-  database: OpenDatabase,
-  key: Uint8Array,
-  after = 0n,
-  existed = false,
-): AsyncGenerator<HistoryEntry, void> {
-  const entries = storedHistory(database.file, key, after, existed);
+export async function* historyOfDatabase(database: OpenDatabase, key: Uint8Array): AsyncGenerator<HistoryEntry, void> {
+  const entries = storedHistory(database.file, key);
   const { revision } = storeState(database.file);
   await database.confirm();
   yield* entries;

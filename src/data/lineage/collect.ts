@@ -1,12 +1,13 @@
 /** Reads the identity of a member's data through its API. What it does not answer stays unknown. */
 import { ifEtcdFails, type Member } from "../../adapters/etcd/cluster.js";
+import type { KeyValue } from "../../adapters/etcd/keys/api.js";
 import { storedFormOf } from "../kubernetes/decode/stored-form.js";
 import { bytesAt, wireFields } from "../kubernetes/decode/wire.js";
 import { objectAt, parseJson, textAt } from "../kubernetes/json.js";
 import { anchorDigest, type DataIdentity, type KeySample, type KubeSystem } from "./identity.js";
 
 export const kubeSystemKey = "/registry/namespaces/kube-system";
-const sampledKeys = 32;
+export const sampledKeys = 32;
 
 /** @param deadline milliseconds for each request */
 export async function evidenceOf(
@@ -33,12 +34,17 @@ async function sampleOf(member: Member, deadline: number): Promise<KeySample | u
   const { kv } = await member.keys();
   const first = { rangeEnd: "\0", limit: BigInt(sampledKeys), keysOnly: true, serializable: true };
   const { header, kvs, more } = await kv.range("\0", first, { deadline });
-  const anchors = kvs.map(({ key, createRevision, modRevision }) => ({
+  return header && { ...sampleIn(kvs, header.revision), isWhole: !more };
+}
+
+/** @param kvs in etcd's order: all keys, or more than `sampledKeys` of the first */
+export function sampleIn(kvs: readonly KeyValue[], revision: bigint): KeySample {
+  const anchors = kvs.slice(0, sampledKeys).map(({ key, createRevision, modRevision }) => ({
     digest: anchorDigest(key),
     created: createRevision,
     modified: modRevision,
   }));
-  return header && { revision: header.revision, anchors, isWhole: !more };
+  return { revision, anchors, isWhole: kvs.length <= sampledKeys };
 }
 
 /** @param value of `kubeSystemKey`; undefined when there is no such key @returns undefined when it cannot be decoded */

@@ -26,14 +26,17 @@ export async function readHistory<T>(
   const { snapshot, backup, signal } = options;
   const key = bytesOf(options.key);
   demandOneSource(options);
+  const onLeftOut = (backups: readonly string[]): void => void options.onEvent?.({ type: "backups-left-out", backups });
   if (options.living === true)
     return context.inConnection(async (connection, world) => {
       if (backup !== undefined) throw new QuorateError("E_USAGE", "name either a backup or the running cluster");
       await demandClient(connection, world);
       const onUnread = (why: string): void => void options.onEvent?.({ type: "backups-unread", why });
-      return work(historyToPresent(connection, world, { key, signal, onUnread }));
+      return work(historyToPresent(connection, world, { key, signal, onUnread, onLeftOut }));
     });
   if (snapshot === undefined)
-    return context.inVaults(async (world) => work(archivedHistory(await world.backups(), key, backup, { signal })));
+    return context.inVaults(async (world) =>
+      work(archivedHistory(await world.backups(), key, backup, { signal, onLeftOut })),
+    );
   return withSnapshotFile(context, snapshot, options, (database) => work(historyOfDatabase(database, key)));
 }

@@ -1,9 +1,15 @@
-import { QuorateError } from "../../base/errors/errors.js";
+import { QuorateError, type ErrorDetails } from "../../base/errors/errors.js";
+import type { Reached } from "../../data/archive/events.js";
+import { findMoment } from "../../data/archive/moment.js";
+import { asFailure } from "../../data/backup/failure.js";
 import { withBackupKeys } from "../../data/archive/replayed.js";
+import type { Member } from "../../adapters/etcd/cluster.js";
 import type { Bytes } from "../../adapters/etcd/keys/bytes.js";
 import type { KeySet } from "../../data/keys/key-set.js";
 import { demandClient } from "../../use-cases/inspect/health.js";
-import { clusterKeys } from "../../use-cases/keys/cluster-keys.js";
+import { breakFromBackup, hasRevision } from "../../use-cases/keys/cluster-past.js";
+import { clusterKeys, currentMember } from "../../use-cases/keys/cluster-keys.js";
+import type { ConnectedWorld } from "../../world/world.js";
 import type { Context } from "../context.js";
 import { readKeysOfFile } from "../files/read-file.js";
 import { demandOneSource, type ReadingChoice } from "../files/snapshot-file.js";
@@ -15,10 +21,17 @@ export interface ReadKeysOptions extends ReadingChoice {
 }
 
 /** Call `work` with the keys at one revision. They can be read only until it ends. */
-export async function readKeys<T>(
+export const readKeys = <T>(
   context: Context,
   options: ReadKeysOptions,
   work: (keys: KeySet) => Promise<T>,
+): Promise<T> => readKeysReached(context, options, (keys) => work(keys));
+
+/** `work` also gets the backup, if the keys are from one. */
+export async function readKeysReached<T>(
+  context: Context,
+  options: ReadKeysOptions,
+  work: (keys: KeySet, reached?: Reached) => Promise<T>,
 ): Promise<T> {
   const { backup, revision, time, snapshot } = options;
   if (snapshot !== undefined) return readKeysOfFile(context, snapshot, options, work);
@@ -27,7 +40,7 @@ export async function readKeys<T>(
     return context.inVaults(async (world) =>
       withBackupKeys(await world.backups(), { name: backup, revision, time }, (keys, reached) => {
         options.onEvent?.({ type: "moment-reached", reached });
-        return work({ ...keys, origin: { backup: reached.backup.name } });
+        return work({ ...keys, origin: { backup: reached.backup.name } }, reached);
       }),
     );
   return context.inConnection(async (connection, world) => {
@@ -38,6 +51,30 @@ export async function readKeys<T>(
       });
     await demandClient(connection, world);
     const at = revision === "latest" ? undefined : revision || undefined;
-    return work(await clusterKeys(connection, world, at, options.prefix));
+    const keys = await clusterKeys(connection, world, at, options.prefix).catch(asFailure);
+    if (!(keys instanceof QuorateError)) return work(keys);
+    if (at === undefined || keys.code !== "E_KEYS_READ") throw keys;
+    const member = await currentMember(connection, world);
+    if ((await hasRevision(member, at, options.prefix)) !== false) throw keys;
+    throw new QuorateError(keys.code, keys.message, await whereElse(member, world, at));
   });
+}
+
+export const namingBackup = (name: string, revision: bigint): string =>
+  `for the backup's revision, name the backup: with \`--from ${name}\`, as NAME@${revision} in a diff, or as the argument of \`restore\``;
+
+/** Advice for a revision that etcd does not have. */
+async function whereElse(member: Member, world: ConnectedWorld, revision: bigint): Promise<ErrorDetails> {
+  const moment = await world
+    .backups()
+    .then((store) => findMoment(store, { revision }))
+    .catch(asFailure);
+  if (moment instanceof QuorateError)
+    return { found: moment.message, next: "choose another revision, or name a snapshot file that has this one" };
+  const { backup } = moment.chain;
+  const but = (await breakFromBackup(member, backup)) === undefined ? "" : ", but the cluster does not continue it";
+  return {
+    found: `backup ${backup.name} leads to revision ${revision}${but}`,
+    next: namingBackup(backup.name, revision),
+  };
 }

@@ -1,3 +1,8 @@
+import { refusalIn } from "../../adapters/etcd/keys/error-names.js";
+import { byHand, etcdctl, otherwise, withBlank } from "../../base/errors/advice.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import type { KeySet } from "../../data/keys/key-set.js";
+import { commandOn } from "../../data/keys/origin-command.js";
 import { readableKey } from "../../data/keys/key-selection.js";
 import { nameOfKey } from "../../data/kubernetes/selection.js";
 import { defaultRoot } from "../../data/kubernetes/object-key.js";
@@ -40,8 +45,24 @@ export async function restoreKeys(
     { ...options, prefix: readableKey(selection) },
     target,
     async (keys, deletions) => ({
-      ...(await writeKeys(context, { ...options, keys })),
+      ...(await writeKeys(context, { ...options, keys }).catch((error: unknown) => {
+        throw withWayWithoutRoot(error, keys);
+      })),
       ...(deletions.length > 0 && { deletions }),
     }),
   );
+}
+
+/** The guards of a plan need the members' status, which some versions of etcd give only to the role root. */
+function withWayWithoutRoot(error: unknown, { origin, revision, isPartial }: KeySet): unknown {
+  if (!(error instanceof QuorateError) || error.code !== "E_AUTH_REFUSED" || isPartial === true) return error;
+  if (refusalIn(error.message) !== "permission-denied") return error;
+  const get = withBlank(commandOn(origin, "keys", "get", "KEY", "--revision", String(revision)));
+  return new QuorateError(error.code, error.message, {
+    where: error.details.where,
+    remedies: [
+      byHand`use a user with the role root, which this etcd demands for its status`,
+      otherwise(byHand`read each value with ${get}, and pass it to ${withBlank(etcdctl("put", "KEY"))}`),
+    ],
+  });
 }

@@ -1,9 +1,12 @@
 /** Where a restore into the running cluster gets its keys: from a backup or a file, or else from the history. */
+import type { Member } from "../../adapters/etcd/cluster.js";
+import type { SavedHistories } from "../../adapters/records/saved-histories.js";
 import { QuorateError } from "../../base/errors/errors.js";
+import type { Reached } from "../../data/archive/events.js";
 import { readCatalogue } from "../../data/backup/catalogue.js";
 import { asFailure } from "../../data/backup/failure.js";
 import { ownAndOthers } from "../../data/backup/owner.js";
-import type { KeySet } from "../../data/keys/key-set.js";
+import { endedLeaseTtl, type KeySet } from "../../data/keys/key-set.js";
 import { keyText } from "../../data/keys/key-text.js";
 import { storedKeys } from "../../data/keys/stored-keys.js";
 import type { Deletion } from "../../data/undo/deletion-report.js";
@@ -12,12 +15,14 @@ import { isInside } from "../../data/undo/namespace-deletions.js";
 import { withSavedHistory } from "../../data/undo/snapshot-history.js";
 import { demandClient } from "../../use-cases/inspect/health.js";
 import { clusterKeys, currentMember } from "../../use-cases/keys/cluster-keys.js";
+import { breakFromKeys } from "../../use-cases/keys/cluster-past.js";
 import { saveClusterHistory } from "../../use-cases/keys/save-history.js";
 import type { Context } from "../context.js";
 import { demandOneSource } from "../files/snapshot-file.js";
 import { inTransfer, type JobOptions } from "../job.js";
 import { withKeysBeforeDeletion, type Target } from "./before-deletion.js";
 import { readKeys, type ReadKeysOptions } from "./read-keys.js";
+import { askCluster, breakFromSource, readCheckedKeys, revisionInCluster } from "./revision-source.js";
 
 export interface DeletionChoice {
   /**
@@ -45,11 +50,14 @@ export async function readKeysToRestore<T>(
     demandFitForDeletion(options);
     return withKeysBeforeDeletion(context, options, target, work);
   }
+  const live = await revisionInCluster(context, options);
+  if (live !== undefined)
+    return withKeysAt(context, options, live, (keys) => withEndedLeases(context, target, keys, work));
   const isChosen = options.living === true || (options.snapshot ?? options.revision ?? options.time) !== undefined;
   const backup = options.backup ?? (isChosen ? undefined : "proven");
   const stored = await trySource(work, (opened) =>
-    readKeys(context, { ...options, backup }, async (keys) => {
-      if (options.living !== true) await reportNewerValues(context, options, target, keys.revision);
+    readCheckedKeys(context, { ...options, backup }, async (keys, reached) => {
+      if (options.living !== true) await reportNewerValues(context, options, target, keys, reached);
       return opened(keys, []);
     }),
   );
@@ -106,7 +114,8 @@ function demandFitForDeletion(options: Options): void {
 async function isForHistory(context: Context, options: Options, { code }: QuorateError): Promise<boolean> {
   const { backup, snapshot, time, revision, living, deleteExtra } = options;
   if (code !== "E_BACKUP_ABSENT" && code !== "E_NOT_ARCHIVED") return false;
-  if ((backup ?? snapshot ?? time) !== undefined || living === true || revision === "latest" || revision === 0n)
+  const named = backup === "latest" && revision !== undefined ? undefined : backup;
+  if ((named ?? snapshot ?? time) !== undefined || living === true || revision === "latest" || revision === 0n)
     return false;
   if (revision === undefined && deleteExtra === true) return false;
   const answer = await context
@@ -129,29 +138,59 @@ function withKeysAt<T>(context: Context, options: Options, revision: bigint, wor
     );
     if (saved instanceof QuorateError) return work(await clusterKeys(connection, world, revision, options.prefix), []);
     options.onEvent?.({ type: "history-saved", path: saved.newest });
-    const path = (await newestWith(revision, [saved.newest, ...saved.earlier])) ?? saved.newest;
+    const path = await newestWith(await currentMember(connection, world), revision, saved);
     return withSavedHistory(path, (database) =>
       work(storedKeys({ ...database, source: "etcd's history" }, revision), []),
     );
   });
 }
 
-async function newestWith(revision: bigint, paths: readonly string[]): Promise<string | undefined> {
-  for (const path of paths) {
-    const keys = await withSavedHistory(path, async (database) => storedKeys(database, revision)).catch(asFailure);
-    if (!(keys instanceof QuorateError)) return path;
+/** etcd's history lacks the TTL of a lease that has ended, and a backup or the archive may have it. */
+async function withEndedLeases<T>(context: Context, target: Target, keys: KeySet, work: Work<T>): Promise<T> {
+  if ((await hasEndedLease(keys, target).catch(asFailure)) !== true) return work(keys, []);
+  const tried = await trySource(work, (opened) =>
+    readKeys(context, { revision: keys.revision }, (stored) => {
+      const ttlOf = async (lease: bigint): Promise<bigint> => {
+        const ttl = await keys.ttlOf(lease);
+        return ttl === endedLeaseTtl ? stored.ttlOf(lease) : ttl;
+      };
+      return opened({ ...keys, ttlOf }, []);
+    }),
+  );
+  return tried.kind === "used" ? tried.result : work(keys, []);
+}
+
+async function hasEndedLease(keys: KeySet, { subject }: Target): Promise<boolean> {
+  for await (const { lease } of keys.list(Buffer.from(subject.prefix, "latin1"), (key) => subject.has(key)))
+    if (lease !== 0n && (await keys.ttlOf(lease)) === endedLeaseTtl) return true;
+  return false;
+}
+
+/** An earlier run may have saved a history that a restore has discarded since. */
+async function newestWith(member: Member, revision: bigint, { newest, earlier }: SavedHistories): Promise<string> {
+  for (const path of [newest, ...earlier]) {
+    const fits = await withSavedHistory(path, async (database) => {
+      const keys = storedKeys(database, revision);
+      return path === newest || (await breakFromKeys(member, keys)) === undefined;
+    }).catch(asFailure);
+    if (fits === true) return path;
   }
-  return undefined;
+  return newest;
 }
 
 /** A cluster that cannot be read is reported by the plan. */
-async function reportNewerValues(context: Context, options: Options, target: Target, revision: bigint): Promise<void> {
+async function reportNewerValues(
+  context: Context,
+  options: Options,
+  target: Target,
+  keys: KeySet,
+  reached: Reached | undefined,
+): Promise<void> {
   const { subject, place } = target;
   const restored = place === undefined ? subject : { ...subject, has: (key: string) => isInside(place, key) };
-  const key = await context
-    .inConnection(async (connection, world) =>
-      keyWithNewerValue(await currentMember(connection, world), restored, revision),
-    )
-    .catch(asFailure);
-  if (key instanceof Uint8Array) options.onEvent?.({ type: "history-is-newer", key: keyText(key) });
+  const key = await askCluster(context, async (member) => {
+    const newer = await keyWithNewerValue(member, restored, keys.revision);
+    return newer !== undefined && (await breakFromSource(member, keys, reached)) === undefined ? newer : undefined;
+  });
+  if (key !== undefined) options.onEvent?.({ type: "history-is-newer", key: keyText(key) });
 }

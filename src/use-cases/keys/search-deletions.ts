@@ -1,4 +1,5 @@
 /** Gathers the history of some keys from every source that can be reached, and finds the deletions in it. */
+import type { Member } from "../../adapters/etcd/cluster.js";
 import { forgetHistory } from "../../adapters/records/saved-histories.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { Connection } from "../../cluster-file/connection.js";
@@ -11,6 +12,8 @@ import { withRevisionsOf } from "../../data/backup/histories.js";
 import { inOrder } from "../../data/backup/order.js";
 import { ownAndOthers } from "../../data/backup/owner.js";
 import type { OpenDatabase } from "../../data/keys/open-database.js";
+import { storedKeys } from "../../data/keys/stored-keys.js";
+import { reasonText, type Reason } from "../../data/lineage/compare.js";
 import { candidatesIn, type Candidate } from "../../data/undo/candidates.js";
 import type { HistorySource, KeyHistory, Subject } from "../../data/undo/history.js";
 import { readWals, type MemberPlace, type ReadWal } from "../../data/undo/member-wals.js";
@@ -25,6 +28,8 @@ import {
 import type { HistoryReading } from "../../data/undo/stored-history.js";
 import { asUnread, ValueBudget } from "../../data/undo/value-budget.js";
 import type { ConnectedWorld } from "../../world/world.js";
+import { currentMember } from "./cluster-keys.js";
+import { breakFromBackup, breakFromHistory, breakFromKeys } from "./cluster-past.js";
 import { saveClusterHistory } from "./save-history.js";
 
 export interface DeletionSearch extends Transfer {
@@ -82,7 +87,12 @@ export async function searchDeletions(
     unread.push(...wal.unread);
   }
   if (!isWhole() && search.withFile === undefined)
-    await readBackups(world, { clusterId, revision: live.last }, reading, gathered).catch((error: unknown) => {
+    await readBackups(
+      world,
+      { clusterId, live, member: await currentMember(connection, world) },
+      reading,
+      gathered,
+    ).catch((error: unknown) => {
       if (search.backup !== undefined) throw error;
       unread.push(`no backup was read: ${asUnread(error).message}`);
     });
@@ -98,11 +108,11 @@ async function readSnapshots(
 ): Promise<SnapshotHistory> {
   const saved = await saveClusterHistory(connection, world, reading).catch(asFailure);
   if (!(saved instanceof QuorateError)) reading.onSaved(saved.newest);
-  const named = await reading.withFile?.((database) =>
-    snapshotHistory(database, { kind: "backup", name: database.source }, reading),
-  );
+  const readFile = (database: OpenDatabase): Promise<SnapshotHistory> =>
+    snapshotHistory(database, { kind: "backup", name: database.source }, reading);
   const { origin } = reading;
   if (saved instanceof QuorateError) {
+    const named = await reading.withFile?.(readFile);
     if (named === undefined) throw saved;
     histories.push({ ...named.history, origin });
     unread.push(saved.message);
@@ -110,52 +120,70 @@ async function readSnapshots(
   }
   const live = await withSavedHistory(saved.newest, (database) => snapshotHistory(database, etcdHistory, reading));
   histories.push({ ...live.history, origin: { file: saved.newest } });
-  for (const path of saved.earlier) {
-    const earlier = await withSavedHistory(path, async (database) => {
-      if (firstRevisionOf(database) >= live.history.first) return forgetHistory(path).then(() => undefined);
-      return (await snapshotHistory(database, etcdHistory, reading)).history;
+  const member = await currentMember(connection, world);
+  const breakFrom = async (database: OpenDatabase, history: KeyHistory): Promise<Reason | undefined> =>
+    breakFromHistory(live.history, history) ?? breakFromKeys(member, storedKeys(database));
+  for (const path of saved.earlier)
+    await withSavedHistory(path, async (database) => {
+      if (firstRevisionOf(database) >= live.history.first) return forgetHistory(path);
+      const { history } = await snapshotHistory(database, etcdHistory, reading);
+      const reason = await breakFrom(database, history);
+      if (reason === undefined) histories.push({ ...history, origin: { file: path } });
+      else unread.push(notContinued(path, reason));
     }).catch((error: unknown) => void unread.push(`${path} was not read: ${asUnread(error).message}`));
-    if (earlier !== undefined && earlier.last <= live.history.last)
-      histories.push({ ...earlier, origin: { file: path } });
-  }
-  if (named === undefined) return live;
-  if (named.history.last > live.history.last)
-    throw new QuorateError("E_USAGE", `${named.history.source.name} is not from the past of this cluster`, {
-      expected: `revision ${live.history.last} at most`,
-      found: `revision ${named.history.last}`,
-      next: "leave out the file; to restore its keys, use `keys restore`, or for a namespace leave out --before-deletion",
-    });
-  histories.push({ ...named.history, origin });
+  await reading.withFile?.(async (database) => {
+    const { history } = await readFile(database);
+    const reason = await breakFrom(database, history);
+    if (reason !== undefined) throw notOfPast(database.source, reason);
+    histories.push({ ...history, origin });
+  });
   return live;
 }
+
+const notContinued = (source: string, reason: Reason): string =>
+  `the cluster does not continue ${source}: ${reasonText(reason)}`;
+
+const notOfPast = (source: string, reason: Reason): QuorateError =>
+  new QuorateError("E_USAGE", notContinued(source, reason), {
+    next: "leave it out; to restore its keys, use `keys restore`, or for a namespace leave out --before-deletion",
+  });
 
 /** Revisions of another cluster, such as the one before a restore, say nothing about this one. */
 async function readBackups(
   world: ConnectedWorld,
-  { clusterId, revision }: { readonly clusterId: string; readonly revision: bigint },
+  { clusterId, live, member }: { readonly clusterId: string; readonly live: KeyHistory; readonly member: Member },
   reading: DeletionSearch & HistoryReading,
   { histories, unread }: Gathered,
 ): Promise<void> {
   const store = await world.backups();
   const catalogue = await readCatalogue(store);
   unread.push(...catalogue.unreachable.map(({ vault, message }) => `${vault} was not read: ${message}`));
-  const isOfPast = ({ manifest }: Backup): boolean =>
-    manifest.clusterId === clusterId && BigInt(manifest.revision) <= revision;
+  const breakFrom = async (backup: Backup): Promise<Reason | undefined> => {
+    const reason = await breakFromBackup(member, backup);
+    // A recovery skips the revisions that it may have lost, so no number has two meanings.
+    return reason?.kind === "recovered" ? undefined : reason;
+  };
   const named = reading.backup === undefined ? undefined : chooseBackup(catalogue, reading.backup);
-  if (named !== undefined && !isOfPast(named))
-    throw new QuorateError("E_USAGE", `backup ${named.name} is not from the past of this cluster`, {
-      next: "name another one; to restore its keys, use `keys restore`, or for a namespace leave out --before-deletion",
-    });
+  const ofNamed = named && (await breakFrom(named));
+  if (named !== undefined && ofNamed !== undefined) throw notOfPast(`backup ${named.name}`, ofNamed);
   const oldest = histories[0]?.first ?? 0n;
-  const all = named === undefined ? ofPresentHistory(catalogue, clusterId).filter(isUsable).filter(isOfPast) : [named];
+  const all = named === undefined ? ofPresentHistory(catalogue, clusterId).filter(isUsable) : [named];
   const useful = all.filter(({ manifest }) => BigInt(manifest.compactRevision) < oldest);
   for (const backup of useful.slice(0, mostBackups)) {
+    const reason = backup === named ? undefined : await breakFrom(backup);
+    if (reason !== undefined) {
+      unread.push(notContinued(`backup ${backup.name}`, reason));
+      continue;
+    }
     const read = await backupHistories(store, backup, reading).catch((error: unknown) => {
       if (named !== undefined) throw error;
       return { histories: [], unread: [`backup ${backup.name} was not read: ${asUnread(error).message}`] };
     });
-    for (const history of read.histories)
-      if (history.last <= revision) histories.push({ ...history, origin: { backup: backup.name } });
+    for (const history of read.histories) {
+      const fork = breakFromHistory(live, history);
+      if (fork === undefined) histories.push({ ...history, origin: { backup: backup.name } });
+      else unread.push(notContinued(history.source.name, fork));
+    }
     unread.push(...read.unread);
     if (candidatesIn(histories, reading.place).some(isComplete)) return;
   }
