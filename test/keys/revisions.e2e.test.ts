@@ -87,3 +87,18 @@ test("a live revision gets the TTL of an ended lease from the backup", async () 
   await ends(etcd, 0, `keys restore /leased --revision ${header.revision} --yes`);
   expect(await etcdctl(etcd, `lease timetolive ${lease}`)).toContain("TTL(9000s)");
 });
+
+test("a cluster that was set back to its backup does not continue the archive", async () => {
+  await ends(etcd, 0, "backup");
+  const { header } = JSON.parse(await etcdctl(etcd, save("backed-up.db"), "put /c discarded -w json"));
+  await etcdctl(etcd, "put /c discarded-too");
+  await ends(etcd, 0, "archive --once");
+  expect(await ends(etcd, 0, "keys history /c")).toContain("archived");
+  await restoreWithEtcdutl("backed-up.db");
+  await etcdctl(etcd, "put /c good", "put /e 1", "put /c typo");
+  expect(await ends(etcd, 0, "keys history /c")).not.toContain("archived");
+  await ends(etcd, 0, `keys restore /c --revision ${header.revision} --yes`);
+  expect(await valueOf("/c")).toBe("good");
+  const archived = `keys restore /c --revision ${header.revision + 1} --from latest --dry-run`;
+  expect(await ends(etcd, 0, archived)).toContain("does not continue");
+});

@@ -52,7 +52,7 @@ export async function run(session: Session, [key = ""]: readonly string[], optio
   const [oldest] = leftOut;
   if (changes === 0) throw noChange(key, leftOut);
   if (oldest !== undefined)
-    session.note(...wrap(`The ${notRead(leftOut)}. For more changes, use \`--from ${oldest}\`.`, width));
+    session.note(...wrap(`The ${notRead(leftOut)}. For more changes, use \`--from ${adviceWord(oldest)}\`.`, width));
   return exit.done;
 }
 
