@@ -4,13 +4,21 @@ import { longestSilenceMs } from "../engine/apply/silence.js";
 import type { RestoreRecord } from "../engine/observe/restore-record.js";
 import { reachedLines } from "../render/archive-text.js";
 import { elapsed } from "../render/duration.js";
-import { restoredLines, restoreJson, restoreLines } from "../render/restore-text.js";
+import { keysAccessOf, restoredLines, restoreJson, restoreLines } from "../render/restore-text.js";
 import { fitted } from "../render/wrap.js";
 import type { OnEvent } from "./follow-job.js";
 import { printSnapshotNotes } from "./keys/snapshot-options.js";
 import type { Session } from "./session.js";
+import { keyArguments, type VaultOptions } from "./vault-options.js";
 
-export function restoreView(session: Session, { dryRun = false }): OnEvent {
+interface ViewFlags extends VaultOptions {
+  readonly dryRun?: boolean | undefined;
+  readonly passphraseFile?: string | undefined;
+  readonly sudoPasswordFile?: string | undefined;
+}
+
+export function restoreView(session: Session, flags: ViewFlags): OnEvent {
+  const { dryRun = false } = flags;
   let record: RestoreRecord | undefined;
   let waiting: NodeJS.Timeout | undefined;
   return (event) => {
@@ -26,12 +34,24 @@ export function restoreView(session: Session, { dryRun = false }): OnEvent {
     printSnapshotNotes(session, event);
     if (event.type === "restore-chosen") {
       ({ record } = event.restore);
-      session.event({ type: "restore", ...restoreJson(event.spec, event.restore) });
-      session.print(...restoreLines(event.spec, event.restore, session.layout.width));
+      const access = keysAccessOf(event.spec, event.restore, keyWordsOf(session, flags));
+      session.event({ type: "restore", ...restoreJson(event.spec, event.restore, access) });
+      session.print(...restoreLines(event.spec, event.restore, session.layout.width, access));
     }
     if (event.type === "result" && event.result.outcome === "done" && record !== undefined && !dryRun)
       session.print(...fitted(restoredLines(record), session.layout.width));
   };
+}
+
+function keyWordsOf(session: Session, flags: ViewFlags): string[] {
+  const { vault = [], allowUnsigned, passphraseFile, sudoPasswordFile } = flags;
+  return [
+    ...vault.flatMap((url) => ["--vault", url]),
+    ...keyArguments(session, flags),
+    ...(allowUnsigned === true ? ["--allow-unsigned"] : []),
+    ...(passphraseFile === undefined ? [] : ["--passphrase-file", passphraseFile]),
+    ...(sudoPasswordFile === undefined ? [] : ["--sudo-password-file", sudoPasswordFile]),
+  ];
 }
 
 function printCa(session: Session, { tls }: Spec, folder: string | undefined): void {

@@ -3,8 +3,8 @@ import { describeLoss } from "../engine/copies/reverting.js";
 import type { Spec } from "../cluster-file/spec.js";
 import type { RestoreRecord } from "../engine/observe/restore-record.js";
 import type { PreparedRestore } from "../engine/plan/restoration.js";
-import { platformOfCluster } from "../platforms/of-cluster.js";
-import { coordinationLines } from "./coordination-text.js";
+import { platformOfCluster, siteOfCluster } from "../platforms/of-cluster.js";
+import { commandForOld, coordinationLines, type KeysAccess } from "./coordination-text.js";
 import { elapsed } from "./duration.js";
 import { count } from "./plan-text.js";
 import { size } from "./size.js";
@@ -22,7 +22,21 @@ export function expectedMs({ members }: Spec, prepared: PreparedRestore): number
   return 15_000 + restartMs + (fence === true ? 2 : 1) * measuredMs + (members.length * snapshot.length) / uploadSpeed;
 }
 
-export function restoreLines(spec: Spec, prepared: PreparedRestore, width: number): string[] {
+/** @param keyWords the flags of this run that have named backup locations and keys */
+export function keysAccessOf(
+  spec: Spec,
+  { sourceWords }: PreparedRestore,
+  keyWords: readonly string[] = [],
+): KeysAccess | undefined {
+  if (sourceWords === undefined) return undefined;
+  const { sudo, quorateWords } = siteOfCluster(spec);
+  return {
+    program: sudo === "had" ? ["sudo", "quorate"] : ["quorate"],
+    flags: [...sourceWords, ...quorateWords, ...keyWords],
+  };
+}
+
+export function restoreLines(spec: Spec, prepared: PreparedRestore, width: number, access?: KeysAccess): string[] {
   const { record, snapshot, measuredMs, oldRevision } = prepared;
   const { revision, bumpedTo } = record;
   const expected = expectedMs(spec, prepared);
@@ -49,7 +63,7 @@ export function restoreLines(spec: Spec, prepared: PreparedRestore, width: numbe
   };
   const head = `${snapshot === undefined ? "Continue to restore" : "Restore"} ${record.source}`;
   const body = Object.entries(rows).flatMap(([label, text]) => hanging(`  ${label.padEnd(10)}`, text, width));
-  const leaders = prepared.coordination === undefined ? [] : coordinationLines(prepared.coordination, width);
+  const leaders = prepared.coordination === undefined ? [] : coordinationLines(prepared.coordination, width, access);
   return [...fitted([head], width), ...body, ...leaders, ""];
 }
 
@@ -60,9 +74,14 @@ export const restoredLines = ({ source, revision, keys, clusterId, token }: Rest
   `  any old data is kept on its host as *.aside-${token}`,
 ];
 
-export function restoreJson(spec: Spec, prepared: PreparedRestore): object {
+export function restoreJson(spec: Spec, prepared: PreparedRestore, access?: KeysAccess): object {
   const { source, token, clusterId, revision, bumpedTo, keys, version } = prepared.record;
-  const { coordination, snapshot } = prepared;
+  const { snapshot } = prepared;
+  const definitions = prepared.coordination?.definitions?.map((one) => ({
+    ...one,
+    command: commandForOld(one, access),
+  }));
+  const coordination = prepared.coordination && { ...prepared.coordination, definitions };
   const times = { measuredMs: prepared.measuredMs, expectedMs: expectedMs(spec, prepared) };
   return { source, token, clusterId, revision, bumpedTo, keys, version, continues: !snapshot, ...times, coordination };
 }

@@ -5,7 +5,24 @@ const text = z.string();
 const staleKeys = z.array(z.strictObject({ key: text, api: z.enum(["v2", "v3"]), reason: text }));
 const leases = { locks: z.array(text), leasedKeys: z.number() };
 
-export const coordination = z.strictObject({ leftOut: staleKeys, keptByExact: staleKeys, ...leases });
+const definition = z.strictObject({
+  key: text,
+  api: z.enum(["v2", "v3"]),
+  role: z.enum(["config", "initialize"]),
+  gets: z.enum(["present", "old"]),
+  isInOldData: z.boolean(),
+  difference: text.optional(),
+  effectOfOld: text,
+  command: text.optional(),
+});
+
+export const coordination = z.strictObject({
+  leftOut: staleKeys,
+  keptByExact: staleKeys,
+  definitions: z.array(definition).optional(),
+  whyOld: text.optional(),
+  ...leases,
+});
 
 const skippedKey = z.strictObject({
   key: text.optional(),

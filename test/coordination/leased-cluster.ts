@@ -2,6 +2,7 @@
 import { spawn, type ChildProcess } from "node:child_process";
 import { join } from "node:path";
 import { onTestFinished } from "vitest";
+import { wordsOfFlags } from "../../src/base/errors/advice.js";
 import { BrokenCluster } from "../recovery/broken-cluster.js";
 import { etcdFolder } from "../support/etcd-binaries.js";
 import { isLeased, patroniKeys } from "./sample-keys.js";
@@ -55,3 +56,7 @@ export const lineOfType = (output: string, type: string): unknown =>
     .split("\n")
     .map((line) => JSON.parse(line) as { type?: string })
     .find((line) => line.type === type);
+
+/** @returns the arguments of each `keys restore` that a plan advises */
+export const advisedIn = (plan: string): string[][] =>
+  [...plan.matchAll(/`quorate (keys restore [^`]+)`/g)].map(([, words = ""]) => wordsOfFlags(words));

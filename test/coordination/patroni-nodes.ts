@@ -51,6 +51,25 @@ export class PatroniNodes {
     await this.catchUp("p1");
   }
 
+  /** Afterwards p1 is the primary of another scope, with 100 rows, and p2 leads a standby cluster that follows it. */
+  async startStandby(settings: object): Promise<void> {
+    this.#ports = await freePorts(6);
+    const standby = { ...settings, standby_cluster: { host: "127.0.0.1", port: this.#ports[0] } };
+    writeFileSync(`${this.#dataOf("p1")}.yml`, await this.#configOf("p1", settings, "origin"));
+    writeFileSync(`${this.#dataOf("p2")}.yml`, await this.#configOf("p2", standby));
+    this.#launch("p1");
+    await eventually(async () => (await this.roleOf("p1")) === "primary");
+    await this.sql("p1", "create table committed as select generate_series(1, 100) n; create user p2 replication");
+    this.#launch("p2");
+    await eventually(async () => (await this.key("leader")) === "p2" && (await this.rowsOn("p2")) === 100);
+  }
+
+  async promoteStandby(): Promise<void> {
+    const request = { method: "PATCH", body: JSON.stringify({ standby_cluster: null }) };
+    await eventually(async () => (await fetch(`http://${this.#addressOf("p2", "api")}/config`, request)).ok);
+    await this.awaitLeader("p2");
+  }
+
   /** Ends all nodes at once. An orderly shutdown can wait for other nodes without a limit. */
   async stop(): Promise<void> {
     const running = [...this.#running.values()].filter((child) => child.kill("SIGKILL"));
@@ -146,7 +165,7 @@ export class PatroniNodes {
   async #awaitDecisions(count: number): Promise<void> {
     const madeBy = (node: NodeName): number =>
       readFileSync(`${this.#dataOf(node)}.log`, "utf8").split("no action. I am").length;
-    const goals = nodes.map((node) => ({ node, goal: madeBy(node) + count }));
+    const goals = [...this.#running.keys()].map((node) => ({ node, goal: madeBy(node) + count }));
     await eventually(async () => goals.every(({ node, goal }) => madeBy(node) >= goal));
   }
 
@@ -174,11 +193,11 @@ export class PatroniNodes {
     return `127.0.0.1:${this.#ports[nodes.indexOf(node) + (service === "sql" ? 0 : nodes.length)]}`;
   }
 
-  async #configOf(node: NodeName, settings: object): Promise<string> {
+  async #configOf(node: NodeName, settings: object, scope = "pg"): Promise<string> {
     const { endpoints, files } = clientOptions((await this.#etcd.must("export", "etcdctl")).stdout);
     const hosts = endpoints.map((url) => new URL(url).host);
     return JSON.stringify({
-      scope: "pg",
+      scope,
       name: node,
       etcd3: { hosts, protocol: "https", cacert: files?.ca, cert: files?.cert, key: files?.key },
       restapi: { listen: this.#addressOf(node, "api"), connect_address: this.#addressOf(node, "api") },

@@ -21,7 +21,11 @@ export async function restoreCluster(
   // A backup may bring the cluster file. The name is then checked with the question.
   if (access.vault === undefined) await demandNamedCluster(session, context, consent);
   if (rehearse === true) return printRehearsal(session, context, { ...source, ...options });
-  const following = { ...consent, preview: `${session.command} --dry-run`, onEvent: restoreView(session, consent) };
+  const following = {
+    ...consent,
+    preview: `${session.command} --dry-run`,
+    onEvent: restoreView(session, { ...access, ...consent }),
+  };
   const result = await restore(context, { ...source, ...options, ...followChange(session, context, following) });
   if (consent.dryRun === true) return printRestorePlan(session, result);
   if (result.undoable) offerWayBack(session, await context.readSpec());

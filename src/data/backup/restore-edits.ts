@@ -1,5 +1,6 @@
 /** What a restore must know of a snapshot, and the changes to it that etcd's own tools do not make. */
 import { User } from "../../adapters/etcd/proto/auth.js";
+import { KeyValue } from "../../adapters/etcd/proto/kv.js";
 import { openBoltFile, withBoltFile, type BoltFile } from "../../adapters/etcd/database/bolt-file.js";
 import type { Pair } from "../../adapters/etcd/database/bolt-writer.js";
 import { revisionKey, storeState } from "../../adapters/etcd/database/mvcc.js";
@@ -33,6 +34,8 @@ export interface DatabaseEdits {
   readonly bumpTo: bigint | undefined;
   /** The keys that are left out with their history, as `keyText` writes them. */
   readonly leftOut?: ReadonlySet<string>;
+  /** They follow all other changes, so their revision is `bumpTo` or a later one. */
+  readonly puts?: readonly KeyValue[] | undefined;
 }
 
 /**
@@ -43,17 +46,25 @@ export interface DatabaseEdits {
 export async function writeCleanDatabase(
   from: string,
   to: string,
-  { bumpTo, leftOut = new Set() }: DatabaseEdits,
+  { bumpTo, leftOut = new Set(), puts = [] }: DatabaseEdits,
   progress?: Transfer["progress"],
 ): Promise<void> {
   const file = openBoltFile(from, { progress: (done, total) => progress?.(done, total, "writing the database") });
   try {
-    const key = changesWithout(file, leftOut);
-    const bump = bumpTo !== undefined && bumped(file, key, revisionKey(bumpTo));
-    await writeDatabase(to, file, { members: [], members_removed: [], cluster: [], alarm: [], key, ...bump });
+    const stored = changesWithout(file, leftOut);
+    const bump = bumpTo === undefined ? undefined : bumped(file, stored, revisionKey(bumpTo));
+    const key = followedBy(bump?.key ?? stored, puts);
+    await writeDatabase(to, file, { members: [], members_removed: [], cluster: [], alarm: [], ...bump, key });
   } finally {
     file.close();
   }
+}
+
+function* followedBy(changes: Iterable<Pair>, puts: readonly KeyValue[]): Generator<Pair> {
+  yield* changes;
+  // The first position of the revision may be the bump's.
+  for (const [index, put] of puts.entries())
+    yield { key: revisionKey(put.modRevision, index + 1), value: Buffer.from(KeyValue.encode(put).finish()) };
 }
 
 function bumped(file: BoltFile, stored: Iterable<Pair>, revision: Buffer): Record<"key" | "meta", Iterable<Pair>> {

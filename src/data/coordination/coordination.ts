@@ -1,9 +1,16 @@
 /** Decides what becomes of leaders, locks and other leased keys when a cluster is set back. This module is pure. */
 import type { KeyValue } from "../../adapters/etcd/keys/api.js";
 import { keyText } from "../keys/key-text.js";
+import {
+  definingRoles,
+  judgeDefinitions,
+  type Definition,
+  type DefinitionValue,
+  type DefinitionValues,
+} from "./definitions.js";
 import { harmOfOld, isCleared, readingsOf, showsPatroni, type PatroniRole } from "./patroni.js";
 
-export type JudgedKey = Pick<KeyValue, "key" | "value" | "lease">;
+export type JudgedKey = Pick<KeyValue, "key" | "lease"> & DefinitionValue;
 
 /** A key of Patroni whose old value can make the wrong node the primary. */
 export interface StaleKey {
@@ -22,6 +29,10 @@ export interface Coordination {
   readonly locks: readonly string[];
   /** The number of leased keys that stay, including those of locks. */
   readonly leasedKeys: number;
+  /** Patroni's `config` and `initialize`, except those that are known to be unchanged. */
+  readonly definitions?: readonly Definition[];
+  /** Why a restore does not keep their present values. */
+  readonly whyOld?: string;
 }
 
 export interface ExactChoice {
@@ -34,6 +45,8 @@ export interface OldKeys {
   readonly v3: Iterable<JudgedKey>;
   readonly v2: readonly JudgedKey[];
 }
+
+export type KeysByApi = Readonly<Record<StaleKey["api"], readonly JudgedKey[]>>;
 
 export function judgeCoordination({ v3, v2 }: OldKeys, { exact = false }: ExactChoice): Coordination {
   const candidates: JudgedKey[] = [];
@@ -53,7 +66,36 @@ export function judgeCoordination({ v3, v2 }: OldKeys, { exact = false }: ExactC
     keptByExact: exact ? stale : [],
     locks: [...locks].sort(),
     leasedKeys: leasedKeys - candidates.filter(({ key, lease }) => lease !== 0n && gone.has(keyText(key))).length,
+    definitions: judgeDefinitions(definitionsIn({ v3: candidates, v2 }), false),
   };
+}
+
+/** @returns both definitions of each of Patroni's scopes, also one that these keys lack */
+export function definitionsIn(keys: KeysByApi): DefinitionValues[] {
+  return (["v3", "v2"] as const).flatMap((api) => {
+    const byName = new Map(keys[api].map((one) => [keyText(one.key), one]));
+    const scopes = [...patroniScopes(keys[api])].sort();
+    const names = scopes.flatMap((scope) => definingRoles.map((role) => ({ key: scope + role, api, role })));
+    return names.map((name): DefinitionValues => ({ ...name, old: byName.get(name.key), present: "unknown" }));
+  });
+}
+
+const positionKeys = ["history", "optime/leader", "status"];
+
+/** With a new system identifier, the old WAL positions and timelines are those of another database. */
+export function withDefinitions(
+  coordination: Coordination,
+  definitions: readonly Definition[],
+  oldKeys: KeysByApi,
+): Coordination {
+  const reason = "Patroni would compare the nodes with the position of an earlier database";
+  const positions = definitions
+    .filter(({ role, gets, isInOldData }) => role === "initialize" && gets === "present" && isInOldData)
+    .flatMap(({ key, api, role }) =>
+      positionKeys.map((name) => ({ key: key.slice(0, -role.length) + name, api, reason })),
+    )
+    .filter(({ key, api }) => oldKeys[api].some((one) => keyText(one.key) === key));
+  return { ...coordination, leftOut: [...coordination.leftOut, ...positions], definitions };
 }
 
 /** The concurrency package gives each holder and waiter the key NAME/LEASE, under that lease. @returns the name */

@@ -7,19 +7,48 @@ import { changesIn, revisionBytes } from "../../adapters/etcd/database/mvcc.js";
 import { scanChanges } from "../../adapters/etcd/database/scan-changes.js";
 import { KeyValue } from "../../adapters/etcd/proto/kv.js";
 import type { V2Node, V2Store } from "../../adapters/etcd/wal/v2-store.js";
-import { keyText } from "../keys/key-text.js";
+import { keyText, parseKey } from "../keys/key-text.js";
 import { NameTable } from "../keys/name-table.js";
-import { judgeCoordination, leftOutOf, type Coordination, type ExactChoice, type JudgedKey } from "./coordination.js";
+import {
+  definitionsIn,
+  judgeCoordination,
+  leftOutOf,
+  type Coordination,
+  type ExactChoice,
+  type JudgedKey,
+  type KeysByApi,
+} from "./coordination.js";
+import { changedValue, type DefinitionValues } from "./definitions.js";
 import { readingsOf } from "./patroni.js";
 
 type V2Entry = Pick<V2Key, "path" | "value">;
 
+export interface OldData {
+  readonly coordination: Coordination;
+  readonly definitions: readonly DefinitionValues[];
+  /** At least the keys that are named like Patroni's. */
+  readonly patroniKeys: KeysByApi;
+}
+
+/** @throws DamagedDatabase */
+export const coordinationIn = (database: string, v2Keys: readonly V2Entry[], choice: ExactChoice): Coordination =>
+  readOldData(database, v2Keys, choice).coordination;
+
 /** Scans the database once. @throws DamagedDatabase */
-export function coordinationIn(database: string, v2Keys: readonly V2Entry[], choice: ExactChoice): Coordination {
+export function readOldData(database: string, v2Keys: readonly V2Entry[], choice: ExactChoice): OldData {
   const v2 = v2Keys.flatMap(({ path, value }) =>
     value === undefined ? [] : [{ key: Buffer.from(path), value: Buffer.from(value), lease: 0n }],
   );
-  return withBoltFile(database, (file) => judgeCoordination({ v3: keysToJudge(file), v2 }, choice), { mayBeCut: true });
+  const v3: JudgedKey[] = [];
+  function* noted(file: BoltFile): Generator<JudgedKey> {
+    for (const one of keysToJudge(file)) {
+      if (readingsOf(keyText(one.key)).length > 0) v3.push(one);
+      yield one;
+    }
+  }
+  const judge = (file: BoltFile): Coordination => judgeCoordination({ v3: noted(file), v2 }, choice);
+  const coordination = withBoltFile(database, judge, { mayBeCut: true });
+  return { coordination, definitions: definitionsIn({ v3, v2 }), patroniKeys: { v3, v2 } };
 }
 
 const column = { position: 0, length: 1, isLeased: 2 } as const;
@@ -64,6 +93,30 @@ export function* changesWithout(file: BoltFile, names: ReadonlySet<string>): Gen
 export function v2KeysWithout(keys: readonly V2Key[], coordination: Coordination): V2Key[] {
   const names = leftOutOf(coordination, "v2");
   return keys.filter(({ path }) => !names.has(keyText(Buffer.from(path))));
+}
+
+/** @returns the puts that give the old data the present values of the v3 API, at this revision */
+export function putsOf(values: readonly DefinitionValues[], modRevision: bigint): KeyValue[] {
+  return values.flatMap((one) => {
+    const value = changedValue(one)?.value;
+    if (one.api !== "v3" || value === undefined) return [];
+    const { createRevision = modRevision, version = 0n } = one.old ?? {};
+    return [{ key: parseKey(one.key), value, createRevision, modRevision, version: version + 1n, lease: 0n }];
+  });
+}
+
+/** @returns the keys with the present values of the v2 API, under a later index than any other */
+export function v2KeysWith(keys: readonly V2Key[], values: readonly DefinitionValues[]): V2Key[] {
+  const byPath = new Map(keys.map((one) => [one.path, one]));
+  const modifiedIndex = 1 + keys.reduce((highest, one) => Math.max(highest, one.modifiedIndex), 0);
+  for (const one of values) {
+    const value = changedValue(one)?.value;
+    if (one.api !== "v2" || value === undefined) continue;
+    const path = Buffer.from(parseKey(one.key)).toString();
+    const createdIndex = byPath.get(path)?.createdIndex ?? modifiedIndex;
+    byPath.set(path, { path, value: Buffer.from(value).toString(), createdIndex, modifiedIndex });
+  }
+  return [...byPath.values()];
 }
 
 /** A v2 store has the clients' keys in this directory. */

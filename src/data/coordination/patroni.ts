@@ -76,7 +76,7 @@ export function showsPatroni(role: PatroniRole, value: Uint8Array): boolean {
 /** Patroni clears `failover` and `sync` by writing an empty object. */
 export const isCleared = (value: Uint8Array): boolean => ["", "{}"].includes(Buffer.from(value).toString());
 
-function fieldsOf(text: string): Readonly<Record<string, unknown>> {
+export function fieldsOf(text: string): Readonly<Record<string, unknown>> {
   if (!text.startsWith("{")) return {};
   try {
     return JSON.parse(text) as Record<string, unknown>;

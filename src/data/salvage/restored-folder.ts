@@ -27,7 +27,7 @@ export interface RestoredCluster extends DatabaseEdits {
 /** Nothing is synced. @param folders by member; they are replaced @throws DamagedDatabase */
 export async function writeRestoredFolders(
   snapshot: string,
-  { members, token, bumpTo, leftOut, v2Keys, now, hasOneDatabase, takesSnapshot = false }: RestoredCluster,
+  { members, token, bumpTo, leftOut, puts = [], v2Keys, now, hasOneDatabase, takesSnapshot = false }: RestoredCluster,
   folders: ReadonlyMap<ListedMember, string>,
   progress?: Transfer["progress"],
 ): Promise<void> {
@@ -43,9 +43,9 @@ export async function writeRestoredFolders(
     await makeDataFolder(folder);
     if (database === undefined) {
       database = databaseIn(folder);
-      const isTaken = takesSnapshot && (leftOut?.size ?? 0) === 0;
+      const isTaken = takesSnapshot && (leftOut?.size ?? 0) === 0 && puts.length === 0;
       if (isTaken) await takeAsDatabase(snapshot, database);
-      else await writeCleanDatabase(snapshot, database, { bumpTo, leftOut }, progress);
+      else await writeCleanDatabase(snapshot, database, { bumpTo, leftOut, puts }, progress);
       setDatabaseState(database, { ...position, membership, ...(isTaken && { bumpTo }) });
     } else if (hasOneDatabase !== true) {
       progress?.(0, undefined, `copying the database for ${name}`);

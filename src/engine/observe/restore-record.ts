@@ -31,7 +31,7 @@ export interface RestoreRecord {
   readonly tried?: true;
   /** The operator asked for the fence. */
   readonly fenced?: true;
-  /** The new data lacks keys of Patroni that the source has. */
+  /** The new data lacks keys or values of Patroni that the source has. */
   readonly leavesOutKeys?: true;
   /** The restore is being undone or, in the phase "done", was undone. */
   readonly undone?: true;

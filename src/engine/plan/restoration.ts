@@ -6,6 +6,7 @@ import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import { invariant } from "../../base/errors/errors.js";
 import type { SalvagedFile } from "../../data/salvage/order.js";
 import type { Coordination } from "../../data/coordination/coordination.js";
+import type { DefinitionName } from "../../data/coordination/definitions.js";
 import type { Facts } from "../observe/facts.js";
 import type { RestoreFolder } from "../observe/restore-folders.js";
 import { lowestRevision, restoreRecordPath, type RestorePhase, type RestoreRecord } from "../observe/restore-record.js";
@@ -76,6 +77,10 @@ export interface PreparedRestore
   readonly v2Outcome?: string | undefined;
   /** What becomes of leaders, locks and leases; absent when a restore continues. */
   readonly coordination?: Coordination | undefined;
+  /** The keys of Patroni whose present values the new data relies on, and a digest of these values. */
+  readonly definitionsRead?: { readonly names: readonly DefinitionName[]; readonly digest: string } | undefined;
+  /** The flags that name the restored data to `quorate keys restore`. */
+  readonly sourceWords?: readonly string[] | undefined;
   readonly hasLater?: boolean | undefined;
   /** The revision of the old cluster; absent when no member serves. */
   readonly oldRevision?: bigint | undefined;

@@ -5,14 +5,13 @@ import { etcdErrorName } from "../../adapters/etcd/keys/error-names.js";
 import { awaitedLater } from "../../base/files/write-stream.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { QuorateError } from "../../base/errors/errors.js";
-import { snapshotContent, type SnapshotContent } from "../../data/backup/restore-edits.js";
+import { snapshotContent, type DatabaseEdits, type SnapshotContent } from "../../data/backup/restore-edits.js";
 import { databaseIn } from "../../data/salvage/data-folder.js";
 import { commonNameIn } from "../../engine/observe/auth.js";
 import { quotaOf } from "../../engine/observe/database.js";
 import type { Restoration } from "../../engine/plan/restoration.js";
 import { compareVersions, lineOf } from "../../base/versions/versions.js";
-import type { Coordination } from "../../data/coordination/coordination.js";
-import { coordinationIn } from "../../data/coordination/old-data.js";
+import { readOldData, type OldData } from "../../data/coordination/old-data.js";
 import { failsAs } from "../../engine/steps/ask-cluster.js";
 import { countKeys } from "../../engine/steps/check-restored.js";
 import { platformKeeps } from "../../platforms/of-cluster.js";
@@ -21,7 +20,7 @@ import { makeMembers } from "./make-members.js";
 import type { RestoreChoices } from "./prepare-restore.js";
 import type { FetchedSnapshot } from "./restore-source.js";
 
-interface Fitting {
+interface Fitting extends Pick<DatabaseEdits, "puts"> {
   readonly spec: Spec;
   readonly world: World;
   readonly fetched: FetchedSnapshot;
@@ -54,9 +53,9 @@ export const contentOf = (fetched: FetchedSnapshot): Promise<SnapshotContent> =>
   Promise.resolve(fetched.file).then(snapshotContent).catch(asUnfit(fetched));
 
 /** @throws QuorateError E_RESTORE_SOURCE */
-export const coordinationOf = (fetched: FetchedSnapshot, choices: RestoreChoices): Promise<Coordination> =>
+export const oldDataOf = (fetched: FetchedSnapshot, choices: RestoreChoices): Promise<OldData> =>
   Promise.resolve(fetched)
-    .then(({ file, v2Keys = [] }) => coordinationIn(file, choices.dropV2 === true ? [] : v2Keys, choices))
+    .then(({ file, v2Keys = [] }) => readOldData(file, choices.dropV2 === true ? [] : v2Keys, choices))
     .catch(asUnfit(fetched));
 
 type Fitted = Pick<Restoration, "snapshot"> & { keys: number; measuredMs: number };
@@ -67,11 +66,11 @@ type Fitted = Pick<Restoration, "snapshot"> & { keys: number; measuredMs: number
  */
 export async function fitSnapshot(fitting: Fitting): Promise<Fitted> {
   await demandUsable(fitting);
-  const { spec, fetched, content, bumpedTo, leftOut, v2Keys, folder, token, at } = fitting;
+  const { spec, fetched, content, bumpedTo, leftOut, puts, v2Keys, folder, token, at } = fitting;
   const bumpTo = bumpedTo === content.revision ? undefined : bumpedTo;
   // Nearer to the quota, a defragmented copy is worth its time.
   const takesSnapshot = fetched.isTemporary === true && 2 * (await stat(fetched.file)).size < quotaIn(spec);
-  const cluster = { token, bumpTo, leftOut, v2Keys, now: at, takesSnapshot };
+  const cluster = { token, bumpTo, leftOut, puts, v2Keys, now: at, takesSnapshot };
   const members = await makeMembers(spec, fetched.file, cluster, folder).catch(asUnfit(fetched));
   demandBelowQuota(fitting, members.databaseBytes);
   if (fetched.isTemporary === true) await rm(fetched.file, { force: true });
@@ -83,14 +82,18 @@ type Tried = Omit<Fitted, "snapshot">;
 
 /** Data that has never been started, and a password that may be wrong, must refuse the restore before consent. */
 async function beginTrial(fitting: Fitting, data: string): Promise<Tried> {
-  const { spec, fetched, content, leftOut, onTrial } = fitting;
+  const { spec, fetched, content, onTrial } = fitting;
   const { keys, provenMs } = fetched;
   const trial = tryData(fitting, data);
   const hasLoginToTry = content.roots !== undefined && spec.login?.user !== undefined;
   if (onTrial === undefined || keys === undefined || provenMs === undefined || hasLoginToTry) return trial;
   onTrial(awaitedLater(trial));
-  return { keys: keys - leftOut.size, measuredMs: provenMs };
+  return { keys: keysAfterEdits(keys, fitting), measuredMs: provenMs };
 }
+
+/** The keys are counted at the revision `bumpedTo`. */
+const keysAfterEdits = (keys: number, { leftOut, puts = [], bumpedTo }: Fitting): number =>
+  keys - leftOut.size + puts.filter(({ version, modRevision }) => version === 1n && modRevision <= bumpedTo).length;
 
 const quotaIn = (spec: Spec): bigint | number => quotaOf(spec, { dbSizeQuota: 0n }) ?? Infinity;
 
@@ -105,7 +108,7 @@ function demandBelowQuota({ spec, fetched }: Fitting, bytes: number): void {
 
 /** @param data the directory of one member, of which a copy is started */
 async function tryData(fitting: Fitting, data: string): Promise<Tried> {
-  const { spec, world, fetched, content, version, bumpedTo, leftOut, v2Keys } = fitting;
+  const { spec, world, fetched, content, version, bumpedTo, v2Keys } = fitting;
   const begun = world.clock.elapsed();
   const scratch = await world.scratchEtcd(data, version, v2Keys === undefined ? [] : ["--enable-v2"]);
   const measuredMs = world.clock.elapsed() - begun;
@@ -114,7 +117,7 @@ async function tryData(fitting: Fitting, data: string): Promise<Tried> {
     const { revision } = await scratch.member.status(statusDeadlineMs).catch(failed);
     if (revision < bumpedTo) throw unfit(fetched, `etcd ${version} starts at revision ${revision}, not at ${bumpedTo}`);
     const keys = await countKeys(scratch.member, bumpedTo).catch(failed);
-    const expected = fetched.keys === undefined ? keys : fetched.keys - leftOut.size;
+    const expected = fetched.keys === undefined ? keys : keysAfterEdits(fetched.keys, fitting);
     if (keys !== expected) throw unfit(fetched, `etcd ${version} finds ${keys} of its ${expected} keys`);
     if (content.roots !== undefined) await tryLogin(scratch.member, spec, fetched).catch(failed);
     return { keys, measuredMs };

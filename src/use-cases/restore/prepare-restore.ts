@@ -10,10 +10,11 @@ import type { PreparedRestore } from "../../engine/plan/restoration.js";
 import { revisionAfter, type KnownRevision } from "../../engine/plan/revision-bump.js";
 import { compareVersions } from "../../base/versions/versions.js";
 import { leftOutOf, type ExactChoice } from "../../data/coordination/coordination.js";
-import { v2KeysWithout } from "../../data/coordination/old-data.js";
+import { putsOf, v2KeysWith, v2KeysWithout } from "../../data/coordination/old-data.js";
 import { platformKeeps, platformOfCluster } from "../../platforms/of-cluster.js";
 import type { World } from "../../world/world.js";
-import { contentOf, coordinationOf, fitSnapshot } from "./fit-snapshot.js";
+import { contentOf, fitSnapshot, oldDataOf } from "./fit-snapshot.js";
+import { keepDefinitions } from "./keep-definitions.js";
 import { prepareV2Keys } from "./prepare-v2-keys.js";
 import type { RestoreSource } from "./restore-source.js";
 import type { Survey } from "../change/survey.js";
@@ -53,8 +54,17 @@ export async function prepareRestore(
   const { spec, observation, formed } = surveyed;
   const stored = await choices.source.fetch(choices.folder);
   const content = await contentOf(stored);
-  const coordination = await coordinationOf(stored, choices);
-  const fetched = { ...stored, v2Keys: stored.v2Keys && v2KeysWithout(stored.v2Keys, coordination) };
+  const { coordination, values, definitionsRead } = await keepDefinitions(surveyed, world, {
+    ...(await oldDataOf(stored, choices)),
+    revision: content.revision,
+    identity: stored.identity,
+    exact: choices.exact,
+  });
+  const keepsPresent = coordination.definitions?.some(({ gets }) => gets === "present") === true;
+  const fetched = {
+    ...stored,
+    v2Keys: stored.v2Keys && v2KeysWith(v2KeysWithout(stored.v2Keys, coordination), values),
+  };
   const earlier = latestRestore(spec, observation)?.record;
   const { formed: old, recovery } = factsOf(spec, observation, [], formed);
   const { version: taken = surveyed.version } = fetched;
@@ -83,6 +93,7 @@ export async function prepareRestore(
     version,
     bumpedTo,
     leftOut: leftOutOf(coordination, "v3"),
+    puts: putsOf(values, bumpedTo > content.revision ? bumpedTo : content.revision + 1n),
     folder: choices.folder,
     token,
     at,
@@ -103,7 +114,7 @@ export async function prepareRestore(
     bumpedTo: String(bumpedTo),
     tried: true,
     ...(choices.fence === true && { fenced: true }),
-    ...(coordination.leftOut.length > 0 && { leavesOutKeys: true }),
+    ...((coordination.leftOut.length > 0 || keepsPresent) && { leavesOutKeys: true }),
   };
   const recorded = [formed?.clusterId ?? fetched.clusterId ?? old, fetched.clusterId];
   // A host may have the record of another cluster with the same name.
@@ -115,6 +126,8 @@ export async function prepareRestore(
     snapshot,
     v2Outcome: v2.outcome,
     coordination,
+    definitionsRead,
+    sourceWords: fetched.words,
     own: own.filter((id) => id !== undefined),
     measuredMs,
     restartMs: platformOfCluster(spec).hasControlPlane === true ? 0 : 1_000 * (supervisorOf(spec).restartSeconds ?? 0),

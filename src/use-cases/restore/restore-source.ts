@@ -13,6 +13,8 @@ import { wasTakenAt } from "../../data/backup/namesakes.js";
 import { isOfOtherCluster, ofCluster, ownAndEarlier } from "../../data/backup/owner.js";
 import { compareWithManifest, showsManifest } from "../../data/backup/proof.js";
 import type { Store } from "../../data/backup/store.js";
+import { identityInManifest } from "../../data/backup/succession.js";
+import type { DataIdentity } from "../../data/lineage/identity.js";
 import { unpackSnapshot, type UnpackOptions } from "../../data/backup/unpack/unpack-snapshot.js";
 import { fetchV2Keys } from "../../data/backup/v2-part.js";
 import type { ListedMember, V2Key } from "../../adapters/etcd/cluster.js";
@@ -38,6 +40,10 @@ export interface FetchedSnapshot {
   /** The vaults have later data: another backup, or an archive. */
   readonly hasLater?: boolean;
   readonly clusterId?: string;
+  /** What its backup's manifest says of its history. */
+  readonly identity?: DataIdentity;
+  /** The flags that name the same data to `quorate keys restore`. */
+  readonly words?: readonly string[];
   /** Exact version of the etcd that wrote it. */
   readonly version?: string;
   /** The number of keys that a restore must give. */
@@ -64,7 +70,8 @@ export const snapshotSource = (
   async fetch(folder, transfer) {
     const { notes, ...snapshot } = await unpackSnapshot(file, folder, { ...options, progress: transfer?.progress });
     listen?.(notes);
-    return { ...snapshot, isTemporary: isUnpacked(snapshot.file, file, folder), others: [] };
+    const words = ["--snapshot", file, ...(options.skipHashCheck === true ? ["--skip-hash-check"] : [])];
+    return { ...snapshot, words, isTemporary: isUnpacked(snapshot.file, file, folder), others: [] };
   },
 });
 
@@ -132,6 +139,7 @@ export const momentSource = (
     return {
       ...base,
       title,
+      words: ["--from", reached.backup.name, "--revision", manifest.revision],
       file,
       v2Keys,
       keys: manifest.source.keys,
@@ -155,6 +163,8 @@ function described(store: Store, backup: Backup, catalogue: Catalogue): Omit<Fet
   const related = (catalogue.successors?.related ?? []).flatMap((one) => ofCluster(catalogue, one).backups);
   return {
     isTemporary: true,
+    identity: identityInManifest(backup.manifest),
+    words: ["--from", backup.name],
     title: `${stale === undefined ? "backup" : "the stale copy"} ${backup.name} of ${cluster}`,
     at: Date.parse(takenAt),
     clusterId,

@@ -17,6 +17,7 @@ import type { JobEvent } from "../../../library/events.js";
 import { examineForRepair } from "../../../library/inspect/doctor.js";
 import { runRepair } from "../../../library/upkeep/run-repair.js";
 import { coordinationSentences } from "../../../render/coordination-text.js";
+import { keysAccessOf } from "../../../render/restore-text.js";
 import type { Survey } from "../../../use-cases/change/survey.js";
 import type { IncidentCause } from "../incident-state.js";
 import type { PlanView } from "../views.js";
@@ -75,7 +76,8 @@ export function fixTask(watched: Watched, acceptsLoss: boolean): Task {
 function leadersIn(event: JobEvent): string[] {
   if (event.type !== "restore-chosen" && event.type !== "diagnosed") return [];
   const { coordination } = event.type === "diagnosed" ? event.recovery.diagnosis : event.restore;
-  return coordination === undefined || coordination === "unread" ? [] : coordinationSentences(coordination);
+  const access = event.type === "diagnosed" ? undefined : keysAccessOf(event.spec, event.restore);
+  return coordination === undefined || coordination === "unread" ? [] : coordinationSentences(coordination, access);
 }
 
 async function examine(context: Context, signal: AbortSignal) {
