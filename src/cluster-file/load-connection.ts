@@ -8,6 +8,7 @@ import type { Connection } from "./connection.js";
 import type { ReadOptions } from "./file-context.js";
 import { namesOnlyEndpoints, parseFile, readFileText, specIn, type ParsedFile } from "./load.js";
 import { pathText, type Problem } from "./problem.js";
+import { timeZoneWarnings } from "./rules/time-zones.js";
 import { valuelessWarnings } from "./rules/valueless.js";
 import { checkAgainst } from "./shape/check.js";
 
@@ -35,9 +36,10 @@ export function readConnectionText(text: string, options: ReadOptions): Connecti
     return { connection: spec, warnings };
   }
   const words = options.file === "cluster.yaml" ? [] : ["-f", options.file];
+  const connection = { ...connectionIn(parsed), words };
   return {
-    connection: { ...connectionIn(parsed), words },
-    warnings: parsed.locate(valuelessWarnings(parsed.valueless)),
+    connection,
+    warnings: parsed.locate([...timeZoneWarnings(connection), ...valuelessWarnings(parsed.valueless)]),
   };
 }
 

@@ -8,6 +8,7 @@ import { checkShape } from "./shape/check.js";
 import type { Spec } from "./spec.js";
 import { fileContextOf, type FileContext, type ReadOptions } from "./file-context.js";
 import { needsHosts } from "./needs-hosts.js";
+import { timeZoneWarnings } from "./rules/time-zones.js";
 import { valuelessWarnings } from "./rules/valueless.js";
 import { readNamed } from "./text/named-file.js";
 import {
@@ -87,8 +88,9 @@ export function specIn({ value, context, unread, valueless, locate }: ParsedFile
   ];
   const errors = [...unread, ...further.filter((problem) => !reported.has(pathText(problem.path)))];
   if (errors.length > 0 || !("file" in checked)) throw new QuorateErrors(locate(errors));
-  const warnings = locate([...judged, ...valuelessWarnings(valueless)]);
-  return { spec: deepFreeze(resolveSpec(checked.file, context).spec), warnings };
+  const spec = deepFreeze(resolveSpec(checked.file, context).spec);
+  const warnings = locate([...judged, ...timeZoneWarnings(spec), ...valuelessWarnings(valueless)]);
+  return { spec, warnings };
 }
 
 /** @throws QuorateError E_NO_FILE, or the errors of parseSpec. */
