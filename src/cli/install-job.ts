@@ -4,6 +4,7 @@ import { dirname, join } from "node:path";
 import { Option, type Command } from "commander";
 import { demandLinux } from "../base/files/demand-linux.js";
 import { ownCommand } from "../base/files/package-file.js";
+import { inheritedFrom } from "../adapters/schedule/environment.js";
 import { unitsOf, type Job } from "../adapters/schedule/unit-text.js";
 import { installJob, jobState, removeJob, unitFolder } from "../adapters/schedule/units.js";
 import { exit, type Session } from "./session.js";
@@ -37,23 +38,16 @@ export interface JobRequest extends Pick<
   readonly uid?: number;
 }
 
-/** Variables that the units inherit. None of them holds a secret. */
-const inherited =
-  /^(TMPDIR|NODE_EXTRA_CA_CERTS|SSL_CERT_FILE|QUORATE_(CACHE|SSH_CONFIG|\w+_FILE)|AWS_(PROFILE|REGION|ENDPOINT_URL(_S3)?|\w+_FILE))$/;
-
 /** Install, show, print or remove the units, as the options say. @returns the exit code */
 export async function runJobVerb(session: Session, request: JobRequest, options: JobOptions): Promise<number> {
   demandLinux("a unit of systemd");
   const { args, records, file, name } = request;
-  const variables = Object.entries(session.terminal.env).filter(
-    ([variable, value]) => inherited.test(variable) && value,
-  );
   const job: Job = {
     ...{ ...request, folder: dirname(file), environmentFile: join(records, "service.env") },
     command: [...ownCommand(), ...args],
     scope: (options.system ?? (options.user !== true && process.getuid?.() === 0)) ? "system" : "user",
     uid: request.uid ?? statSync(existsSync(records) ? records : file).uid,
-    environment: Object.fromEntries(variables) as Record<string, string>,
+    ...inheritedFrom(session.terminal.env),
   };
   if (options.dryRun === true) {
     const units = Object.entries(unitsOf(job)).map(([unit, text]) => ({ path: join(unitFolder(job), unit), text }));

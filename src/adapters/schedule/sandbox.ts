@@ -6,6 +6,8 @@ export interface Needs {
   readonly writable: readonly string[];
   /** Folders that it reads, which a private /tmp must not hide. */
   readonly readable: readonly string[];
+  /** Directories of its PATH, which need not exist. */
+  readonly programs?: readonly string[];
   readonly port: number;
   /** Some members are processes of this machine. */
   readonly hasLocalMembers: boolean;
@@ -19,7 +21,7 @@ const leftOut = /^(MemoryDenyWriteExecute|RemoveIPC|PrivateTmp)=/;
 export const isTemporary = (path: string): boolean => /^\/(var\/)?tmp\//.test(path);
 
 /** Lines of the [Service] section. `systemd-analyze security` rates the unit at most 2.0. */
-export function sandboxOf({ writable, readable, port, hasLocalMembers }: Needs): string[] {
+export function sandboxOf({ writable, readable, programs = [], port, hasLocalMembers }: Needs): string[] {
   const bound = (setting: string, paths: readonly string[]): string[] =>
     [...new Set(paths)].filter(isTemporary).map((path) => `${setting}=${unitPath(path)}`);
   return [
@@ -30,6 +32,7 @@ export function sandboxOf({ writable, readable, port, hasLocalMembers }: Needs):
       "BindReadOnlyPaths",
       readable.filter((path) => !writable.includes(path)),
     ),
+    ...programs.filter(isTemporary).map((path) => `BindReadOnlyPaths=${unitPath(`-${path}`)}`),
     // Netlink lists the addresses of this machine.
     ...["RestrictAddressFamilies=AF_NETLINK", "LimitCORE=0"],
     ...(port < 1024 ? ["CapabilityBoundingSet=CAP_NET_BIND_SERVICE", "AmbientCapabilities=CAP_NET_BIND_SERVICE"] : []),

@@ -1,5 +1,6 @@
 /** systemd units that run quorate itself on the operator's machine. Pure. */
 import { unitArgument, unitAssignment, unitLine } from "../host/places/systemd/unit.js";
+import type { Secret } from "../pki/secret.js";
 
 export interface Job {
   /** Without `.service`, such as quorate-backup-prod. */
@@ -15,6 +16,8 @@ export interface Job {
   readonly uid: number;
   /** Never secrets, since everyone can read a unit. */
   readonly environment: Readonly<Record<string, string>>;
+  /** Variables for a file beside the unit, which only its owner can read. */
+  readonly secrets?: Readonly<Record<string, Secret>> | undefined;
   /** An optional file with more variables, such as credentials. */
   readonly environmentFile: string;
   /** Time from the end of one run to the next. Absent: it runs all the time, and is restarted when it ends. */
@@ -27,6 +30,13 @@ export interface Job {
 
 export const firstLineOf = ({ file }: Job): string => `# Written by quorate for ${unitLine(file)}`;
 
+/** @returns the text of the file NAME.secrets; undefined when the job needs none */
+export function secretsText({ secrets = {} }: Job): string | undefined {
+  const escaped = (value: Secret): string => value.reveal().replaceAll(/["\\`$]/g, "\\$&");
+  const lines = Object.entries(secrets).map(([name, value]) => `${name}="${escaped(value)}"\n`);
+  return lines.length === 0 ? undefined : lines.join("");
+}
+
 /** The text of each unit by its file name; the last one is the one to enable. @throws QuorateError E_HOST_VALUE */
 export function unitsOf(job: Job): Record<string, string> {
   const { name, scope, everyMs } = job;
@@ -38,6 +48,8 @@ export function unitsOf(job: Job): Record<string, string> {
     `WorkingDirectory=${unitLine(job.folder)}`,
     ...(scope === "system" ? [`User=${job.uid}`] : []),
     ...Object.entries(job.environment).map(([variable, value]) => `Environment=${unitAssignment(variable, value)}`),
+    // %E is /etc, or the user's directory for configuration.
+    ...(secretsText(job) === undefined ? [] : [`EnvironmentFile=%E/systemd/${scope}/${name}.secrets`]),
     ...[`EnvironmentFile=-${unitLine(job.environmentFile)}`, `SyslogIdentifier=${name}`, "NoNewPrivileges=yes"],
   ];
   const install = (target: string): string[] => ["", "[Install]", `WantedBy=${target}.target`];

@@ -7,7 +7,7 @@ import { QuorateError } from "../../base/errors/errors.js";
 import { replaceFile } from "../../base/files/durable-file.js";
 import { ifThere } from "../../base/files/if-there.js";
 import { runTool, troubleOf } from "../release/tool.js";
-import { firstLineOf, unitsOf, type Job } from "./unit-text.js";
+import { firstLineOf, secretsText, unitsOf, type Job } from "./unit-text.js";
 
 /** What systemd reports. */
 export interface JobState {
@@ -27,6 +27,8 @@ export const unitFolder = ({ scope }: Job): string =>
   scope === "system"
     ? "/etc/systemd/system"
     : join(process.env["XDG_CONFIG_HOME"] || join(homedir(), ".config"), "systemd/user");
+
+const secretsPath = (job: Job): string => join(unitFolder(job), `${job.name}.secrets`);
 
 async function systemctl({ scope }: Job, ...argv: readonly string[]): Promise<string> {
   const options = { environment: process.env, timeoutMs: 120_000 };
@@ -70,9 +72,12 @@ export async function installJob(job: Job): Promise<void> {
   // Without a running systemd, this fails before anything is written.
   await jobState(job);
   const [units, before] = [Object.entries(unitsOf(job)), await installed(job)];
-  if (before.size !== units.length || units.some(([unit, text]) => before.get(unit) !== text)) {
+  const secrets = secretsText(job);
+  const hasNewSecrets = secrets !== (await ifThere(readFile(secretsPath(job), "utf8")));
+  if (hasNewSecrets || before.size !== units.length || units.some(([unit, text]) => before.get(unit) !== text)) {
     await removeJob(job);
     await mkdir(unitFolder(job), { recursive: true });
+    if (secrets !== undefined) await replaceFile(secretsPath(job), secrets, 0o600);
     for (const [unit, text] of units) await replaceFile(join(unitFolder(job), unit), text, 0o644);
   }
   await systemctl(job, "daemon-reload");
@@ -86,4 +91,5 @@ export async function removeJob(job: Job): Promise<void> {
     await rm(join(unitFolder(job), unit));
     await systemctl(job, "daemon-reload");
   }
+  await rm(secretsPath(job), { force: true });
 }

@@ -5,6 +5,7 @@ import { QuorateError } from "../../base/errors/errors.js";
 import { demandLinux } from "../../base/files/demand-linux.js";
 import { connectionFlags } from "../../cluster-file/connection.js";
 import { makeFolders, ownerOf } from "../../adapters/schedule/account.js";
+import { programFolders } from "../../adapters/schedule/environment.js";
 import { sandboxOf } from "../../adapters/schedule/sandbox.js";
 import { needsOf } from "../../serve/web/needs.js";
 import { pageAnswers } from "../../serve/web/probe.js";
@@ -50,7 +51,8 @@ export async function install(
   const owner = await ownerOf(needs.records, env);
   const writable = [...needs.writable, owner.cache];
   if (!dryRun && !show) await makeFolders(owner, writable);
-  const code = await runJobVerb(session, { ...job, uid: owner.uid, sandbox: sandboxOf({ ...needs, writable }) }, how);
+  const sandbox = sandboxOf({ ...needs, writable, programs: programFolders(env) });
+  const code = await runJobVerb(session, { ...job, uid: owner.uid, sandbox }, how);
   if (dryRun || code !== exit.done) return code;
   if (!(await pageAnswers(config, startTimeoutMs)))
     throw new QuorateError("E_SCHEDULE", `the unit is installed, but nothing answers at ${config.url}`, {
