@@ -27,6 +27,8 @@ import { EtcdError, type Member, type MemberStatus } from "../../adapters/etcd/c
 import { currentMember } from "../keys/cluster-keys.js";
 import { explainAccess } from "../inspect/explain-access.js";
 import { demandClient } from "../inspect/health.js";
+import { backupState } from "../backup/backup-state.js";
+import { inBackupTurn } from "../backup/backup-turn.js";
 import { takeBackup } from "../backup/take-backup.js";
 
 export interface ArchiveOptions {
@@ -96,14 +98,22 @@ async function keepFollowing(connection: Connection, world: Needs, writer: Runni
   let [pauseMs, snapshots] = [firstPauseMs, 0];
   let position: Position | undefined;
   const isStopped = (): boolean => signal?.aborted === true;
-  async function newBackup(): Promise<Position> {
+  async function newBackup(member: Member): Promise<Position> {
+    // The schedule may have taken one while this writer waited for its turn.
+    const stored = await storedPosition(writer, lost);
+    if (stored !== undefined) {
+      position = stored;
+      await demandSameHistory(member, stored);
+      return stored;
+    }
     const why = [...lost.values()].at(-1) ?? "there is no backup to continue";
     if ((snapshots += 1) > mostSnapshots) {
       [pauseMs, snapshots] = [snapshotPauseMs, mostSnapshots - 1];
       throw new QuorateError("E_ARCHIVE_WATCH", `${mostSnapshots} new backups did not help: ${why}`);
     }
     emit({ type: "archive-snapshot", why });
-    const { backup, failed, verified } = await takeBackup(connection, world, { signal, acceptBreak: false });
+    const scheduled = (await backupState(world, { recent: true })).due === "backup";
+    const { backup, failed, verified } = await takeBackup(connection, world, { signal, scheduled, acceptBreak: false });
     for (const problem of [...failed, ...(verified?.problems ?? [])]) warn(errorOf(problem));
     const { controlPlaneMissing } = backup.manifest;
     if (controlPlaneMissing !== undefined) warn(controlPlaneFailure(backup.name, controlPlaneMissing));
@@ -114,7 +124,7 @@ async function keepFollowing(connection: Connection, world: Needs, writer: Runni
       const member = await writer.member();
       if (store.connected !== undefined) demandArchivable(store, await member.status(10_000));
       position = await storedPosition(writer, lost);
-      if (position === undefined) position = await newBackup();
+      if (position === undefined) position = await inBackupTurn(store, signal, () => newBackup(member));
       else await demandSameHistory(member, position);
       const { revision: newest } = await member.status(10_000);
       writer.lag.measure(position, newest, clock.now());

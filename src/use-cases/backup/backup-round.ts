@@ -13,6 +13,7 @@ import { breakProblems } from "../../data/backup/state.js";
 import type { Connection } from "../../cluster-file/connection.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { Store } from "../../data/backup/store.js";
+import { inBackupTurn } from "./backup-turn.js";
 import type { Pruned } from "./prune-backups.js";
 import { takeBackup, type Taken, type TakeOptions } from "./take-backup.js";
 import { verifyBackup, type Verified } from "./verify-backup.js";
@@ -50,6 +51,16 @@ export async function backupRound(connection: Connection, world: Needs, options:
     });
   const store = await world.backups();
   const schedule = demandSchedule(connection);
+  return inBackupTurn(store, options.signal, () => dueRound(connection, world, schedule, options));
+}
+
+async function dueRound(
+  connection: Connection,
+  world: Needs,
+  schedule: Schedule,
+  options: RoundOptions,
+): Promise<Round> {
+  const store = await world.backups();
   const scheduled = { ...options, scheduled: true, fill: options.fill ?? true };
   // Without the cluster's ID, it is unknown which backups count. Taking one reports why.
   if (store.connected?.failure !== undefined) return takeAndTidy(connection, world, scheduled);

@@ -15,6 +15,7 @@ import { backupWarnings, unknownKeyWarning } from "../../../render/backup-text.j
 import { elapsed } from "../../../render/duration.js";
 import { copyRound, type Round } from "../../../use-cases/backup/backup-round.js";
 import { backupState } from "../../../use-cases/backup/backup-state.js";
+import { inBackupTurn } from "../../../use-cases/backup/backup-turn.js";
 import { backupSettings } from "../observe/backups.js";
 import { contextIn } from "../open-cluster.js";
 import type { PlanView, StepView } from "../state.js";
@@ -63,12 +64,18 @@ function failureOf({ problems: [problem], taken }: Round): QuorateError | undefi
   return missing === undefined ? undefined : controlPlaneFailure(name, missing);
 }
 
+function backupIfStillDue(context: Context, options: JobOptions): Promise<Round> {
+  return context.inVaults(async (world) =>
+    inBackupTurn(await world.backups(), options.signal, async () => {
+      const { due } = await backupState(world, { recent: true });
+      return due === "backup" ? takeBackup(context, { ...options, scheduled: true, fill: true }) : { problems: [] };
+    }),
+  );
+}
+
 export const backup = taskOf(takeBackup);
 export const provenBackup = taskOf((context, options) => takeBackup(context, { ...options, verify: true }));
-export const dueBackup = taskOf(
-  (context, options) => takeBackup(context, { ...options, scheduled: true, fill: true }),
-  ({ due }) => due === "backup",
-);
+export const dueBackup = taskOf(backupIfStillDue, ({ due }) => due === "backup");
 export const dueCopies = taskOf(
   (context, { signal }) => context.inVaults((world) => copyRound(world, { signal })),
   ({ lacking = [] }) => lacking.length > 0,

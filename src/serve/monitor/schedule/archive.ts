@@ -37,7 +37,7 @@ export class Archiver {
     if (this.#writer?.connection !== connection) await this.stop();
     if (connection === undefined) this.#lag = this.#error = undefined;
     if (connection === undefined || this.#writer !== undefined || signal.aborted) return;
-    // The writer would take a first backup at the same time as the schedule.
+    // The first backup is left to the schedule, which records it as its run.
     if (scheduleOf(connection.backup) !== undefined && backups.value?.state?.latest === undefined) return;
     const stop = new AbortController();
     const written = this.#write(connection, stop.signal).catch((error: unknown) => this.#fail(error));
