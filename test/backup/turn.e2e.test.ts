@@ -1,5 +1,8 @@
 /** Several writers find at once that a backup is needed. */
-import { afterAll, expect, test } from "vitest";
+import { afterAll, expect, onTestFinished, test } from "vitest";
+import { open } from "../../src/index.js";
+import { inBackupTurn } from "../../src/use-cases/backup/backup-turn.js";
+import { eventually, startMonitor } from "../monitor/started.js";
 import { BackupSite } from "./site.js";
 
 const site = await BackupSite.start();
@@ -9,4 +12,17 @@ test("two timers and the archive take one regular backup between them", async ()
   site.configure({ to: ["shared"], every: "1d" });
   await Promise.all([site.must("archive", "--once"), site.must("backup", "--if-due"), site.must("backup", "--if-due")]);
   expect((await site.list()).backups.map(({ extra }) => extra)).toEqual([undefined]);
+});
+
+test("serve takes no backup beside a writer that has the turn", async () => {
+  site.configure({ to: ["served"], every: "1d", archive: true });
+  const monitor = await inBackupTurn({ records: site.at(".quorate/trial/backup-notes") }, undefined, async () => {
+    const started = await startMonitor(site.at("."), undefined);
+    onTestFinished(() => started.close());
+    await eventually(() => started.state().runs.length).toBeGreaterThan(0);
+    await (await open(site.at("cluster.yaml"))).backup({ scheduled: true });
+    return started;
+  });
+  await eventually(() => monitor.state().schedules.find(({ job }) => job === "backup")?.last?.ok).toBe(true);
+  expect((await site.list()).backups).toHaveLength(1);
 });

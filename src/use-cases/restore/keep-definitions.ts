@@ -1,14 +1,15 @@
 /** Gives a restore the present `config` and `initialize` of Patroni, where the old cluster still serves them. */
-import { ifEtcdFails, type Member } from "../../adapters/etcd/cluster.js";
+import { ifEtcdFails, type Member, type MemberStatus } from "../../adapters/etcd/cluster.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { sha256Of } from "../../base/files/digest.js";
 import { everyone } from "../../cluster-file/spec.js";
+import { liveIdentity } from "../../data/backup/live-lineage.js";
+import type { Manifest } from "../../data/backup/manifest.js";
+import { identityInManifest } from "../../data/backup/succession.js";
 import { withDefinitions, type Coordination, type ExactChoice } from "../../data/coordination/coordination.js";
 import { judgeDefinitions, type DefinitionName, type DefinitionValues } from "../../data/coordination/definitions.js";
 import type { OldData } from "../../data/coordination/old-data.js";
 import { presentValues, whyBroken, type PresentValue } from "../../data/coordination/present-definitions.js";
-import { evidenceOf } from "../../data/lineage/collect.js";
-import { identityInStatus, type DataIdentity } from "../../data/lineage/identity.js";
 import { servingUrl } from "../../engine/observe/observation.js";
 import { latestRestore } from "../../engine/observe/restore-record.js";
 import type { PreparedRestore } from "../../engine/plan/restoration.js";
@@ -17,7 +18,7 @@ import type { Survey } from "../change/survey.js";
 
 interface Keeping extends OldData, ExactChoice {
   readonly revision: bigint;
-  readonly identity: DataIdentity | undefined;
+  readonly manifest: Manifest | undefined;
 }
 
 interface KeptDefinitions extends Pick<PreparedRestore, "definitionsRead"> {
@@ -30,7 +31,7 @@ interface KeptDefinitions extends Pick<PreparedRestore, "definitionsRead"> {
 const deadline = 10_000;
 
 export async function keepDefinitions(surveyed: Survey, world: World, keeping: Keeping): Promise<KeptDefinitions> {
-  const { coordination, definitions, patroniKeys, revision, identity, exact } = keeping;
+  const { coordination, definitions, patroniKeys, revision, manifest, exact } = keeping;
   if (definitions.length === 0) return { coordination, values: [] };
   const names = definitions.map(({ key, api, role }) => ({ key, api, role }));
   const [answer, ...others] = await answersTo(names, surveyed, world);
@@ -38,11 +39,13 @@ export async function keepDefinitions(surveyed: Survey, world: World, keeping: K
     const whyOld = answer === undefined ? "they could not be read from a quorum" : "the members differ on them";
     return { coordination: { ...coordination, whyOld }, values: [] };
   }
-  const { live, digest } = answer;
+  const { status, digest } = answer;
   const values = definitions.map((one, index) => ({ ...one, present: answer.values[index] ?? "unknown" }));
   // An earlier restore has changed the ID and Raft's numbers, and has carried the keys on.
   const restoredId = latestRestore(surveyed.spec, surveyed.observation)?.record.clusterId;
-  const recorded = live.clusterId === restoredId && identity?.clusterId !== restoredId ? undefined : identity;
+  const comparable = status.clusterId === restoredId && manifest?.clusterId !== restoredId ? undefined : manifest;
+  const recorded = comparable && identityInManifest(comparable);
+  const live = await liveIdentity(answer, comparable);
   const whyOld = exact === true ? "--exact is given" : whyBroken(values, { revision, recorded, live });
   const judged = withDefinitions(coordination, judgeDefinitions(values, whyOld === undefined), patroniKeys);
   if (whyOld !== undefined) return { coordination: { ...judged, whyOld }, values: [] };
@@ -63,7 +66,8 @@ export async function demandSameDefinitions(surveyed: Survey, world: World, prep
 interface Answer {
   readonly values: readonly PresentValue[];
   readonly digest: string;
-  readonly live: DataIdentity;
+  readonly member: Member;
+  readonly status: MemberStatus;
 }
 
 async function answersTo(names: readonly DefinitionName[], surveyed: Survey, world: World): Promise<Answer[]> {
@@ -77,7 +81,6 @@ async function answersTo(names: readonly DefinitionName[], surveyed: Survey, wor
 
 async function answerOf(member: Member, names: readonly DefinitionName[]): Promise<Answer> {
   const values = await presentValues(member, names, deadline);
-  const [status, evidence] = await Promise.all([member.status(deadline), evidenceOf(member, deadline)]);
   const digests = values.map((one) => (typeof one === "string" ? one : sha256Of(one.value)));
-  return { values, digest: sha256Of(digests.join()), live: { ...identityInStatus(status), ...evidence } };
+  return { values, digest: sha256Of(digests.join()), member, status: await member.status(deadline) };
 }

@@ -57,7 +57,7 @@ export async function prepareRestore(
   const { coordination, values, definitionsRead } = await keepDefinitions(surveyed, world, {
     ...(await oldDataOf(stored, choices)),
     revision: content.revision,
-    identity: stored.identity,
+    manifest: stored.manifest,
     exact: choices.exact,
   });
   const keepsPresent = coordination.definitions?.some(({ gets }) => gets === "present") === true;

@@ -13,8 +13,6 @@ import { wasTakenAt } from "../../data/backup/namesakes.js";
 import { isOfOtherCluster, ofCluster, ownAndEarlier } from "../../data/backup/owner.js";
 import { compareWithManifest, showsManifest } from "../../data/backup/proof.js";
 import type { Store } from "../../data/backup/store.js";
-import { identityInManifest } from "../../data/backup/succession.js";
-import type { DataIdentity } from "../../data/lineage/identity.js";
 import { unpackSnapshot, type UnpackOptions } from "../../data/backup/unpack/unpack-snapshot.js";
 import { fetchV2Keys } from "../../data/backup/v2-part.js";
 import type { ListedMember, V2Key } from "../../adapters/etcd/cluster.js";
@@ -40,8 +38,8 @@ export interface FetchedSnapshot {
   /** The vaults have later data: another backup, or an archive. */
   readonly hasLater?: boolean;
   readonly clusterId?: string;
-  /** What its backup's manifest says of its history. */
-  readonly identity?: DataIdentity;
+  /** Of the backup that it is, or that it continues. */
+  readonly manifest?: Manifest;
   /** The flags that name the same data to `quorate keys restore`. */
   readonly words?: readonly string[];
   /** Exact version of the etcd that wrote it. */
@@ -163,7 +161,7 @@ function described(store: Store, backup: Backup, catalogue: Catalogue): Omit<Fet
   const related = (catalogue.successors?.related ?? []).flatMap((one) => ofCluster(catalogue, one).backups);
   return {
     isTemporary: true,
-    identity: identityInManifest(backup.manifest),
+    manifest: backup.manifest,
     words: ["--from", backup.name],
     title: `${stale === undefined ? "backup" : "the stale copy"} ${backup.name} of ${cluster}`,
     at: Date.parse(takenAt),
