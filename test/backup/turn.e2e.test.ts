@@ -2,6 +2,7 @@
 import { afterAll, expect, onTestFinished, test } from "vitest";
 import { open } from "../../src/index.js";
 import { inBackupTurn } from "../../src/use-cases/backup/backup-turn.js";
+import { openWorld } from "../../src/world/open.js";
 import { eventually, startMonitor } from "../monitor/started.js";
 import { BackupSite } from "./site.js";
 
@@ -17,7 +18,7 @@ test("two timers and the archive take one regular backup between them", async ()
 test("serve takes no backup beside a writer that has the turn", async () => {
   site.configure({ to: ["served"], every: "1d", archive: true });
   const monitor = await inBackupTurn({ records: site.at(".quorate/trial/backup-notes") }, undefined, async () => {
-    const started = await startMonitor(site.at("."), undefined);
+    const started = await startMonitor(site.at("."), openWorld);
     onTestFinished(() => started.close());
     await eventually(() => started.state().runs.length).toBeGreaterThan(0);
     await (await open(site.at("cluster.yaml"))).backup({ scheduled: true });

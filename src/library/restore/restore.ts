@@ -6,8 +6,10 @@ import { describeLoss } from "../../engine/copies/reverting.js";
 import type { RestoreRecord } from "../../engine/observe/restore-record.js";
 import type { PreparedRestore } from "../../engine/plan/restoration.js";
 import { platformOfCluster } from "../../platforms/of-cluster.js";
+import { applyPlan } from "../../use-cases/change/apply-plan.js";
 import { settledPlanFrom } from "../../use-cases/change/settled-plan.js";
 import { survey, type Survey } from "../../use-cases/change/survey.js";
+import { demandSameDefinitions } from "../../use-cases/restore/keep-definitions.js";
 import type { RestoreChoices } from "../../use-cases/restore/prepare-restore.js";
 import type { RestoreSource } from "../../use-cases/restore/restore-source.js";
 import { continuesBehindFence, restoreSurveyor } from "../../use-cases/restore/survey-restore.js";
@@ -151,6 +153,10 @@ async function restoreIn(
     planning,
     closer,
     question: questionOf(spec, chosen),
+    async apply(applying) {
+      if (chosen !== undefined) await demandSameDefinitions(first, world, chosen);
+      return applyPlan(applying);
+    },
     afterFailure: () => undoUnlessUsed(context, { spec, world }, planned.plan.before),
   };
   const result = await changeAndCheck(context, change, options, planned);

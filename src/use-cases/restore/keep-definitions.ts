@@ -54,8 +54,8 @@ export async function keepDefinitions(surveyed: Survey, world: World, keeping: K
 
 /** The new data is made before consent, which may take long. @throws QuorateError E_CHANGED */
 export async function demandSameDefinitions(surveyed: Survey, world: World, prepared: PreparedRestore): Promise<void> {
-  const { definitionsRead: read, record } = prepared;
-  if (read === undefined || latestRestore(surveyed.spec, surveyed.observation)?.record.token === record.token) return;
+  const read = prepared.definitionsRead;
+  if (read === undefined) return;
   if ((await answersTo(read.names, surveyed, world)).every(({ digest }) => digest === read.digest)) return;
   throw new QuorateError("E_CHANGED", "Patroni's `config` or `initialize` has changed since the restore was planned", {
     where: surveyed.spec.name,

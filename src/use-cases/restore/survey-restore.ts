@@ -9,7 +9,6 @@ import { restoreFolders } from "../../engine/observe/restore-folders.js";
 import { latestRestore, restoreOn, type RestoreRecord } from "../../engine/observe/restore-record.js";
 import type { PreparedRestore } from "../../engine/plan/restoration.js";
 import type { World } from "../../world/world.js";
-import { demandSameDefinitions } from "./keep-definitions.js";
 import { prepareRestore, type RestoreChoices } from "./prepare-restore.js";
 import type { Survey } from "../change/survey.js";
 
@@ -36,7 +35,7 @@ export function restoreSurveyor(
         if (fence && (record === undefined || !isCheckedOnAHost(surveyed, record))) await checkFences(surveyed, world);
         prepared = record === undefined ? await prepareRestore(surveyed, world, choices) : { record, own: [], fence };
         chosen(prepared);
-      } else await demandSameDefinitions(surveyed, world, prepared);
+      }
       return withRestoration(surveyed, world, prepared, choices);
     },
     async conclude() {
