@@ -54,7 +54,7 @@ test("a change before consent refuses, and new keys and those of the v2 API are 
   v2("-XPUT", "--data-urlencode", `value=${config}`);
   const cluster = await open(join(etcd.folder, "cluster.yaml"), { env: { ...process.env, ...etcd.env } });
   const confirm = (): Promise<boolean> => etcd.etcdctl("put", "/pg/initialize", systemId).then(() => true);
-  await expect(cluster.restore({ confirm })).rejects.toMatchObject({ code: "E_CHANGED" });
+  await expect(cluster.restore({ confirm })).rejects.toMatchObject({ code: "E_REFUSED" });
   await etcd.must("restore", "--yes");
   expect(v2()).toMatchObject({ node: { value: config } });
   expect(await etcd.valueAt("/pg/initialize")).toBe(systemId);

@@ -10,7 +10,7 @@ needClients();
 needProgram("pg_ctlcluster");
 const timeout = 600_000;
 
-test("a promoted standby cluster keeps its rows, until the old config is asked for", { timeout }, async () => {
+test("a promoted standby cluster stays the primary, until the old config is asked for", { timeout }, async () => {
   const etcd = new BrokenCluster("3.5.30");
   const patroni = new PatroniNodes(etcd);
   onTestFinished(async ({ task }) => {
@@ -31,5 +31,5 @@ test("a promoted standby cluster keeps its rows, until the old config is asked f
 
   expect(advisedIn(plan)).toHaveLength(1);
   await etcd.must(...advisedIn(plan).flat(), "--yes");
-  await eventually(async () => (await patroni.rowsOn("p2")) === 100);
+  await eventually(async () => (await patroni.roleOf("p2")) === "replica");
 });

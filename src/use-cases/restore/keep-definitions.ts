@@ -52,12 +52,12 @@ export async function keepDefinitions(surveyed: Survey, world: World, keeping: K
   return { coordination: judged, values, definitionsRead: { names, digest } };
 }
 
-/** The new data is made before consent, which may take long. @throws QuorateError E_CHANGED */
+/** The new data is made before consent, and planning again does not renew it. @throws QuorateError E_REFUSED */
 export async function demandSameDefinitions(surveyed: Survey, world: World, prepared: PreparedRestore): Promise<void> {
   const read = prepared.definitionsRead;
   if (read === undefined) return;
   if ((await answersTo(read.names, surveyed, world)).every(({ digest }) => digest === read.digest)) return;
-  throw new QuorateError("E_CHANGED", "Patroni's `config` or `initialize` has changed since the restore was planned", {
+  throw new QuorateError("E_REFUSED", "Patroni's `config` or `initialize` has changed since the restore was planned", {
     where: surveyed.spec.name,
     next: "run the same command again; no data was replaced",
   });
