@@ -9,7 +9,7 @@ import { fitted } from "../render/wrap.js";
 import type { OnEvent } from "./follow-job.js";
 import { printSnapshotNotes } from "./keys/snapshot-options.js";
 import type { Session } from "./session.js";
-import { keyArguments, type VaultOptions } from "./vault-options.js";
+import { vaultWordsOf, type VaultOptions } from "./vault-options.js";
 
 interface ViewFlags extends VaultOptions {
   readonly dryRun?: boolean | undefined;
@@ -34,7 +34,7 @@ export function restoreView(session: Session, flags: ViewFlags): OnEvent {
     printSnapshotNotes(session, event);
     if (event.type === "restore-chosen") {
       ({ record } = event.restore);
-      const access = keysAccessOf(event.spec, event.restore, keyWordsOf(session, flags));
+      const access = keysAccessOf(event.spec, event.restore, keyWordsOf(flags));
       session.event({ type: "restore", ...restoreJson(event.spec, event.restore, access) });
       session.print(...restoreLines(event.spec, event.restore, session.layout.width, access));
     }
@@ -43,11 +43,10 @@ export function restoreView(session: Session, flags: ViewFlags): OnEvent {
   };
 }
 
-function keyWordsOf(session: Session, flags: ViewFlags): string[] {
-  const { vault = [], allowUnsigned, passphraseFile, sudoPasswordFile } = flags;
+function keyWordsOf(flags: ViewFlags): string[] {
+  const { allowUnsigned, passphraseFile, sudoPasswordFile } = flags;
   return [
-    ...vault.flatMap((url) => ["--vault", url]),
-    ...keyArguments(session, flags),
+    ...vaultWordsOf(flags),
     ...(allowUnsigned === true ? ["--allow-unsigned"] : []),
     ...(passphraseFile === undefined ? [] : ["--passphrase-file", passphraseFile]),
     ...(sudoPasswordFile === undefined ? [] : ["--sudo-password-file", sudoPasswordFile]),
