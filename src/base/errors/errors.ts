@@ -95,3 +95,9 @@ export class QuorateErrors extends Error {
 export function invariant(condition: unknown, claim: string): asserts condition {
   if (!condition) throw new Error(`bug in quorate, please report: ${claim}`);
 }
+
+/** For `catch`, where an expected failure only leaves something unknown. */
+export function ifQuorateError(error: unknown): undefined {
+  if (error instanceof QuorateError) return undefined;
+  throw error;
+}

@@ -1,7 +1,7 @@
 /** What a survey needs for the rule of new connections, besides its observation. */
 import { streamFile } from "../../adapters/host/stream-file.js";
 import { crlIn } from "../../adapters/pki/read-crl.js";
-import { QuorateError } from "../../base/errors/errors.js";
+import { ifQuorateError } from "../../base/errors/errors.js";
 import type { Crl } from "../../base/tls/side.js";
 import type { MemberSpec } from "../../cluster-file/spec.js";
 import { installedSets } from "../../engine/observe/member-tls.js";
@@ -64,9 +64,4 @@ async function readCrl(
   for await (const part of streamFile(host, path))
     return part.length > largestCrlBytes ? undefined : crlIn(Buffer.from(part), path, version);
   return undefined;
-}
-
-function ifQuorateError(error: unknown): undefined {
-  if (error instanceof QuorateError) return undefined;
-  throw error;
 }

@@ -1,7 +1,7 @@
 /** Reads the certificate files with which a member will start. Private keys stay in memory. */
 import type { Host } from "../../adapters/host/host.js";
 import { Secret } from "../../adapters/pki/secret.js";
-import { QuorateError } from "../../base/errors/errors.js";
+import { ifQuorateError } from "../../base/errors/errors.js";
 import type { MemberTls } from "../../data/upgrade/member-tls.js";
 import { peerKeyFlags } from "../../data/upgrade/try-peers.js";
 import type { Flags } from "../../engine/observe/flags.js";
@@ -39,7 +39,7 @@ export async function readTls(name: string, peerUrl: string | undefined, source:
   const unread = flags.flatMap((flag) => (flag in files ? [] : settings[flag] || []));
   const keyFlags = [...(hasClientTls ? ["key-file"] : []), ...(hasPeerTls ? peerKeyFlags : [])];
   for (const path of new Set(keyFlags.flatMap((flag) => settings[flag] || [])))
-    if (!(await (source.canRead?.(path) ?? source.readFile(path)).catch(ifUnreadable))) unread.push(path);
+    if (!(await (source.canRead?.(path) ?? source.readFile(path)).catch(ifQuorateError))) unread.push(path);
   return {
     name,
     peerUrl,
@@ -54,13 +54,8 @@ async function readFiles(flags: readonly string[], source: TlsSource): Promise<[
   const read: [string, string][] = [];
   for (const flag of flags) {
     const path = source.settings[flag];
-    const text = path && (await source.readFile(path).catch(ifUnreadable));
+    const text = path && (await source.readFile(path).catch(ifQuorateError));
     if (text) read.push([flag, text]);
   }
   return read;
-}
-
-function ifUnreadable(error: unknown): undefined {
-  if (error instanceof QuorateError) return undefined;
-  throw error;
 }
