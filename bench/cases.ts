@@ -18,6 +18,7 @@ import { help } from "./cases/help.js";
 import { hosts } from "./cases/hosts.js";
 import { kubeadm } from "./cases/kubeadm.js";
 import { large } from "./cases/large.js";
+import { listing } from "./cases/listing.js";
 import { page } from "./cases/page.js";
 import { planning } from "./cases/planning.js";
 import { pods } from "./cases/pods.js";
@@ -58,6 +59,7 @@ export const cases: readonly Case[] = [
   defragment,
   backup,
   copy,
+  listing,
   restore,
   large,
   upgradeCheck,

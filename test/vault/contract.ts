@@ -2,6 +2,7 @@
 import { randomBytes, randomUUID } from "node:crypto";
 import { beforeEach, expect, test } from "vitest";
 import { parseVault } from "../../src/cluster-file/vault-url.js";
+import { withReadAhead } from "../../src/adapters/vault/in-bulk.js";
 import { openVault } from "../../src/adapters/vault/open-vault.js";
 import type { Vault } from "../../src/adapters/vault/vault.js";
 import { wholeOf } from "../../src/adapters/vault/whole.js";
@@ -44,6 +45,17 @@ export function vaultContract(
     expect((await read("a/b/c.db")).equals(large.subarray(0, size))).toBe(true);
     expect(await vault.list("a/")).toEqual([{ name: "a/b/c.db", size, modifiedAt: expect.closeTo(Date.now(), -7) }]);
     expect(await unfinished(id)).toBe(0);
+  });
+
+  test.each(["as listed", "gone", "", "longer now"])("reads ahead what it reads singly, with one %j", async (state) => {
+    const contents = { "a/1/x": "one\n", "a/2/x": "two", "a/3/x": "", "a/4/x": "\0föur" };
+    for (const [name, text] of Object.entries(contents)) await vault.create(name, [Buffer.from(text)]);
+    const listed = await vault.list("a/");
+    if (state !== "as listed") await vault.remove("a/2/x");
+    if (state === "" || state === "longer now") await vault.create("a/2/x", [Buffer.from(state)]);
+    const ahead = await withReadAhead(vault, listed);
+    const texts = listed.map(({ name }) => wholeOf(ahead.read(name), Infinity).then(String, () => "gone"));
+    expect(await Promise.all(texts)).toEqual(["one\n", state === "as listed" ? "two" : state, "", "\0föur"]);
   });
 
   test("lets exactly one of several writers create a name", async () => {

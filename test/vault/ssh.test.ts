@@ -3,7 +3,8 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync 
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, onTestFinished, test, vi } from "vitest";
-import { removeInBatches } from "../../src/adapters/vault/in-bulk.js";
+import { removeInBatches, withReadAhead } from "../../src/adapters/vault/in-bulk.js";
+import { wholeOf } from "../../src/adapters/vault/whole.js";
 import { vaultAt, vaultContract } from "./contract.js";
 
 const root = mkdtempSync(join(tmpdir(), "quorate-ssh-vault-"));
@@ -64,4 +65,14 @@ test("a listing passes over a file that was just removed, but over no other fail
   expect(await vault.list("a/")).toEqual([]);
   failWith("Input/output error");
   await expect(vault.list("a/")).rejects.toThrow("Input/output error");
+});
+
+test("250 objects that were read ahead need no further command", async () => {
+  mkdirSync(join(root, "ahead/a"), { recursive: true });
+  const names = Array.from({ length: 250 }, (_, index) => `a/${index}`);
+  for (const name of names) writeFileSync(join(root, "ahead", name), name);
+  const vault = await vaultNamed("ahead");
+  const ahead = await withReadAhead(vault, await vault.list("a/"));
+  rmSync(join(root, "ahead"), { recursive: true });
+  for (const name of names) expect(String(await wholeOf(ahead.read(name), Infinity))).toBe(name);
 });

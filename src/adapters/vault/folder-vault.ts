@@ -1,33 +1,19 @@
 /** A vault in a folder of this machine. A hard link gives an object its name, since it fails when the name is taken. */
 import { createReadStream } from "node:fs";
-import { link, lstat, mkdir, opendir, rm, rmdir, unlink } from "node:fs/promises";
+import { link, lstat, mkdir, rm, rmdir, unlink } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { syncFolder, temporaryName, temporaryNames } from "../../base/files/durable-file.js";
 import { ifThere } from "../../base/files/if-there.js";
 import { writeStream } from "../../base/files/write-stream.js";
+import { filesBelow, readListed } from "./folder-files.js";
 import { inParallel } from "./in-parallel.js";
-import type { VaultAdapter, VaultObject } from "./vault.js";
+import type { VaultAdapter } from "./vault.js";
 
-const pageSize = 500;
+const mostOpenFiles = 64;
 const concurrency = 8;
 
 /** @param root absolute path; it is created at the first write */
 export function folderVault(root: string): VaultAdapter {
-  async function* namesBelow(folder: string): AsyncGenerator<string[]> {
-    const names: string[] = [];
-    for await (const entry of (await ifThere(opendir(join(root, folder), { bufferSize: pageSize }))) ?? []) {
-      if (entry.isDirectory()) yield* namesBelow(`${folder}${entry.name}/`);
-      else if (names.push(folder + entry.name) === pageSize) yield names.splice(0);
-    }
-    yield names;
-  }
-  async function describe(names: readonly string[]): Promise<VaultObject[]> {
-    const found = names.map(async (name) => {
-      const stat = await ifThere(lstat(join(root, name)));
-      return stat?.isFile() === true ? [{ name, size: stat.size, modifiedAt: stat.mtimeMs }] : [];
-    });
-    return (await Promise.all(found)).flat();
-  }
   return {
     url: root,
     concurrency,
@@ -50,9 +36,15 @@ export function folderVault(root: string): VaultAdapter {
       return "created";
     },
     read: (name) => createReadStream(join(root, name), { highWaterMark: 1 << 20 }),
-    async *scan(folder) {
-      for await (const names of namesBelow(folder)) yield await describe(names);
+    async readAll(objects) {
+      const contents = new Map<string, Buffer>();
+      await inParallel(objects, mostOpenFiles, async (object) => {
+        const content = await readListed(root, object);
+        if (content !== undefined) contents.set(object.name, content);
+      });
+      return contents;
     },
+    scan: (folder) => filesBelow(root, folder),
     isLocked: async () => false,
     remove: (name) => removeWithFolder(join(root, name)),
     async removeAll(names, _signal, progress) {
@@ -61,9 +53,9 @@ export function folderVault(root: string): VaultAdapter {
       for (const folder of new Set(paths.map((path) => dirname(path)))) await rmdir(folder).catch(() => undefined);
     },
     async sweep(folder, ageMs, _signal, progress) {
-      for await (const names of namesBelow(folder)) {
+      for await (const files of filesBelow(root, folder)) {
         progress();
-        for (const { name, modifiedAt } of await describe(names.filter((one) => temporaryNames.test(basename(one)))))
+        for (const { name, modifiedAt } of files.filter((one) => temporaryNames.test(basename(one.name))))
           if (Math.max(0, Date.now() - modifiedAt) >= ageMs) await removeWithFolder(join(root, name));
       }
     },

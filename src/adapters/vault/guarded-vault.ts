@@ -101,6 +101,13 @@ export function guarded(vault: VaultAdapter, timeoutMs: number, isName = isObjec
       return wait(vault.create(name, watched(), signal)).catch((error: unknown) => Promise.reject(ofContent ?? error));
     },
     read: (name, outer) => stream("read", name, (signal) => vault.read(name, signal), outer),
+    async readAll(objects, outer) {
+      const [first] = objects;
+      const readAll = vault.readAll?.bind(vault);
+      if (first === undefined || readAll === undefined) return new Map();
+      for (const { name } of objects) demandName(name);
+      return call(`read ${objects.length} objects, such as`, first.name, (signal) => readAll(objects, signal), outer);
+    },
     scan,
     async list(folder, outer) {
       const found: VaultObject[] = [];

@@ -1,5 +1,6 @@
 /** Work on many objects, also in a vault that lacks the optional members for it. */
-import type { Vault, VaultObject } from "./vault.js";
+import { ifQuorateError } from "../../base/errors/errors.js";
+import type { ReadableVault, Vault, VaultObject } from "./vault.js";
 
 /** The most that S3 removes with one request. */
 export const batchSize = 1000;
@@ -25,4 +26,32 @@ export async function removeInBatches(vault: Vault, names: Iterable<string>, sig
   }
   for (const name of names) if (batch.push(name) === batchSize) await removeBatch();
   if (batch.length > 0) await removeBatch();
+}
+
+/** Larger objects are not held in memory ahead of their use. */
+const smallBytes = 64 << 10;
+const mostPerRead = 250;
+
+export interface ReadAhead extends ReadableVault {
+  /** Every object that was asked for is in memory. */
+  readonly isComplete: boolean;
+}
+
+/** Reads these objects ahead of their use. What that misses is read singly, so each failure names its object. */
+export async function withReadAhead(vault: Vault, objects: readonly VaultObject[]): Promise<ReadAhead> {
+  const contents = new Map<string, Buffer>();
+  const small = objects.filter(({ size }) => size <= smallBytes);
+  for (let first = 0; first < small.length; first += mostPerRead) {
+    const some = await vault.readAll?.(small.slice(first, first + mostPerRead)).catch(ifQuorateError);
+    for (const [name, content] of some ?? []) contents.set(name, content);
+  }
+  return {
+    url: vault.url,
+    isComplete: contents.size === objects.length,
+    async *read(name, signal) {
+      const content = contents.get(name);
+      if (content === undefined) yield* vault.read(name, signal);
+      else yield content;
+    },
+  };
 }

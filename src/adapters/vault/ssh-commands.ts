@@ -14,7 +14,16 @@ import type { Chunks } from "./vault.js";
 /** Precedes the output of a script, since rc files of the login shell may print something first. */
 const greeting = "quorate-output-follows";
 
-export type VaultScript = "upload" | "publish" | "confirm" | "read" | "scan" | "remove" | "remove-all" | "sweep";
+export type VaultScript =
+  | "upload"
+  | "publish"
+  | "confirm"
+  | "read"
+  | "read-all"
+  | "scan"
+  | "remove"
+  | "remove-all"
+  | "sweep";
 
 export function sshCommands({ host, user, port }: SshVaultSpec) {
   const target = {

@@ -48,6 +48,12 @@ export function sshVault(spec: SshVaultSpec): VaultAdapter {
       }
     },
     read: (name, signal) => commands.run("read", [at(name)], signal),
+    async readAll(objects, signal) {
+      const bytes = objects.reduce((sum, { size }) => sum + size, 0);
+      const words = [`${spec.path}/`, ...objects.map(({ name }) => name)];
+      const joined = await wholeOf(commands.run("read-all", words, signal), bytes);
+      return joined.length === bytes ? splitBySize(joined, objects) : new Map();
+    },
     async *scan(folder, signal) {
       let rest = "";
       for await (const chunk of commands.run("scan", [at(folder)], signal)) {
@@ -72,6 +78,17 @@ export function sshVault(spec: SshVaultSpec): VaultAdapter {
     },
     close: commands.close,
   };
+}
+
+/** Objects are never replaced, so their listed sizes say where each ends. */
+function splitBySize(joined: Buffer, objects: readonly VaultObject[]): Map<string, Buffer> {
+  const contents = new Map<string, Buffer>();
+  let start = 0;
+  for (const { name, size } of objects) {
+    contents.set(name, joined.subarray(start, start + size));
+    start += size;
+  }
+  return contents;
 }
 
 /** @param line of scripts/scan.sh @throws Error for a complaint of `find` or `stat`, unless the file is gone */

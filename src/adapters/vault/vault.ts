@@ -32,6 +32,11 @@ export interface Vault {
   create(name: string, content: Chunks, signal?: AbortSignal): Promise<"created" | "exists">;
   /** Reading an object that does not exist fails. */
   read(name: string, signal?: AbortSignal): AsyncIterable<Uint8Array>;
+  /**
+   * The contents of up to 250 small objects of a listing, by name, with few requests. It may leave out any of them, or
+   * fail, when one cannot be read or no longer has its listed size. `read` then says which, and why.
+   */
+  readAll?(objects: readonly VaultObject[], signal?: AbortSignal): Promise<Map<string, Buffer>>;
   /** Every object below a folder, sorted by name. Files whose names no object can have are left out. */
   list(folder: string, signal?: AbortSignal): Promise<VaultObject[]>;
   /**
@@ -51,7 +56,8 @@ export interface Vault {
 }
 
 /** What each kind of vault implements; `guarded` makes a vault of it. Long calls report each step to `progress`. */
-export interface VaultAdapter extends Required<Omit<Vault, "list" | "removeAll" | "sweep">> {
+export interface VaultAdapter
+  extends Required<Omit<Vault, "list" | "readAll" | "removeAll" | "sweep">>, Pick<Vault, "readAll"> {
   removeAll(names: readonly string[], signal: AbortSignal, progress: () => void): Promise<void>;
   sweep(folder: string, ageMs: number, signal: AbortSignal, progress: () => void): Promise<void>;
 }
@@ -60,3 +66,5 @@ export const isObjectName = (name: string): boolean => /^\w[\w.-]*(\/\w[\w.-]*)*
 
 /** A bucket with the objects of other tools. Any key is a name, and `list` takes any prefix. */
 export type Bucket = Pick<Vault, "read" | "list" | "close">;
+
+export type ReadableVault = Pick<Vault, "url" | "read">;

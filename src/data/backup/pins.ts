@@ -4,7 +4,7 @@
  * the others have pruned theirs, which errs on the side of the data.
  */
 import * as z from "zod/mini";
-import type { Vault, VaultObject } from "../../adapters/vault/vault.js";
+import type { ReadableVault, VaultObject } from "../../adapters/vault/vault.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { Backup, Copy, Pin, PinRecord } from "./backup.js";
 import { asFailure, problemIn, type VaultProblem } from "./failure.js";
@@ -21,7 +21,7 @@ const pinShape = z.object({ label: z.optional(z.string().check(z.refine(isLabel)
 const latestFirst = (a: PinRecord, b: PinRecord): number =>
   b.number - a.number || Number(b.isPinned) - Number(a.isPinned);
 
-function listedRecords(objects: readonly VaultObject[]): PinRecord[] {
+export function listedRecords(objects: readonly VaultObject[]): PinRecord[] {
   const records = objects.flatMap(({ name }) => {
     const [, kind, number] = /\/(pin|unpin)-([1-9]\d{0,14})\.jsonl$/.exec(name) ?? [];
     return kind === undefined ? [] : [{ name, number: Number(number), isPinned: kind === "pin" }];
@@ -35,7 +35,7 @@ function listedRecords(objects: readonly VaultObject[]): PinRecord[] {
  */
 export async function readPinRecord(
   store: Store,
-  vault: Vault,
+  vault: ReadableVault,
   objects: readonly VaultObject[],
 ): Promise<PinRecord | undefined> {
   for (const record of listedRecords(objects)) {

@@ -1,5 +1,7 @@
 /** Reads the signed documents of the backups in one vault: all of them, or the few that say what the newest is. */
-import type { Vault, VaultObject } from "../../adapters/vault/vault.js";
+import { withReadAhead } from "../../adapters/vault/in-bulk.js";
+import { inParallel } from "../../adapters/vault/in-parallel.js";
+import type { ReadableVault, Vault, VaultObject } from "../../adapters/vault/vault.js";
 import { isStale, type Backup, type Copy, type Refused } from "./backup.js";
 import { asFailure, problemIn } from "./failure.js";
 import { manifestShape, proofShape, type Proof } from "./manifest.js";
@@ -16,7 +18,7 @@ import {
 } from "./names.js";
 import { lastStored } from "./notes.js";
 import { isOwn } from "./owner.js";
-import { readPinRecord } from "./pins.js";
+import { listedRecords, readPinRecord } from "./pins.js";
 import { readClaimed, readSigned } from "./signed.js";
 import type { Store } from "./store.js";
 
@@ -30,6 +32,13 @@ export interface Entry {
 
 /** sshd allows ten commands at once on one connection. */
 const parallel = 6;
+/** Their documents are in memory together. */
+const backupsAtOnce = 125;
+
+interface Listed {
+  readonly name: string;
+  readonly objects: VaultObject[];
+}
 
 type Read = (names: readonly string[]) => Promise<Entry[]>;
 
@@ -43,11 +52,12 @@ export async function readVault(store: Store, vault: Vault, recent: boolean): Pr
     .sort(highestFirst);
   const read: Read = async (some) => {
     const entries: Entry[] = [];
-    for (let first = 0; first < some.length; first += parallel) {
-      const batch = some.slice(first, first + parallel);
-      entries.push(
-        ...(await Promise.all(batch.map((name) => readCopy(store, vault, name, listed.get(name) ?? [])))).flat(),
-      );
+    for (let first = 0; first < some.length; first += backupsAtOnce) {
+      const batch = some.slice(first, first + backupsAtOnce).map((name) => ({ name, objects: listed.get(name) ?? [] }));
+      const source = await withReadAhead(vault, batch.flatMap(documentsOf));
+      const limit = source.isComplete ? batch.length : parallel;
+      const found = await inParallel(batch, limit, (backup) => readCopy(store, vault, source, backup));
+      entries.push(...found.flat());
     }
     return entries;
   };
@@ -96,8 +106,24 @@ function endsOfOtherSeries(unread: readonly string[], { manifest }: FoundCopy): 
   return unread.filter((name) => open.some(([, number]) => number === numberOf(name))).slice(0, parallel);
 }
 
-/** @returns nothing for a backup that retention has just removed */
-async function readCopy(store: Store, vault: Vault, name: string, objects: VaultObject[]): Promise<Entry[]> {
+/** All that `readCopy` may read. */
+function documentsOf({ name, objects }: Listed): VaultObject[] {
+  const [number] = proofNumbers(objects);
+  const wanted = [manifestOf(name), ...listedRecords(objects).map((pin) => pin.name)];
+  if (number !== undefined) wanted.push(proofOf(name, number));
+  return objects.filter((object) => wanted.includes(object.name));
+}
+
+/**
+ * @param source the vault with the documents that were read ahead; no copy keeps it
+ * @returns nothing for a backup that retention has just removed
+ */
+async function readCopy(
+  store: Store,
+  vault: Vault,
+  source: ReadableVault,
+  { name, objects }: Listed,
+): Promise<Entry[]> {
   let isOther = false;
   try {
     const {
@@ -105,15 +131,15 @@ async function readCopy(store: Store, vault: Vault, name: string, objects: Vault
       unsigned,
       isForeign,
       signedBy,
-    } = await readClaimed(store, vault, manifestOf(name), manifestShape);
+    } = await readClaimed(store, source, manifestOf(name), manifestShape);
     isOther = !isOwn(store, manifest) && (isForeign || !unsigned);
     if (unsigned !== undefined && !store.keys.allowUnsigned) {
       const copies = [{ vault, objects, proof: undefined, damage: undefined }];
       const claim = isForeign ? { name, manifest, signed: false, signedBy, copies, proof: undefined } : undefined;
       return [{ copy: { name, ...problemIn(vault, unsigned), ...(claim && { claim }) }, isOther }];
     }
-    const proof = await lastProof(store, vault, name, objects);
-    const pinRecord = await readPinRecord(store, vault, objects);
+    const proof = await lastProof(store, source, name, objects);
+    const pinRecord = await readPinRecord(store, source, objects);
     const lost = partsOf(manifest).find((part) => objects.find((one) => one.name === part.name)?.size !== part.size);
     const damage = lost === undefined ? proof?.failure : `${lost.name} is missing or has the wrong size`;
     const copy: Copy = { vault, objects, proof, damage, ...(pinRecord && { pinRecord }) };
@@ -126,7 +152,12 @@ async function readCopy(store: Store, vault: Vault, name: string, objects: Vault
 }
 
 /** An earlier proof never stands in for one that cannot be trusted: that one may have failed. */
-async function lastProof(store: Store, vault: Vault, name: string, objects: VaultObject[]): Promise<Proof | undefined> {
+async function lastProof(
+  store: Store,
+  vault: ReadableVault,
+  name: string,
+  objects: VaultObject[],
+): Promise<Proof | undefined> {
   const [number] = proofNumbers(objects);
   if (number === undefined) return undefined;
   return readSigned(store, vault, proofOf(name, number), proofShape).catch((error: unknown) =>

@@ -3,11 +3,12 @@
  * content includes the object's name, so that a vault cannot return one document in place of another.
  */
 import { createPublicKey, sign, verify, type KeyObject } from "node:crypto";
+import { promisify } from "node:util";
 import * as z from "zod/mini";
 import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
 import { sha256Of } from "../../base/files/digest.js";
 import { jsonIn } from "../../base/files/json.js";
-import type { Vault } from "../../adapters/vault/vault.js";
+import type { ReadableVault, Vault } from "../../adapters/vault/vault.js";
 import { wholeOf } from "../../adapters/vault/whole.js";
 import { createNew } from "./fan-out.js";
 import type { Store } from "./store.js";
@@ -41,14 +42,19 @@ export async function writeSigned({ keys }: Store, vault: Vault, name: string, v
  * @param shape a `z.object` for the content
  * @throws QuorateError E_VAULT, E_BACKUP_SIGNATURE, E_BACKUP_FORMAT, E_BACKUP_DAMAGED
  */
-export async function readSigned<T>(store: Store, vault: Vault, name: string, shape: z.ZodMiniType<T>): Promise<T> {
+export async function readSigned<T>(
+  store: Store,
+  vault: ReadableVault,
+  name: string,
+  shape: z.ZodMiniType<T>,
+): Promise<T> {
   const { value, unsigned } = await readClaimed(store, vault, name, shape);
   if (unsigned !== undefined && !store.keys.allowUnsigned) throw unsigned;
   return value;
 }
 
 /** Like `readSigned`, but returns what is wrong with the signature beside the content, which is then only a claim. */
-export async function readClaimed<T>({ keys }: Store, vault: Vault, name: string, shape: z.ZodMiniType<T>) {
+export async function readClaimed<T>({ keys }: Store, vault: ReadableVault, name: string, shape: z.ZodMiniType<T>) {
   const refuse = (code: ErrorCode, why: string) => new QuorateError(code, `${name} ${why}`, { where: vault.url });
   const bytes = await wholeOf(vault.read(name), 16 << 20);
   const content = bytes.subarray(0, bytes.indexOf("\n") + 1 || bytes.length);
@@ -60,7 +66,7 @@ export async function readClaimed<T>({ keys }: Store, vault: Vault, name: string
   if (head.object !== name) throw refuse("E_BACKUP_DAMAGED", "has the content of another object");
   const signature = seal.safeParse(jsonIn(bytes.subarray(content.length).toString())).data;
   const key = (await keys.trusted()).find((one) => fingerprintOf(one) === signature?.key);
-  const fault = signatureFault(content, signature, key);
+  const fault = await signatureFault(content, signature, key);
   return {
     value,
     signedBy: signature?.key,
@@ -69,14 +75,16 @@ export async function readClaimed<T>({ keys }: Store, vault: Vault, name: string
   };
 }
 
-function signatureFault(
+/** Signatures are most of the work of a long listing, so they are checked on the other cores. */
+const verifyInPool = promisify(verify);
+
+async function signatureFault(
   content: Buffer,
   signature: z.infer<typeof seal> | undefined,
   key: KeyObject | undefined,
-): string | undefined {
+): Promise<string | undefined> {
   if (signature === undefined) return "is not signed";
   if (key === undefined) return `is signed with an unknown key (${signature.key})`;
-  return verify(null, content, key, Buffer.from(signature.ed25519, "base64"))
-    ? undefined
-    : "was changed after it was signed";
+  const isIntact = await verifyInPool(null, content, key, Buffer.from(signature.ed25519, "base64"));
+  return isIntact ? undefined : "was changed after it was signed";
 }
