@@ -12,8 +12,10 @@ const documented = sections.map((section) => section.slice(0, section.indexOf("\
 const codes = Object.keys(catalogue);
 
 const product = readdirSync(join(root, "src"), { recursive: true, withFileTypes: true })
-  .filter((entry) => entry.isFile() && entry.name.endsWith(".ts") && entry.name !== "error-catalogue.ts")
-  .map((entry) => readFileSync(join(entry.parentPath, entry.name), "utf8"));
+  .filter((entry) => entry.isFile() && entry.name.endsWith(".ts"))
+  .map((entry) => join(entry.parentPath, entry.name))
+  .filter((path) => path !== join(root, "src/base/errors/catalogue.ts"))
+  .map((path) => readFileSync(path, "utf8"));
 
 describe("docs/reference/errors.md", () => {
   it("has a section for every code", () => {
@@ -37,9 +39,9 @@ describe("the catalogue", () => {
     expect(codes.filter((code) => !/^E_[A-Z0-9]+(_[A-Z0-9]+)*$/.test(code))).toEqual([]);
   });
 
-  it("has no unused code", () => {
+  it("has no unused code, except for a released one that is deprecated", () => {
     const used = new Set(product.flatMap((text) => text.match(/\bE_[A-Z0-9_]+\b/g) ?? []));
-    expect(codes.filter((code) => !used.has(code))).toEqual([]);
+    expect(codes.filter((code) => !used.has(code))).toEqual(["E_ADOPT_DROP_INS"]);
   });
 
   it("has a title and a next step for every code, in lower case and without a full stop", () => {
