@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { memberSide } from "../../src/base/tls/side.js";
 import type { AuthFacts } from "../../src/engine/observe/facts.js";
 import type { ClientAccess } from "../../src/engine/plan/clients/access.js";
 import { judgeClient, type Client } from "../../src/engine/plan/clients/judge-client.js";
@@ -39,6 +40,12 @@ test.each<[string, Partial<Client>, Partial<ClientAccess>, string[]]>([
     { cas: ["old", "new"], issuer: "old" },
     { cas: ["new"] },
     ["cut-off"],
+  ],
+  [
+    "its issuer is dropped, and no member asks for a certificate",
+    { cas: ["old", "new"], issuer: "old" },
+    { cas: ["new"], listeners: [memberSide("a", "client", {}, {})] },
+    [],
   ],
   ["no host shows its CAs", {}, { cas: [] }, []],
   ["its user is removed", {}, { auth: { ...auth, users: {} } }, ["cut-off"]],

@@ -28,10 +28,11 @@ export function accessOf(spec: Spec, observation: Observation, observed: Facts, 
   const isStarted = (name: string): boolean =>
     !["", observed.members[name]?.config].includes(facts.members[name]?.config);
   const present = tlsStateOf(spec, observation).members;
-  const ofFile = { ...spec.etcd.settings, "client-cert-auth": String(spec.tls?.anyClient !== true) };
+  const asking = { "client-cert-auth": String(spec.tls?.anyClient !== true) };
+  const ofFile = { ...spec.etcd.settings, ...asking };
   const listeners = members.map(([name]) => {
     const settings = isStarted(name) ? ofFile : (present[name]?.running ?? present[name]?.next);
-    return memberSide(name, "client", settings ?? {}, {});
+    return memberSide(name, "client", settings ?? asking, {});
   });
   const endpoints = members.flatMap(([name, { config }]) => {
     const desired = spec.members.find((member) => member.name === name);

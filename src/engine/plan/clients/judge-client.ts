@@ -4,7 +4,7 @@ import { equal } from "../../observe/facts.js";
 import type { ClientAccess } from "./access.js";
 import { canDial } from "../../../base/tls/can-dial.js";
 import type { LeafCertificate } from "../../../base/tls/certificate.js";
-import { clientSide } from "../../../base/tls/side.js";
+import { clientSide, memberSide } from "../../../base/tls/side.js";
 
 /** A program that uses the cluster. A field that is undefined is unknown. */
 export interface Client {
@@ -65,15 +65,26 @@ function endpointFault({ endpoints }: Client, before: ClientAccess, after: Clien
   return lacking.length === 0 ? undefined : inClient("outdated", `lacks ${lacking.join(", ")}`);
 }
 
-function caFault({ cas = [], issuer }: Client, after: ClientAccess): ClientFault | undefined {
-  if (issuer !== undefined && after.cas.length > 0 && !after.cas.includes(issuer))
+/** Any CA of the members may sign their next certificates, so the client dials a member of each. */
+function caFault({ name, cas = [], issuer }: Client, after: ClientAccess): ClientFault | undefined {
+  const dialler = clientSide(name, { certificate: leafOf(issuer), trustedCas: cas.length === 0 ? undefined : cas });
+  const asksForCertificate = after.listeners?.some(({ verifiesDiallers }) => verifiesDiallers) ?? true;
+  const settings = { "client-cert-auth": String(asksForCertificate) };
+  const obstacles = after.cas.flatMap((ca) => {
+    const listener = memberSide("a member", "client", settings, { certificate: leafOf(ca), trustedCas: after.cas });
+    return canDial({ dialler, listener, host: undefined }, 0).obstacles;
+  });
+  if (obstacles.length === 0) return undefined;
+  if (obstacles.some(({ certificateOf }) => certificateOf === "dialler"))
     return inClient("cut-off", "has no access with its exported certificate, whose CA no member trusts");
-  const untrusted = without(after.cas, cas);
-  if (cas.length === 0 || untrusted.length === 0) return undefined;
-  return untrusted.length === after.cas.length
+  return obstacles.length === after.cas.length
     ? inClient("cut-off", "trusts no CA of the members")
     : inClient("outdated", "does not trust the new CA, and refuses every member that has a certificate of it");
 }
+
+/** A certificate of which only the issuer can be an obstacle. */
+const leafOf = (issuer: string | undefined): LeafCertificate | undefined =>
+  issuer === undefined ? undefined : { commonName: "", names: [], issuers: [issuer] };
 
 function nameFault({ name, certificate }: Client, { listeners = [] }: ClientAccess): ClientFault | undefined {
   const dialler = clientSide(name, { certificate });
