@@ -25,7 +25,7 @@ export interface ChangeResult {
   readonly members?: readonly MemberState[];
   /** A restore has failed before clients could write, and was undone: the members that ran have their old data. */
   readonly undone?: true;
-  /** After an `up` that has failed: how to get back to the cluster file from before the edit. */
+  /** After an `up` that has failed: how to get back to the cluster file from before the edit, or what prevents it. */
   readonly wayBack?: Instructions;
 }
 

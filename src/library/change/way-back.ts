@@ -1,6 +1,6 @@
 /** The way back from an edit whose run has failed. It is named only after it was planned. */
 import { byHand, quorate } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
+import { ifQuorateError, QuorateError, QuorateErrors } from "../../base/errors/errors.js";
 import type { Instructions, Remedy } from "../../base/errors/remedy.js";
 import { adviceFor } from "../../platforms/of-cluster.js";
 import { firstUnfinishedRun } from "../../use-cases/change/undo.js";
@@ -8,25 +8,33 @@ import type { Context } from "../context.js";
 import type { ChangeResult } from "./result.js";
 import { undo } from "./undo.js";
 
-/** @returns undefined when the cluster file was not edited, or when no plan leads back */
+/** Where no plan leads back, it says what is in the way. @returns undefined when the cluster file was not edited */
 export async function wayBackAfter(context: Context, { survey }: ChangeResult): Promise<Instructions | undefined> {
+  const run = await context.inWorld({}, (_spec, world) => firstUnfinishedRun(world)).catch(ifQuorateError);
+  if (run === undefined) return undefined;
   try {
-    const run = await context.inWorld({}, (_spec, world) => firstUnfinishedRun(world));
-    const remedy = run === undefined ? undefined : await planned(context, run);
-    return remedy && adviceFor(survey.spec, remedy);
+    return adviceFor(survey.spec, await planned(context, run));
   } catch (error) {
     // The failure of the run matters more, for example than a file that only the earlier text names.
-    if (error instanceof QuorateError) return undefined;
+    if (error instanceof QuorateErrors) return adviceFor(survey.spec, blocked(run, error.problems));
+    if (error instanceof QuorateError) return adviceFor(survey.spec, blocked(run, [error]));
     throw error;
   }
 }
 
-async function planned(context: Context, run: string): Promise<Remedy | undefined> {
+async function planned(context: Context, run: string): Promise<Remedy> {
   const usual = await undo(context, { run, dryRun: true });
   if (usual.outcome === "done") return byHand`take the edit out of the cluster file; the members are as before it`;
   if (leadsBack(usual)) return byHand`run ${quorate("undo", run)}`;
   const withDowntime = await undo(context, { run, dryRun: true, acceptDowntime: true });
-  return leadsBack(withDowntime) ? byHand`run ${quorate("undo", run, "--accept-downtime")}` : undefined;
+  if (leadsBack(withDowntime)) return byHand`run ${quorate("undo", run, "--accept-downtime")}`;
+  const obstacles = withDowntime.problems.filter(({ severity }) => severity !== "warn");
+  return blocked(run, obstacles);
+}
+
+function blocked(run: string, [first]: readonly { readonly message: string }[]): Remedy {
+  const why = first === undefined ? "" : ` (${first.message})`;
+  return byHand`first resolve what is in the way${why}; no plan of ${quorate("undo", run)} leads all the way back now`;
 }
 
 const leadsBack = ({ outcome, problems }: ChangeResult): boolean =>

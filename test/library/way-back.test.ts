@@ -1,0 +1,20 @@
+import { expect, test } from "vitest";
+import { up } from "../../src/library/change/up.js";
+import { worldContext } from "../../src/library/world-context.js";
+import { QuorateError } from "../../src/base/errors/errors.js";
+import { attempt } from "../fake/attempt.js";
+import { FakeWorld } from "../fake/fake-world.js";
+import { sampleSpec } from "../fake/sample-spec.js";
+
+test("a failed run says why no way back can be planned", async () => {
+  const world = new FakeWorld(sampleSpec());
+  await attempt(world, { file: "name: ${GONE_SINCE}" });
+  await attempt(world, { goal: "stopped" });
+  world.machine("a").beforeAction = (action) => {
+    if (JSON.stringify(action).includes('"start')) throw new QuorateError("E_HOST_LOST", "the host is gone");
+  };
+  const context = worldContext(world.spec, world.session(), { command: "quorate up", text: "name: edited" });
+  const { outcome, wayBack } = await up(context, { confirm: async () => true });
+  expect(outcome).toBe("failed");
+  expect(wayBack?.next).toMatch(/^first resolve what is in the way \(.+\); no plan of `quorate undo \S+` leads/);
+});
