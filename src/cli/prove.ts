@@ -28,9 +28,11 @@ function howToGoOn(session: Session, spec: Spec): string[] {
   const call = session.terminal.env["npm_execpath"] === undefined ? "quorate" : "npx quorate";
   const named = fileOption(session);
   const lines = [
-    ["use it", `eval "$(${call} export etcdctl${named})" && ${etcdctlOf(spec, session.terminal.cwd)} put hello world`],
+    ["use it", `eval "$(${call} export etcdctl${named})"`],
+    ["", `${etcdctlOf(spec, session.terminal.cwd)} put hello world`],
     ["check it", `${call} status${named}`],
-    ["stop it", `${call} stop${named}   (the data stays; \`${call} destroy${named}\` removes it)`],
+    ["stop it", `${call} stop${named}`],
+    ["delete it", `${call} destroy${named}`],
   ] as const;
   return lines.map(([label, text]) => `  ${session.layout.style.dim(label.padEnd(11))}${text}`);
 }

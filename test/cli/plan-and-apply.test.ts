@@ -2,6 +2,7 @@ import { beforeEach, describe, expect, it } from "vitest";
 import { followChange } from "../../src/cli/follow-change.js";
 import { codeOf } from "../../src/cli/print-result.js";
 import { printProof } from "../../src/cli/prove.js";
+import { destroyCluster } from "../../src/cli/verbs/destroy.js";
 import type { ChangeResult } from "../../src/library/change/result.js";
 import { up } from "../../src/library/change/up.js";
 import { worldContext } from "../../src/library/world-context.js";
@@ -41,6 +42,17 @@ describe("planning and applying", () => {
     const afterStop = await printed();
     expect(afterStop).toContain("is healthy");
     expect(afterStop).not.toContain("put hello world");
+  });
+
+  it("fits the health, the hints and the end of destroy into a terminal of 80 columns", async () => {
+    const terminal = fakeTerminal({ interactive: true });
+    printProof(terminal.session, await runPlan(fakeTerminal()));
+    const proof = terminal.out();
+    const context = worldContext(world.spec, world.session(), { command: "quorate destroy" });
+    await destroyCluster(terminal.session, context, { yes: true, name: world.spec.name });
+    const text = proof + terminal.out().slice(terminal.out().lastIndexOf('Cluster "'));
+    expect(text).toMatch(/is healthy.*eval "\$\(quorate export etcdctl\)"\n.*removed\. Kept:/s);
+    expect(text.split("\n").filter((line) => line.length > 80)).toEqual([]);
   });
 
   it("shows the plan before it asks", async () => {

@@ -51,7 +51,7 @@ describe("three real members, and a file with fewer", () => {
   test("`destroy` also removes them, and the records last", async () => {
     const destroyed = await operator.quorate("destroy", "--yes", "--name", "trial");
     expect(destroyed.code, said(destroyed)).toBe(0);
-    expect(destroyed.stdout).toMatch(/^Cluster "trial" removed\. Kept: /m);
+    expect(destroyed.stdout).toMatch(/^Cluster "trial" removed\. Kept:\s/m);
     expect(names.filter((name) => existsSync(member(name)))).toEqual([]);
     expect(existsSync(join(state, "roster.json"))).toBe(false);
   });

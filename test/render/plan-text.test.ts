@@ -72,7 +72,7 @@ describe("planLines", () => {
       ...new Set(lines.filter((line) => line.slice(7).startsWith(title)).map((line) => line.charAt(5))),
     ];
     expect(signsOf("trust the CAs")).toEqual(["+"]);
-    expect(signsOf("trust the CA ")).toEqual(["-"]);
+    expect(signsOf("stop trusting the CA ")).toEqual(["-"]);
     expect(signsOf("renew certificates")).toEqual(["~"]);
     expect(lines.join("\n")).toMatch(/trust the CAs .*(\n {7}.*)? {2}changes who has access$/m);
     expect(lines.join(" ")).toMatch(/; 6 start or stop a process; 2 transfer leadership; 6 change who has access\.$/);

@@ -3,6 +3,7 @@ import type { Spec } from "../../cluster-file/spec.js";
 import type { Plan } from "../../engine/plan/plan.js";
 import { destroy } from "../../library/change/destroy.js";
 import type { Context } from "../../library/context.js";
+import { fitted } from "../../render/wrap.js";
 import { followChange } from "../follow-change.js";
 import { codeOf } from "../print-result.js";
 import { declareSecrets, type SecretOptions } from "../secrets.js";
@@ -35,8 +36,8 @@ export async function destroyCluster(session: Session, context: Context, options
   const spec = await context.readSpec();
   demandName(session, spec, options);
   const result = await destroy(context, { ...options, ...followChange(session, context, options) });
-  if (result.outcome === "done")
-    session.print(`Cluster "${spec.name}" removed. Kept: ${keptPaths(spec, result.plan).join(", ")}`);
+  const sentence = `Cluster "${spec.name}" removed. Kept: ${keptPaths(spec, result.plan).join(", ")}`;
+  if (result.outcome === "done") session.print(...fitted([sentence], session.layout.width));
   return codeOf(result);
 }
 

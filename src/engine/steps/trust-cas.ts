@@ -21,7 +21,7 @@ export const trustCas: StepKind<TrustCas> = {
   sign: ({ cas, from }) => (includesAll(cas, from) ? "+" : includesAll(from, cas) ? "-" : "~"),
   actsOn: "host",
   timeoutMs: 30_000,
-  title: (step) => `trust ${formatCas(step.cas)} (now ${formatCas(step.from)})`,
+  title: titleOf,
   effect: (step, now) => withMember(now, step.member, { trustedCas: joinCas(step.cas) }),
   async run(step, { world }) {
     const text = await world.authority.bundle(step.cas);
@@ -30,6 +30,14 @@ export const trustCas: StepKind<TrustCas> = {
       .act([putText({ ...step, path: join(liveSet(step.path), "ca.pem"), mode: "0644", text })]);
   },
 };
+
+/** The sign "-" stands before what is dropped. */
+function titleOf({ cas, from }: TrustCas): string {
+  const dropped = from.filter((ca) => !cas.includes(ca));
+  return dropped.length > 0 && includesAll(from, cas)
+    ? `stop trusting ${formatCas(dropped)} (keep ${formatCas(cas)})`
+    : `trust ${formatCas(cas)} (now ${formatCas(from)})`;
+}
 
 const formatCas = (cas: readonly string[]): string =>
   `${cas.length === 1 ? "the CA" : "the CAs"} ${cas.length === 0 ? "that are unknown" : cas.join(" and ")}`;
