@@ -5,7 +5,7 @@ import type { Spec } from "../../src/cluster-file/spec.js";
 import { refused, type Plan } from "../../src/engine/plan/plan.js";
 import { withDeferredEdits } from "../../src/use-cases/change/applied-file.js";
 import { planOf, survey } from "../../src/use-cases/change/survey.js";
-import { attempt, type Attempt } from "../fake/attempt.js";
+import { attempt, type Attempt, type AttemptOptions } from "../fake/attempt.js";
 import { FakePasswords } from "../fake/fake-passwords.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import { baseFile, type BaseName } from "./bases.js";
@@ -46,22 +46,25 @@ export class FakeSite {
   }
 
   /** @returns undefined when no cluster can be made from this file */
-  static async of(file: File): Promise<FakeSite | undefined> {
+  static async of(file: File, { isDue = false } = {}): Promise<FakeSite | undefined> {
     try {
       const site = new FakeSite(new FakeWorld(read(file).spec));
       // A supplied CA exists before the cluster does.
       if (site.world.spec.tls?.ca.kind !== "own") await site.world.operator.authority.client();
-      return (await site.up(file)).report?.outcome === "done" ? site : undefined;
+      site.world.operator.authority.shortLived = isDue;
+      const { report } = await site.up(file);
+      site.world.operator.authority.shortLived = false;
+      return report?.outcome === "done" ? site : undefined;
     } catch (error) {
       if (isRefusal(error)) return undefined;
       throw error;
     }
   }
 
-  up(file: File): Promise<Attempt> {
+  up(file: File, options: AttemptOptions = {}): Promise<Attempt> {
     const { spec } = read(file);
     this.#provideFor(spec);
-    return attempt(this.world, { spec, file: JSON.stringify(file) });
+    return attempt(this.world, { ...options, spec, file: JSON.stringify(file) });
   }
 
   plan(file: File): Promise<Plan> {

@@ -28,12 +28,41 @@ test("a default that is written out is no edit", async () => {
   expect(messagesOf(await (await FakeSite.of(file))!.plan(explicit))).toEqual([]);
 });
 
-test("a notice ends with the next run", async () => {
+test.for<Changes>([
+  { "tls.subject.O": "Example" },
+  { "tls.validity.ca": "20y" },
+  { "tls.keys": "host" },
+  { "etcd.token": "other" },
+  { auth: undefined },
+])("a notice outlasts an unrelated run, and ends when the edit is taken back: %o", async (changes) => {
   const site = (await FakeSite.of(file))!;
-  const edited = changed(file, { "tls.subject.O": "Example", "service.open-files": 100_000 });
-  expect(messagesOf(await site.plan(edited))).toEqual([expect.stringContaining("`tls.subject.O` has changed")]);
-  await site.up(edited);
-  expect(messagesOf(await site.plan(edited))).toEqual([]);
+  const unrelated = changed(file, { "service.open-files": 100_000 });
+  const edited = changed(unrelated, changes);
+  expect((await site.up(edited)).report?.outcome).toBe("done");
+  const [field] = Object.keys(changes);
+  expect(messagesOf(await site.plan(edited))).toEqual([expect.stringContaining(`\`${field}\` has changed`)]);
+  expect(messagesOf(await site.plan(unrelated))).toEqual([]);
+});
+
+test("a notice ends when the last member has a renewed certificate, and the one of the keys stays", async () => {
+  const site = (await FakeSite.of(file, { isDue: true }))!;
+  const edited = changed(file, { "tls.subject.O": "Example", "tls.keys": "host" });
+  const renew = async (...only: string[]): Promise<(string | undefined)[]> => {
+    await site.up(edited, { goal: "renewed", only });
+    return messagesOf(await site.plan(edited)).map((message) => message.split("`")[1]);
+  };
+  expect(await renew("m0", "m1")).toEqual(["tls.subject.O", "tls.keys"]);
+  expect(await renew("m2")).toEqual(["tls.keys"]);
+});
+
+test("a file that no longer names the supplied CA is not taken for lost records", async () => {
+  const supplied = fileOnHosts("supplied", []);
+  const site = (await FakeSite.of(supplied))!;
+  // Without `tls.ca`, the authority knows no CA.
+  site.world.operator.authority.forget();
+  const { problems } = await site.plan(changed(supplied, { tls: undefined }));
+  const advice = problems.filter(({ severity }) => severity === "refuse").map(({ next }) => next);
+  expect([...new Set(advice)]).toEqual([expect.stringMatching(/^put back the `tls` that the file had/)]);
 });
 
 test("a renamed local member is recognized at its ports, and nobody is told to stop it", async () => {

@@ -103,7 +103,7 @@ export async function attempt(world: FakeWorld, options: AttemptOptions = {}): P
     plan = planOf(surveyed, { goal, moveAside, replaceData, remove, downtime, only, fault });
     if (refused(plan) || isEmpty(plan)) {
       if (plan.problems.every(({ severity }) => severity === "warn"))
-        await expectNoDeviations(session, surveyed, { goal, remove });
+        await expectNoDeviations(session, surveyed, { goal, remove, only });
       return ended({});
     }
     await options.meanwhile?.();
@@ -131,7 +131,7 @@ export async function attempt(world: FakeWorld, options: AttemptOptions = {}): P
       ...whenGiven(options),
     };
     const report = await atEachBoundary(passed, () => applyPlan(plannedSteps));
-    if (report.outcome === "done") await expectNoDeviations(session, surveyed, { goal, remove });
+    if (report.outcome === "done") await expectNoDeviations(session, surveyed, { goal, remove, only });
     return ended({ report });
   } catch (error) {
     if (error instanceof Killed) return ended({ killed: true });

@@ -98,3 +98,6 @@ export type EventBody = RunEvent extends infer E ? (E extends RunEvent ? Omit<E,
 
 export type Listener = (event: RunEvent) => void;
 export type Emit = (body: EventBody) => void;
+
+/** The `step` of an event. Both arguments count from 0. */
+export const stepId = (stage: number, position: number): string => `${stage + 1}.${position + 1}`;

@@ -14,7 +14,7 @@ import { failsAs } from "../steps/ask-cluster.js";
 import { effectOf, kindOf, needsNoHost, replacesCertificates, startsProcess, type Step } from "../steps/kinds.js";
 import { affectsMember, type RequestContext } from "../steps/step.js";
 import type { Clock } from "../../base/time/clock.js";
-import type { Emit } from "./events.js";
+import { stepId, type Emit } from "./events.js";
 import type { Journal } from "./journal.js";
 import { explainFailure } from "./explain-failure.js";
 import { putBack } from "./restore-member.js";
@@ -56,7 +56,7 @@ export async function performStage(
   const outcomes = await Promise.allSettled(
     members.map((member) => {
       const since = stageContext.world.clock.elapsed();
-      const begun = stage.steps.map((step, position) => ({ id: `${index + 1}.${position + 1}`, step, since }));
+      const begun = stage.steps.map((step, position) => ({ id: stepId(index, position), step, since }));
       const own = begun.filter(({ step }) => step.member === member);
       return performMember(member, own, stageContext, unconfirmed);
     }),

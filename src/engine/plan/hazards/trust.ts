@@ -59,8 +59,10 @@ const peerSchemes = ({ spec, facts, observation }: HazardContext): string[] =>
 
 const changePeerCa = byHand`put \`tls.peer-ca\` back as it was; members cannot change that CA while they run, so for another one, run ${quorate("stop")}, and then ${quorate("up")}`;
 
+const nameCaAgain = byHand`put back the \`tls\` that the file had; if it never named a CA, restore the directory pki of the records`;
+
 /** A running member that trusts another CA, and certificates that expire and that quorate cannot renew. */
-export const trustHazards: HazardCheck = ({ spec, observation, facts }) =>
+export const trustHazards: HazardCheck = ({ spec, observation, facts, recordedClusterId }) =>
   spec.members.flatMap((member): Problem[] => {
     const now = facts.members[member.name];
     const certificates = observation.trust[member.name];
@@ -78,6 +80,11 @@ export const trustHazards: HazardCheck = ({ spec, observation, facts }) =>
           ? peerCaFile?.endsWith("/peer-ca.pem") === true
           : certificates.reasons.some((reason) => reason.startsWith("peer-ca"));
       if (isPeerCaChanged) return [{ ...problem, ...adviceFor(spec, changePeerCa) }];
+      const lacksOwnCa = spec.tls?.ca.kind === "own" && observation.trustAnchors?.desired.length === 0;
+      if (lacksOwnCa && recordedClusterId !== undefined) {
+        const unnamed = `${member.name} runs with certificates of a CA that the cluster file does not name, and quorate has no CA of its own`;
+        return [{ ...problem, message: unnamed, ...adviceFor(spec, nameCaAgain) }];
+      }
       // With an own CA, the records that belong to this cluster may only be missing.
       return [certificates.caExpired === true && spec.tls?.ca.kind === "given" ? { ...problem, ...advice } : problem];
     }
