@@ -21,6 +21,7 @@ export function siteOf(evidence: ClusterEvidence): Site {
     access: access.kind,
     canRepair: access.canRepair,
     quorateWords: wordsOfFlags(access.flags),
+    vaultWords: wordsOfFlags(access.vaultFlags ?? ""),
     etcdctlWords: access.etcdctlFlags === undefined ? undefined : wordsOfFlags(access.etcdctlFlags),
     kubectlWords: access.kubectlFlags === undefined ? undefined : wordsOfFlags(access.kubectlFlags),
     sudo: access.sudo,

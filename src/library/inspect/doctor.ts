@@ -5,7 +5,7 @@ import { specBehind, type Connection } from "../../cluster-file/connection.js";
 import { clusterTargetOf, type ClusterTarget } from "../../cluster-file/target.js";
 import { diagnose } from "../../engine/diagnosis/diagnose.js";
 import type { Diagnosis } from "../../engine/diagnosis/diagnosis.js";
-import { accessToFiles } from "../../engine/diagnosis/evidence/access.js";
+import { accessToFiles, withVaults } from "../../engine/diagnosis/evidence/access.js";
 import type { IdleHealing } from "../../engine/diagnosis/advice/idle-healing.js";
 import { adviceIfGone } from "../../engine/diagnosis/members/advised-repair.js";
 import { triageOf } from "../../engine/diagnosis/members/wreck-in-evidence.js";
@@ -118,7 +118,7 @@ async function collect(context: Context, options: DoctorOptions): Promise<Asked>
     withCollected,
     known,
   );
-  return { evidence: collected, healing };
+  return { evidence: { ...collected, access: withVaults(collected.access, context.options.vaults) }, healing };
 }
 
 /**

@@ -4,7 +4,8 @@ import type { Connection } from "../../cluster-file/connection.js";
 import type { Backup } from "../../data/backup/backup.js";
 import { asFailure } from "../../data/backup/failure.js";
 import { accessTo } from "../../engine/diagnosis/evidence/access.js";
-import type { ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
+import type { BackupEvidence, ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
+import { breakSinceBackup } from "../../use-cases/doctor/break-since-backup.js";
 import { examineConnection, type ClusterExamineOptions } from "../../use-cases/doctor/examine-cluster.js";
 import { lastBackupOf } from "../../use-cases/found/last-backup.js";
 import { backupsForRepair } from "../../world/open-backups.js";
@@ -28,7 +29,11 @@ export async function examineWithoutFile(
   const members = spec.members.map(({ name, client: { url } }) => ({ name, client: { url } }));
   const connection: Connection = { ...given, machines, others, memberList, records, members };
   const api = await openClusterApi(connection);
-  const backups = backupsForRepair(spec, { env: context.options.env }, api.cluster);
+  const backups = backupsForRepair(
+    spec,
+    { backup: context.options.vaults ?? {}, env: context.options.env },
+    api.cluster,
+  );
   try {
     return { ...(await examine(context, connection, { ...backups, ...api }, options)), access: accessTo(given) };
   } finally {
@@ -45,14 +50,17 @@ async function examine(
   // First, so that no backup is later than what the members report.
   const backup = context.options.vaults?.from === undefined ? await lastBackupOf(connection, world) : undefined;
   const evidence = await examineConnection(connection, world, options);
-  if (backup !== undefined) return { ...evidence, lastBackup: described(backup) };
+  if (backup !== undefined) {
+    const notContinued = await breakSinceBackup(backup.manifest, evidence.members, world.cluster);
+    return { ...evidence, lastBackup: { ...described(backup), notContinued } };
+  }
   const names = connection.machines?.members.map(({ name }) => name);
   const hasKeys = evidence.members.some(({ api }) => api?.state === "serving" && api.revision > 1);
   if (names === undefined || hasKeys || context.options.vaults?.from !== undefined) return evidence;
   return { ...evidence, namesakeBackup: await findNamesakeBackup(names, context.options.env ?? process.env) };
 }
 
-const described = ({ manifest }: Backup): ClusterEvidence["lastBackup"] => ({
+const described = ({ manifest }: Backup): BackupEvidence => ({
   at: Date.parse(manifest.takenAt),
   revision: Number(manifest.revision),
   clusterId: manifest.clusterId,

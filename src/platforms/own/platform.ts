@@ -1,5 +1,5 @@
 /** The members that quorate runs from a cluster file. Its verbs are their repairs. */
-import { byHand, namesText, quorate } from "../../base/errors/advice.js";
+import { byHand, namesText, onVaults, quorate } from "../../base/errors/advice.js";
 import type { Command, Remedy } from "../../base/errors/remedy.js";
 import type { Platform } from "../platform.js";
 import { memberAt, type Site } from "../site.js";
@@ -61,9 +61,10 @@ export function byVerbs(remedy: Remedy, site: Site): readonly Remedy[] | undefin
 }
 
 function runWithout(gone: readonly string[], ...args: readonly string[]): Remedy {
-  if (gone.length === 0) return byHand`run ${quorate(...args)}`;
+  const verb = args[0] === "restore" ? onVaults(...args) : quorate(...args);
+  if (gone.length === 0) return byHand`run ${verb}`;
   const flags = gone.flatMap((name) => ["--gone", known(name, "MEMBER")]);
-  const repair: Command = { ...line("quorate", ...args, ...flags), flags: "quorate" };
+  const repair: Command = { ...line("quorate", ...args, ...flags), flags: verb.flags };
   const hosts = gone.length === 1 ? `the host of ${namesText(gone)} is` : `the hosts of ${namesText(gone)} are`;
   return say`make sure that ${hosts} switched off or destroyed, and run ${repair}`;
 }

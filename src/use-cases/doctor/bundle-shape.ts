@@ -251,6 +251,7 @@ export const evidenceShape: z.ZodType = object({
     flags,
     canRepair: flag.optional(),
     sudo: z.enum(["had", "needs"]).optional(),
+    vaultFlags: flags.optional(),
     etcdctlFlags: flags.optional(),
     kubectlFlags: flags.optional(),
     platform: text.optional(),
@@ -280,7 +281,13 @@ export const evidenceShape: z.ZodType = object({
     at: z.number(),
     members: z.array(object({ name: text, peerUrls: texts })),
   }).optional(),
-  lastBackup: object({ at: time, revision: counter, clusterId: text.optional(), bytes: counter.optional() }).optional(),
+  lastBackup: object({
+    at: time,
+    revision: counter,
+    clusterId: text.optional(),
+    bytes: counter.optional(),
+    notContinued: text.optional(),
+  }).optional(),
   usage: object({
     total: object(amounts),
     isWhole: flag,

@@ -3,6 +3,7 @@ import { adviceWord } from "../../../base/errors/advice.js";
 import { connectionFlags, hasClusterFile, type Connection } from "../../../cluster-file/connection.js";
 import type { Login } from "../../../cluster-file/login.js";
 import { wasFound } from "../../../cluster-file/target.js";
+import type { StoreOptions } from "../../../data/backup/store.js";
 import { releasedKeysOf } from "../../../platforms/kubeadm/released.js";
 import { issuerOf, kubectlWordsOfFile } from "../../../platforms/of-cluster.js";
 import type { Access } from "./cluster-evidence.js";
@@ -38,6 +39,18 @@ export function accessTo(connection: Connection, files?: Pick<Login, "ca" | "cer
     issuer: issuerOf(connection),
     ...releasedKeysOf(connection.platform),
   };
+}
+
+/** Without these flags, an advised backup would go to another location, or be signed with a new key. */
+export function withVaults(access: Access, options: StoreOptions = {}): Access {
+  const { from = [], signingKey, identities = [], passphraseFile } = options;
+  const words = [
+    ...from.flatMap((url) => ["--vault", url]),
+    ...(signingKey === undefined ? [] : ["--signing-key", signingKey]),
+    ...identities.flatMap((path) => ["--identity", path]),
+    ...(passphraseFile === undefined ? [] : ["--backup-passphrase-file", passphraseFile]),
+  ];
+  return words.length === 0 ? access : { ...access, vaultFlags: connectionFlags({ words }) };
 }
 
 /** `--user` alone names etcdctl's default endpoint, so a member that a search has found must be named beside it. */

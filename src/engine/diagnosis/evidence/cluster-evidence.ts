@@ -65,6 +65,8 @@ export interface BackupEvidence {
   readonly clusterId?: string | undefined;
   /** The size of its snapshot. */
   readonly bytes?: number | undefined;
+  /** Why the members' data does not continue it, as a clause. Absent also when they were not compared. */
+  readonly notContinued?: string | undefined;
 }
 
 export interface RefusalEvidence {
@@ -98,6 +100,8 @@ export interface Access extends ReleasedAccess {
   readonly owner?: string | undefined;
   /** What a command of quorate must repeat to reach the cluster: "", or flags that begin with a space. */
   readonly flags: string;
+  /** The same for the backup locations and their keys. */
+  readonly vaultFlags?: string | undefined;
   /** The same for etcdctl; absent when no endpoint is known. */
   readonly etcdctlFlags?: string | undefined;
   /** The same for kubectl, where `flags` names a file. */

@@ -1,5 +1,6 @@
-import { byHand, namesText, onlyIf, otherwise, quorate } from "../../../../base/errors/advice.js";
+import { byHand, namesText, onlyIf, onVaults, otherwise } from "../../../../base/errors/advice.js";
 import type { Remedy } from "../../../../base/errors/remedy.js";
+import { compareLineage, reasonText } from "../../../../data/lineage/compare.js";
 import { hasRepairs } from "../../evidence/access.js";
 import type { ClusterEvidence } from "../../evidence/cluster-evidence.js";
 import type { Found, Judge } from "../../finding.js";
@@ -35,7 +36,7 @@ export const startedEmpty: Judge = {
       return event === undefined ? [] : [{ member, event }];
     });
     const [first] = anew;
-    if (first === undefined) return behindBackup(evidence) ?? neverWritten(evidence);
+    if (first === undefined) return notContinuingBackup(evidence) ?? neverWritten(evidence);
     // Only one of the members that have begun together leads.
     const areAllAnew = evidence.members.every((member) => restartedEmpty(member) !== undefined);
     const members = (areAllAnew ? evidence.members : anew.map(({ member }) => member)).map(({ name }) => name);
@@ -60,25 +61,29 @@ export const startedEmpty: Judge = {
   },
 };
 
-/** A cluster's revision never goes down. New containers have no log that would show their empty start. */
-function behindBackup(evidence: ClusterEvidence): Found[] | undefined {
+/** New containers have no log that would show their empty start. */
+function notContinuingBackup(evidence: ClusterEvidence): Found[] | undefined {
   const { members, lastBackup } = evidence;
   const revisions = members.flatMap(({ api }) => (api?.state === "serving" && api.leaderId ? [api.revision] : []));
-  const revision = Math.max(...revisions);
   const haveAllAnswered = revisions.length > 0 && revisions.length === members.length;
-  if (lastBackup === undefined || !haveAllAnswered || revision >= lastBackup.revision) return undefined;
+  if (lastBackup === undefined || !haveAllAnswered) return undefined;
+  // The revisions are known also where the keys could not be read, and in the bundles of earlier releases.
+  const present = { revision: BigInt(Math.max(...revisions)) };
+  const { reason: fallen } = compareLineage({ revision: BigInt(lastBackup.revision) }, present);
+  const why = fallen === undefined ? lastBackup.notContinued : reasonText(fallen);
+  if (why === undefined) return undefined;
   const takenAt = `${new Date(lastBackup.at).toISOString().slice(0, 16).replace("T", " ")} UTC`;
   return [
     {
       members: members.map(({ name }) => name),
-      symptom: "etcd serves, but its earlier keys are gone",
+      symptom: `etcd serves, but its earlier keys ${fallen === undefined ? "may be" : "are"} gone`,
       impact: "member",
       certainty: "likely",
       what: "the members have bootstrapped an empty cluster on empty volumes, or have started on older data",
-      evidence: [`it is at revision ${revision}, and was at ${lastBackup.revision} in its backup of ${takenAt}`],
+      evidence: [`the data does not continue the backup of ${takenAt}: ${why}`],
       remedies: [
         ...waysBack(evidence),
-        onlyIf("that was meant", byHand`run ${quorate("backup")}, which ends this finding`),
+        onlyIf("that was meant", byHand`run ${onVaults("backup", "--accept-break")}, which ends this finding`),
       ],
       prevent: "keep the volumes when the containers are replaced",
     },

@@ -1,0 +1,49 @@
+/** What doctor says of members whose data does not continue their last backup. */
+import { expect, test } from "vitest";
+import type { DataIdentity } from "../../src/data/lineage/identity.js";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
+import { withVaults } from "../../src/engine/diagnosis/evidence/access.js";
+import type { BackupEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
+import { unintendedBreak } from "../../src/use-cases/doctor/break-since-backup.js";
+import { healthy } from "./sample-evidence.js";
+
+function findingAt(revision: number, backup: Partial<BackupEvidence> = {}): string | undefined {
+  const position = { raftTerm: 2, raftIndex: 99, revision, databaseBytes: 1 };
+  const api = { state: "serving", url: "", leaderId: "1", isLearner: false, ...position } as const;
+  const vaults = { from: ["/mnt/backups"], signingKey: "/etc/my key" };
+  const { findings } = diagnose({
+    ...healthy,
+    access: withVaults({ kind: "connection", canRepair: true, flags: " --container kv" }, vaults),
+    members: healthy.members.map((member) => ({ ...member, api })),
+    lastBackup: { at: 0, revision: 21, ...backup },
+  });
+  return JSON.stringify(findings.find(({ id }) => id === "started-empty"));
+}
+
+test("a break is a finding at a higher revision too, and its commands have the locations and keys", () => {
+  const finding = findingAt(32, { notContinued: "it has other writes up to revision 21" });
+  const flags = "--container kv --vault /mnt/backups --signing-key '/etc/my key'";
+  expect(finding).toContain("other writes up to revision 21");
+  expect(finding).toContain(`quorate backup --accept-break ${flags}`);
+  expect(finding).toContain(`quorate restore ${flags}`);
+});
+
+test("the evidence of an earlier release is judged by its revisions", () => {
+  expect(findingAt(20)).toContain("its revision is 20, and was 21");
+  expect(findingAt(21)).toBeUndefined();
+});
+
+const kubeSystem = { uid: "one" };
+
+test.for<[string, DataIdentity, string | undefined]>([
+  ["goes on", {}, undefined],
+  ["was recovered", { raftTerm: 100_000_003n }, undefined],
+  ["was restored with skipped revisions", { clusterId: "b", revision: 1_000_000_009n }, undefined],
+  ["has the same keys under a new ID", { clusterId: "b", raftTerm: 2n, kubeSystem }, undefined],
+  ["has begun empty under a new ID", { clusterId: "b" }, "cluster-id"],
+  ["has begun empty under its old ID", { raftTerm: 2n }, "raft-term"],
+])("a cluster that %s", ([, changes, kind]) => {
+  const backup = { clusterId: "a", revision: 21n, raftTerm: 3n, raftIndex: 30n, kubeSystem };
+  const present = { clusterId: "a", revision: 32n, raftTerm: 3n, raftIndex: 41n, ...changes };
+  expect(unintendedBreak(backup, present)?.kind).toBe(kind);
+});
