@@ -12,7 +12,6 @@ import type { TextLayout } from "./error-text.js";
 import { size } from "./size.js";
 import { titledTable } from "./table.js";
 import { fitted, hanging } from "./wrap.js";
-import type { Backups } from "../library/backups/backups.js";
 
 /** 40s, 12m, 5h or 3d; "?" for a time that is unknown or in the future. */
 export function shortSpan(milliseconds = NaN): string {
@@ -128,7 +127,7 @@ export const troubleLines = (
 
 /** What the table of backups does not explain. @param cluster the one at the endpoints, without a cluster file */
 export function listingHints(
-  { backups, problems, unlisted, elsewhere }: Pick<Backups, "backups" | "problems" | "unlisted" | "elsewhere">,
+  { backups, problems, unlisted, elsewhere }: Pick<BackupState, "backups" | "problems" | "unlisted" | "elsewhere">,
   cluster: string | undefined,
   layout: TextLayout,
 ): string[] {

@@ -102,5 +102,5 @@ test("a clone is not taken for the successor: not while the cluster serves, and 
   job.aimAt(etcd);
   expect(await job.latest()).toContain("january");
   await lose(etcd);
-  expect(await job.latest(1)).toMatch(/may have replaced.*0002-.*0001-/);
+  expect(await job.latest(1)).toMatch(/may have replaced.*0001-.*these endpoints.*0002-.*other endpoints/);
 });

@@ -185,7 +185,7 @@ export const catalogue = define({
   E_FENCE: { title: "a fenced member could not be reached", next: "set `AllowTcpForwarding local` for this user in the host's sshd, and run the same command again" },
   E_VAULT: { title: "a backup location cannot be read or written", next: "check that the backup location is reachable, has space and accepts your credentials" },
   E_VAULT_TAKEN: { title: "a name in a backup location is taken", next: "run the same command again" },
-  E_BACKUP_ABSENT: { title: "there is no such backup", ...step(byHand`see ${onVaults("backups")}; name any other backup location with --vault; or take a new one with ${onVaults("backup")}`) },
+  E_BACKUP_ABSENT: { title: "no backup could be chosen", ...step(byHand`see ${onVaults("backups")}; name any other backup location with --vault; or take a new one with ${onVaults("backup")}`) },
   E_BACKUP_MISSING: { title: "a backup location no longer shows its newest backup", next: "check that the backup location is mounted, and was not rolled back" },
   E_BACKUP_BREAK: { title: "the cluster's data does not continue its last backup", ...step(byHand`if data was lost, restore that backup; if the data is right, run ${onVaults("backup", "--accept-break")}`) },
   E_BACKUP_SIGNATURE: { title: "a backup has no valid signature of a trusted key", next: "give its key with --signing-key, or --allow-unsigned if you know who wrote it" },

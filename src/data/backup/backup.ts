@@ -71,6 +71,8 @@ export interface Catalogue {
   readonly highest?: string | undefined;
   /** Absent when only the recent backups were read. */
   readonly successors?: Successors | undefined;
+  /** As in `StoreTarget`. */
+  readonly endpoints?: readonly string[] | undefined;
   /** These as in `Store`. */
   readonly elsewhere?: Store["elsewhere"];
   readonly isOfOnePlace?: true;

@@ -39,7 +39,12 @@ function othersIn(entries: readonly Entry[], store: Store): Partial<Catalogue> {
     const manifest = "manifest" in copy ? copy.manifest : copy.claim?.manifest;
     return manifest !== undefined && isOfPredecessor(store, manifest);
   });
-  return { others: gathered(others), earlier: gathered(earlier), namedBy: store.namedBy };
+  return {
+    others: gathered(others),
+    earlier: gathered(earlier),
+    namedBy: store.namedBy,
+    endpoints: store.target?.endpoints,
+  };
 }
 
 /** Nothing has replaced a cluster that serves its own history. It is asked only where that changes the answer. */

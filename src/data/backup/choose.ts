@@ -5,7 +5,7 @@ import { errorOf, type VaultProblem } from "./failure.js";
 import { rivalsIn } from "./histories.js";
 import { isLabel } from "./label.js";
 import { highestFirst, minuteOf, numberOf } from "./names.js";
-import { namesakesIn } from "./namesakes.js";
+import { namesakesIn, wasTakenAt } from "./namesakes.js";
 import { inOrder } from "./order.js";
 import { ownAndEarlier, ownAndOthers } from "./owner.js";
 
@@ -63,7 +63,7 @@ function chooseNewest(catalogue: Catalogue, which: "proven" | "latest"): Backup 
   const found = counted.filter(({ manifest }) => manifest.cluster === (present ?? manifest.cluster));
   const earlier = new Set(catalogue.isOfOnePlace ? found : catalogue.earlier?.backups);
   demandOne(
-    which,
+    "latest",
     found.filter((backup) => !earlier.has(backup)).map(({ manifest }) => manifest.cluster),
     newestOfEach(found),
   );
@@ -78,7 +78,7 @@ function chooseNewest(catalogue: Catalogue, which: "proven" | "latest"): Backup 
     throw error;
   }
   if (found[0] === undefined) throw noneCounts(backups, catalogue);
-  demandNoContender(found[0], contenders);
+  demandNoContender(found[0], contenders, catalogue);
   demandOneHistory({ backups, refused }, found[0]);
   if (chosen !== undefined) return chosen;
   throw new QuorateError("E_BACKUP_ABSENT", "no backup is restore-tested", {
@@ -123,11 +123,15 @@ const newestOfEach = (backups: readonly Backup[]): Backup[] => namesakesIn(backu
 
 const howToName = "as the argument, or with --from where the argument is a key";
 
-function demandNoContender(newest: Backup, contenders: readonly Backup[]): void {
+function demandNoContender(newest: Backup, contenders: readonly Backup[], { endpoints }: Catalogue): void {
   if (contenders.length === 0) return;
   const message = `a cluster with later backups may have replaced ${newest.manifest.cluster}, or may be a copy of it`;
-  throw new QuorateError("E_BACKUP_BREAK", message, {
-    found: summariesOf([...contenders.slice(0, mostListed - 1), newest]),
+  const described = [newest, ...contenders].slice(0, mostListed).map((backup) => {
+    if (backup.manifest.lineage?.endpoints === undefined) return summaryOf(backup);
+    return `${summaryOf(backup)}, taken at ${wasTakenAt(backup, endpoints) ? "these" : "other"} endpoints`;
+  });
+  throw new QuorateError("E_BACKUP_ABSENT", message, {
+    found: described.join("; "),
     remedies: [byHand`name the backup that has the right data (${howToName}); ${onVaults("backups")} lists all`],
   });
 }

@@ -15,6 +15,8 @@ export interface BackupState {
   readonly proven: BackupRow | undefined;
   /** With a cluster file: the other clusters that have backups in its locations. */
   readonly unlisted?: readonly string[] | undefined;
+  /** Directories that were not read, and have backups of a workload with this name on another host. */
+  readonly elsewhere?: readonly string[] | undefined;
   /** What the schedule asks for now. */
   readonly due: "backup" | "proof" | undefined;
   /** When the schedule asks for the next backup, in ISO 8601; not in the future when one is due. */

@@ -12,8 +12,6 @@ export interface Backups extends BackupState, LastRehearsals {
   readonly zone?: string | undefined;
   /** Without a cluster file: `cluster` in the rows of the cluster at the endpoints, if its ID is known. */
   readonly cluster?: string | undefined;
-  /** Directories that were not read, and have backups of a workload with this name on another host. */
-  readonly elsewhere?: readonly string[] | undefined;
 }
 
 /** The catalogue, newest first, what is due, and the last rehearsals. */

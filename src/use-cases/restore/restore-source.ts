@@ -114,7 +114,7 @@ export const backupSource = (
 
 function otherClusterNote(backup: Backup, { target }: Store): string {
   const difference = wasTakenAt(backup, target?.endpoints)
-    ? "had these endpoints, and another ID than the cluster that last answered there"
+    ? "had these endpoints; this machine has last seen another ID there"
     : "has another name, ID or host than this cluster";
   return `Backup ${backup.name} is of ${backup.manifest.cluster}, which ${difference}.`;
 }
