@@ -25,6 +25,8 @@ export interface Tunnel {
   /** Path of a local socket for this port, which must be one of the tunnel's ports. @throws QuorateError E_SSH_* */
   pathTo(port: Port): Promise<string>;
   begin(): Promise<void>;
+  /** How many connections sshd has refused to forward by its policy, and not because their port is closed. */
+  prohibitions(): number;
   close(): void;
 }
 
@@ -37,6 +39,7 @@ const wordsLimit = 16_384;
 export function openTunnel(name: string, target: SshTarget, ports: readonly Port[], options: SshOptions = {}): Tunnel {
   const folder = privateFolder();
   let current: { readonly child: Connected; readonly open: Promise<void> } | undefined;
+  let prohibitions = 0;
   const nameOf = ({ host, port }: Port): string =>
     `${ports.findIndex((one) => one.host === host && one.port === port)}`;
 
@@ -50,6 +53,8 @@ export function openTunnel(name: string, target: SshTarget, ports: readonly Port
     const argv = tunnelArguments(target, forwards, options, session);
     const child = spawn(options.program ?? "ssh", argv, { detached: true, stdio: ["pipe", "ignore", "pipe"], env });
     child.unref();
+    // Only this name of the reason (RFC 4254, 5.1) tells it from a closed port.
+    child.stderr.on("data", (chunk: Buffer) => (prohibitions += Number(chunk.includes("administratively prohibited"))));
     const made = {
       child: Object.assign(child, { generation }),
       open: sockets(child, generation),
@@ -92,6 +97,7 @@ export function openTunnel(name: string, target: SshTarget, ports: readonly Port
     async begin() {
       await begun().open;
     },
+    prohibitions: () => prohibitions,
     close() {
       current?.child.stdin.end();
       current?.child.kill();
