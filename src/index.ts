@@ -79,7 +79,8 @@ export { backupSource, momentSource, snapshotSource, type RestoreSource } from "
 export type { PreparedRestore } from "./engine/plan/restoration.js";
 export type { RestoreChoices } from "./use-cases/restore/prepare-restore.js";
 export { inheritCa } from "./use-cases/certificates/inherit-ca.js";
-export { planRecovery, type PlannedRecovery } from "./use-cases/recover/recover.js";
+export { planRecovery } from "./library/deprecated/new-data.js";
+export type { PlannedRecovery } from "./use-cases/recover/recover.js";
 export type { Diagnosis } from "./engine/recovery/diagnosis.js";
 export type { RecoveryOptions } from "./engine/recovery/situation.js";
 export type { Survivor } from "./engine/recovery/survivor.js";

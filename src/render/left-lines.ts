@@ -31,6 +31,6 @@ export function leftLines(members: readonly MemberState[], undone: boolean, widt
     const clauses = [processes[process], roles[role], kindsOfData[data]].filter((one) => one !== undefined);
     return hanging(`  ${name.padEnd(column)}  `, clauses.join("; "), width);
   });
-  const head = undone ? "The restore was undone, and no write is lost. The members now:" : "The members now:";
+  const head = undone ? "The repair was undone, and no write is lost. The members now:" : "The members now:";
   return [...fitted([head], width), ...rows, "Once the cause is corrected, run:"];
 }

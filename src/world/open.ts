@@ -22,7 +22,6 @@ import { everyone, everyPlace, memberNamed, type MemberSpec, type Spec } from ".
 import { machinePlaceOf, placeOf, wasFound } from "../cluster-file/target.js";
 import type { StoreOptions } from "../data/backup/store.js";
 import { chosenRelease } from "../cluster-file/connection-backup.js";
-import { KeptCopies } from "../data/salvage/kept-copies.js";
 import { platformKeeps, platformOfCluster } from "../platforms/of-cluster.js";
 import { clusterIdOf } from "./cluster-id.js";
 import { readNodeLogins } from "./node-logins.js";
@@ -33,7 +32,6 @@ import { releaseForTrials, scratchEtcdFrom } from "./open-scratch-etcd.js";
 import type { ConnectedWorld, ConnectionWorld, World } from "./world.js";
 import { invariant } from "../base/errors/errors.js";
 import { milliseconds } from "../base/time/monotonic.js";
-import { SalvagedAhead } from "../data/salvage/salvage-ahead.js";
 import { mayRefuseProbe } from "../adapters/pki/names.js";
 
 export interface OpenOptions {
@@ -154,18 +152,16 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
     ? (await import("./member-programs.js")).openMemberPrograms(spec, options.sudoPassword)
     : undefined;
   const hosts = new Map<string, Host>();
-  const ahead = new SalvagedAhead();
-  const kept = new KeptCopies();
-  const salvageNow: NonNullable<World["salvage"]> = async (member, order, copyDatabase) => {
+  const salvageNow: NonNullable<World["salvage"]> = async (member, order, copyDatabase, kept) => {
     const { salvage } = await import("../data/salvage/salvage.js");
     const { etcdForProof } = await import("../adapters/release/for-proof.js");
     // The version of an image may be one that no source has. Its line reads the same files.
     // The release that the hosts get runs only on Linux.
-    const programs =
+    const programs = (): Promise<{ readonly path: string }> =>
       platformKeeps(spec, "versions") || process.platform !== "linux"
-        ? await etcdForProof(releaseForTrials(spec), order.version, process.env, ofMembers)
-        : await world.release.fetch(order.version, thisArch());
-    return salvage(programs.path, world.host(member.name), member, order, { copyDatabase, kept });
+        ? etcdForProof(releaseForTrials(spec), order.version, process.env, ofMembers)
+        : world.release.fetch(order.version, thisArch());
+    return salvage(async () => (await programs()).path, world.host(member.name), member, order, { copyDatabase, kept });
   };
   const world: World = {
     ...vaults,
@@ -181,17 +177,13 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
       return opened;
     },
     dialPort,
-    keptCopies: kept,
-    salvage: async (member, order, copyDatabase) => ahead.take(order) ?? salvageNow(member, order, copyDatabase),
-    salvageAhead: (member, order) => ahead.keep(order, () => salvageNow(member, order)),
+    salvage: salvageNow,
     withJoiningData: async (...given) => (await import("../data/salvage/joining-data.js")).withJoiningData(...given),
     release: openRelease(spec.release, process.env, options.notice),
     ledger,
     passwords: openPasswords(spec, { ask: options.userPassword, anew: options.newPasswords }),
     async close() {
-      await Promise.allSettled(
-        [...hosts.values(), vaults, ofMembers, ahead, kept].map(async (opened) => opened?.close()),
-      );
+      await Promise.allSettled([...hosts.values(), vaults, ofMembers].map(async (opened) => opened?.close()));
       await api.close();
     },
   };

@@ -74,18 +74,18 @@ export interface World {
     restoreFlags?: readonly string[],
     v2Keys?: readonly V2Key[],
   ): Promise<ScratchEtcd>;
-  /** Waits for the throw-away start of a restore's data, if that runs beside the staging. @throws its failure */
-  restoredDataTried?(): Promise<unknown>;
   /**
    * Make the data of a cluster of one on this machine, from the files of a member, which are only read.
    * @param copyDatabase writes the member's database to a file, for one whose own file keeps changing
+   * @param copies what a survey has fetched already
    * @throws QuorateError E_CHANGED, E_HOST_*, E_RELEASE_*, E_SCRATCH_ETCD, E_SNAPSHOT
    */
-  salvage?(member: MemberSpec, order: SalvageOrder, copyDatabase?: (to: string) => Promise<void>): Promise<Salvaged>;
-  /** What the survey of a lost quorum has fetched. `salvage` takes the survivor's database from it. */
-  readonly keptCopies?: DatabaseCopies;
-  /** Makes that data for a plan, and keeps it for `salvage` with the same order. @throws as `salvage` does */
-  salvageAhead?(member: MemberSpec, order: SalvageOrder): Promise<Pick<Salvaged, "coordination">>;
+  salvage?(
+    member: MemberSpec,
+    order: SalvageOrder,
+    copyDatabase?: (to: string) => Promise<void>,
+    copies?: DatabaseCopies,
+  ): Promise<Salvaged>;
   /**
    * Make a new member's data on this machine, from a snapshot of another. The files exist while `use` runs.
    * @throws QuorateError E_CHANGED, E_SNAPSHOT

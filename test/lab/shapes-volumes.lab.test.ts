@@ -20,7 +20,7 @@ import { dataFolders, questionAbout } from "../../src/engine/observe/question.js
 import { restoreFolders } from "../../src/engine/observe/restore-folders.js";
 import { keptOnDisk } from "../../src/engine/plan/rules/move-foreign-data.js";
 import { returningActions } from "../../src/engine/steps/return-data.js";
-import { receiving } from "../../src/engine/steps/send-data.js";
+import { receiving } from "../../src/engine/steps/new-data.js";
 import { membersOf } from "../../src/use-cases/workload/members.js";
 import { readStart } from "../../src/use-cases/workload/read-start.js";
 import { etcdFolder } from "../support/etcd-binaries.js";

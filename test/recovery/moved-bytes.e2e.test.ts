@@ -21,7 +21,7 @@ import { KeptCopies } from "../../src/data/salvage/kept-copies.js";
 import { MemberFiles } from "../../src/data/salvage/member-files.js";
 import { salvage } from "../../src/data/salvage/salvage.js";
 import { readFiles } from "../../src/engine/recovery/read-files.js";
-import { sendFiles } from "../../src/engine/steps/copy-data.js";
+import { sendFiles } from "../../src/engine/steps/new-data.js";
 import { contentOf, fitSnapshot } from "../../src/use-cases/restore/fit-snapshot.js";
 import { snapshotSource } from "../../src/use-cases/restore/restore-source.js";
 import { scratchEtcdFrom } from "../../src/world/open-scratch-etcd.js";
@@ -70,7 +70,7 @@ async function recoverCounting(cluster: HandCluster, hooks: { afterSurvey?(): un
     removed: [],
     setsBack: { exact: false },
   };
-  const salvaged = await salvage(etcdFolder(version), host, member, order, { kept });
+  const salvaged = await salvage(async () => etcdFolder(version), host, member, order, { kept });
   onTestFinished(() => salvaged.remove());
   await hooks.beforeSending?.();
   const { username } = userInfo();

@@ -20,7 +20,7 @@ import type { Program } from "./throw-away.js";
 export interface Gathering {
   readonly files: MemberFiles;
   readonly order: SalvageOrder;
-  readonly program: Program;
+  readonly program: () => Promise<Program>;
   /** A private folder. */
   readonly folder: string;
   /** In place of a copy of the file. */
@@ -64,7 +64,7 @@ export async function completeDatabase(gathering: Gathering, to: string): Promis
   const entries = await entriesAfter(files, consistentIndex, keep, ["v3"]);
   if (BigInt(entries.count) !== keep - consistentIndex)
     throw new QuorateError("E_CHANGED", `the log does not have all entries from ${consistentIndex + 1n} to ${keep}`);
-  if (entries.chosen.length > 0) await replayV3(replayingIn(gathering, "v3"), to, clusterVersion, entries.chosen);
+  if (entries.chosen.length > 0) await replayV3(await replayingIn(gathering, "v3"), to, clusterVersion, entries.chosen);
 }
 
 /** @throws QuorateError E_SCRATCH_ETCD */
@@ -73,11 +73,11 @@ export async function gatherV2Store(gathering: Gathering): Promise<V2Store> {
   const snapshot = order.snapshot === undefined ? undefined : await files.readSnapshot(order.snapshot);
   if (!order.replaysV2) return snapshot === undefined ? emptyV2Store : parseV2Store(snapshot.v2Store);
   const entries = await entriesAfter(files, snapshot?.index ?? 0n, BigInt(order.keep), ["v2", "members"]);
-  return replayV2(replayingIn(gathering, "v2"), snapshot, entries.chosen);
+  return replayV2(await replayingIn(gathering, "v2"), snapshot, entries.chosen);
 }
 
-const replayingIn = ({ program, order, folder }: Gathering, name: string): Replaying => ({
-  program,
+const replayingIn = async ({ program, order, folder }: Gathering, name: string): Promise<Replaying> => ({
+  program: await program(),
   identity: order,
   data: join(folder, name),
 });

@@ -49,8 +49,16 @@ export interface SalvagedFile {
 }
 
 /** The data of a cluster of one. */
-export interface Salvaged {
+export interface Salvaged extends Omit<NewData, "files"> {
   readonly files: readonly SalvagedFile[];
+}
+
+/** What is to replace the members' data: from a backup, or from a survivor. Its files are on this machine. */
+export interface NewData {
+  /** By member. */
+  readonly files: Readonly<Record<string, readonly SalvagedFile[]>>;
+  /** A survivor's checked and unmended database, or a backup that was restore-tested with the version to run. */
+  readonly isSound?: boolean | undefined;
   /** The keys are judged only for an order that sets the cluster back. */
   readonly coordination?: Coordination | undefined;
   /** Start a copy of the files in a throw-away etcd, and check it. @throws QuorateError E_SCRATCH_ETCD */

@@ -30,22 +30,24 @@ import { contentOf, completeDatabase, fetchDatabase, gatherV2Store, type Gatheri
 import { leaveOut } from "./leave-out.js";
 import { MemberFiles } from "./member-files.js";
 import type { DatabaseCopies, Salvaged, SalvagedFile, SalvageOrder } from "./order.js";
-import { runUntil } from "./throw-away.js";
+import { runUntil, type Program } from "./throw-away.js";
+import { withBoltFile } from "../../adapters/etcd/database/bolt-file.js";
 
 /** As many as `restore` skips of revisions at the least. */
 const skippedV2Indexes = 1_000_000_000;
 const deadline = 30_000;
 
-/** See `World.salvage`. @param programs the folder with etcd */
+/** See `World.salvage`. @param programs gets the folder with etcd, which sound data may not need */
 export async function salvage(
-  programs: string,
+  programs: () => Promise<string>,
   host: Host,
   member: MemberSpec,
   order: SalvageOrder,
-  { copyDatabase, kept }: Pick<Gathering, "copyDatabase"> & { readonly kept?: DatabaseCopies } = {},
+  { copyDatabase, kept }: Pick<Gathering, "copyDatabase"> & { readonly kept?: DatabaseCopies | undefined } = {},
 ): Promise<Salvaged> {
   const { version } = order;
-  const program = { etcd: join(programs, "etcd"), version };
+  let found: Promise<string> | undefined;
+  const program = async (): Promise<Program> => ({ etcd: join(await (found ??= programs()), "etcd"), version });
   const folder = await workFolder();
   const memberFiles = new MemberFiles(host, member, kept);
   const gathering: Gathering = { files: memberFiles, order, program, folder: folder.path, copyDatabase };
@@ -67,11 +69,29 @@ export async function salvage(
     ]);
     const difference = original && changes && { base: original.path, changes };
     const files = whole.map((one) => (one.file === databaseIn(data) ? { ...one, difference } : one));
-    return { files, coordination, tryOut: () => tryOut(gathering, data, revision), remove: () => folder.remove() };
+    const isSound = order.mends !== true && hasSoundPages(databaseIn(data));
+    return {
+      files,
+      coordination,
+      isSound,
+      tryOut: () => tryOut(gathering, data, revision),
+      remove: () => folder.remove(),
+    };
   } catch (error) {
     await folder.remove();
     if (!(error instanceof DamagedDatabase)) throw error;
     throw new QuorateError("E_SNAPSHOT", error.message, { where: member.name });
+  }
+}
+
+/** The survey has not read the file of a member that runs. */
+function hasSoundPages(database: string): boolean {
+  try {
+    withBoltFile(database, (file) => file.check());
+    return true;
+  } catch (error) {
+    if (error instanceof RangeError) return false;
+    throw error;
   }
 }
 
@@ -144,7 +164,7 @@ async function tryOut({ program, order, folder }: Gathering, made: string, revis
     throw new QuorateError("E_SCRATCH_ETCD", `the new data cannot be copied: ${error.message}`, { where: data });
   });
   const flags = ["--heartbeat-interval=10", "--election-timeout=100"];
-  const faults = await runUntil(program, { data, flags, purpose: "serve the new data" }, (member) =>
+  const faults = await runUntil(await program(), { data, flags, purpose: "serve the new data" }, (member) =>
     faultsOf(member, revision, BigInt(order.term)).catch(ifEtcdFails(undefined)),
   );
   if (faults.length > 0) throw new QuorateError("E_SCRATCH_ETCD", `on the new data, etcd has ${faults.join(", ")}`);

@@ -28,7 +28,10 @@ import { Silence } from "./silence.js";
 import { failureOf, emitRest, type Begun } from "./step-events.js";
 import { Watcher } from "./watcher.js";
 import { putControlPlanesBack } from "./restore-member.js";
-import { withdrawRecovery, type Earlier } from "./withdraw-recovery.js";
+import type { FailedRun } from "./old-data.js";
+import type { WayBack } from "./way-back.js";
+import type { NewData } from "../../data/salvage/order.js";
+import type { Step } from "../steps/kinds.js";
 
 export interface ApplyOptions<C extends Connection = Spec, W extends RunWorld = World> {
   readonly spec: C;
@@ -51,6 +54,9 @@ export interface ApplyOptions<C extends Connection = Spec, W extends RunWorld = 
   readonly around?: (stages: () => Promise<StagesResult>, run: string, emit?: Emit) => Promise<StagesResult>;
   /** Has the last word on how the run ends, before the journal records that. */
   readonly conclude?: (ended: Ending & Pick<Report, "run" | "deviations">) => Promise<Ending>;
+  readonly newData?: NewData | undefined;
+  /** A restore that fails returns to the old data where that loses no write. A recovery always does. */
+  readonly undoesRestore?: boolean;
   /** Take over the lock if another run holds it. */
   readonly steal?: boolean;
 }
@@ -62,6 +68,8 @@ export interface Report {
   /** Deviations from the desired state after all steps; empty when the run failed or was interrupted. */
   readonly deviations: readonly Deviation[];
   readonly stagesDone: number;
+  /** A repair has failed, and the members have their old data again. */
+  readonly undone?: true;
   readonly milliseconds: number;
 }
 
@@ -77,7 +85,7 @@ const listWatchOf = (run: AnyRun): ListWatch | undefined =>
 
 export type Ending = Pick<Report, "outcome" | "failure">;
 
-export type StagesResult = Pick<Report, "outcome" | "failure" | "stagesDone">;
+export type StagesResult = Pick<Report, "outcome" | "failure" | "stagesDone" | "undone">;
 
 /**
  * @returns the result, which includes failures of steps
@@ -136,11 +144,12 @@ export async function apply(options: AnyRun): Promise<Report> {
           journal,
           emit,
           replaced: new Map(),
+          newData: options.newData,
           stopsMembers: goals[plan.goal].stopsMembers,
           keepsQuorum: goals[plan.goal].fences !== true && keepsQuorum(plan),
         },
         silence,
-        { lock, signal, earlier: { observation, formed } },
+        { lock, signal, earlier: { observation, formed }, undoesRestore: options.undoesRestore },
       );
     const result = await (options.around?.(stages, run, emit) ?? stages());
     // The final check and the health after it must not rest on connections from before the change.
@@ -165,7 +174,15 @@ export async function apply(options: AnyRun): Promise<Report> {
       failure,
     });
     await journal.synced();
-    return { run, outcome, failure, deviations, stagesDone: result.stagesDone, milliseconds };
+    return {
+      run,
+      outcome,
+      failure,
+      deviations,
+      stagesDone: result.stagesDone,
+      milliseconds,
+      ...(result.undone && { undone: true }),
+    };
   } finally {
     // The lock is released after the last journal lines, in the same round trip.
     const sent = acting ? keeper.sendJournal?.(journal) : undefined;
@@ -173,24 +190,15 @@ export async function apply(options: AnyRun): Promise<Report> {
   }
 }
 
-/** What a failed run does while it has the lock. A restore is undone by a plan of its own, after the run. */
-const putBackByGoal: Partial<Record<Plan["goal"], typeof withdrawRecovery>> = {
-  running: putControlPlanesBack,
-  recovered: withdrawRecovery,
-};
-
 interface Run {
   readonly lock: RunLock;
   readonly signal: AbortSignal | undefined;
-  readonly earlier: Earlier;
+  readonly earlier: Pick<FailedRun, "observation" | "formed">;
+  readonly undoesRestore: boolean | undefined;
 }
 
-async function runStages(
-  plan: Plan,
-  stageContext: StageContext,
-  silence: Silence,
-  { lock, signal, earlier }: Run,
-): Promise<StagesResult> {
+async function runStages(plan: Plan, stageContext: StageContext, silence: Silence, run: Run): Promise<StagesResult> {
+  const { lock, signal } = run;
   let stagesDone = 0;
   const unconfirmed: Begun[] = [];
   // The list is emptied first, so that each step is reported once, even when confirming fails.
@@ -223,12 +231,26 @@ async function runStages(
   } catch (error) {
     if (!(error instanceof QuorateError)) throw error;
     await emitRest(unconfirmed, new Map(), stageContext);
-    const putBack = putBackByGoal[plan.goal];
-    const last =
-      putBack && hasHosts(stageContext) ? await putBack(plan, stagesDone, error, stageContext, earlier) : error;
+    const { error: last, undone } = await putBack(plan, stagesDone, error, stageContext, run);
     last.putInWords((remedies) => adviceFor(stageContext.spec, ...remedies));
-    return { outcome: "failed", failure: failureOf(last), stagesDone };
+    return { outcome: "failed", failure: failureOf(last), stagesDone, ...(undone && { undone }) };
   }
+}
+
+/** What a failed run does while it has the lock. @param failed the position of the stage */
+async function putBack(
+  plan: Plan,
+  failed: number,
+  error: QuorateError,
+  context: StageContext,
+  run: Run,
+): Promise<WayBack> {
+  if (!hasHosts(context)) return { error };
+  if (plan.goal === "running") return { error: await putControlPlanesBack(plan, failed, error, context) };
+  if (plan.goal !== "recovered" && !(plan.goal === "restored" && run.undoesRestore === true)) return { error };
+  const stepsBefore = (end: number): Step[] => plan.stages.slice(0, end).flatMap(({ steps }) => steps);
+  const { goBack } = await import("./way-back.js");
+  return goBack({ plan, ...run.earlier, done: stepsBefore(failed), steps: stepsBefore(failed + 1) }, error, context);
 }
 
 /** Names sort by time; the random suffix separates runs that start at the same time. */

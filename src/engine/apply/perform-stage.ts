@@ -23,7 +23,7 @@ import { missing, waitForEffect, waitForGuard } from "./wait.js";
 import { emitDone, emitRest, type Begun } from "./step-events.js";
 import { beforeReplacing, tryCertificates, type Replaced } from "./replaced-certificates.js";
 
-export interface StageContext extends Waiting {
+export interface StageContext extends Waiting, Pick<RequestContext, "newData"> {
   readonly spec: Connection;
   readonly journal: Journal;
   readonly emit: Emit;
@@ -194,6 +194,7 @@ function doingOf({ id, step }: Begun, stageContext: StageContext): RequestContex
     world: { ...world, clock: { ...world.clock, sleep } },
     hostOf: (member) => watcher.host(member),
     isGone: (member) => watcher.isGone(member),
+    newData: stageContext.newData,
     stopsMembers: stageContext.stopsMembers,
     urlOf: (member) => urlOf(member, stageContext),
     progress: (done, total, what) => emit({ type: "step-progress", step: id, member: step.member, done, total, what }),

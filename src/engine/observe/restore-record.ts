@@ -27,7 +27,7 @@ export interface RestoreRecord {
   readonly version: string;
   /** Milliseconds since the epoch. */
   readonly at: number;
-  /** The data was started with its bump before the restore began. Earlier releases did not do that. */
+  /** The data has had its bump, and was started or known to be sound, before the restore began. */
   readonly tried?: true;
   /** The operator asked for the fence. */
   readonly fenced?: true;

@@ -4,7 +4,7 @@ import type { Reverting } from "../copies/reverting.js";
 import { fenced } from "../../cluster-file/fence.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import { invariant } from "../../base/errors/errors.js";
-import type { SalvagedFile } from "../../data/salvage/order.js";
+import type { NewData, SalvagedFile } from "../../data/salvage/order.js";
 import type { Coordination } from "../../data/coordination/coordination.js";
 import type { DefinitionName } from "../../data/coordination/definitions.js";
 import type { Facts } from "../observe/facts.js";
@@ -30,6 +30,8 @@ export interface Restoration {
         readonly made?: Readonly<Record<string, readonly SalvagedFile[]>> | undefined;
       }
     | undefined;
+  /** As in `NewData`. */
+  readonly isSound?: boolean | undefined;
   /** Some host records that the members may serve: clients may have written since, so no data is replaced. */
   readonly isChecked: boolean;
   /** Whether the members first start where clients cannot reach them, and are checked there. */
@@ -69,6 +71,8 @@ export interface Undoing {
 
 export interface PreparedRestore
   extends Pick<Restoration, "record" | "own">, Partial<Pick<Restoration, "snapshot" | "fence">> {
+  /** Absent when a restore continues. */
+  readonly newData?: NewData | undefined;
   /** Milliseconds that the restore into a throw-away etcd took, or the test restore; absent when a restore continues. */
   readonly measuredMs?: number;
   /** What the runtime of the members adds to a stop and a start. The time of a control plane is not estimated. */

@@ -88,6 +88,7 @@ function sourceOf(situation: Situation, chosen: Salvageable): Choice["source"] {
     snapshot: snapshot && snapshotName(snapshot),
     replaysV2: hasV2 && continues && log.lastV2Index > start,
     mayLackV2: hasV2 && usesV2 && !isWhole,
+    isUndamaged: chosen.damage === undefined && database !== undefined && mending === undefined,
     hasSoundLog: log.end.segment !== "" && log.damage?.torn !== false,
   };
 }

@@ -93,6 +93,8 @@ export interface Source extends Pick<SalvageOrder, "memberId" | "database" | "sn
   /** The v2 store is in the snapshot and the log, and a part of these is lost. */
   readonly mayLackV2: boolean;
   readonly hasSoundLog: boolean;
+  /** The survey has found nothing that keeps etcd from starting on its files. */
+  readonly isUndamaged?: boolean;
 }
 
 export const unclear = (summary: string, ...objections: Objection[]): Diagnosis => ({

@@ -86,7 +86,7 @@ async function readMember(situation: Situation, world: World, member: MemberSpec
   const lastIndex = async (): Promise<bigint> =>
     isStopped || served !== undefined ? 0n : (await logEndOn(host, logFolder(member))).lastIndex;
   const before = await lastIndex();
-  const files = new MemberFiles(host, member, hasQuorum ? undefined : world.keptCopies);
+  const files = new MemberFiles(host, member, hasQuorum ? undefined : situation.copies);
   const found = await readFiles({
     files,
     version: versionOf(situation, name),

@@ -10,6 +10,7 @@ import type { Facts } from "../observe/facts.js";
 import { reachableHost, type Observation } from "../observe/observation.js";
 import { configIn } from "../observe/unit-command.js";
 import { startOf } from "../observe/member-start.js";
+import type { DatabaseCopies } from "../../data/salvage/order.js";
 
 export interface RecoveryOptions extends ExactChoice {
   /** Unreachable members that the operator knows to be switched off or destroyed. */
@@ -39,6 +40,8 @@ export interface Situation {
   readonly mends?: true;
   /** A rehearsal supposes the loss, so the survivor's WAL is still being written. */
   readonly isSupposed?: true;
+  /** Gets the databases that the survey of a lost quorum fetches. */
+  readonly copies?: DatabaseCopies | undefined;
   /** A member knows a leader. */
   readonly hasQuorum: boolean;
 }

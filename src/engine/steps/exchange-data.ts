@@ -7,6 +7,7 @@ import { installing, withUnit, type UnitFile } from "./install-unit.js";
 import { putRecord, withPhase, type RecordFile } from "./note-restore.js";
 import { putText } from "./put-text.js";
 import type { StepBase, StepKind } from "./step.js";
+import { exchangeGuard } from "./new-data.js";
 
 /** Move a stopped member's data aside, put the staged data in its place, and install the unit that is to start it. */
 export interface ExchangeData extends StepBase<"exchange-data">, RecordFile {
@@ -31,11 +32,7 @@ export const exchangeData: StepKind<ExchangeData> = {
   writes: ({ file, keepsUnit }) => (keepsUnit === true ? [] : [file]),
   title: ({ folders, hasData }) =>
     `move the new data in${hasData ? `, and the old to ${folders.map(({ aside }) => aside).join(" and ")}` : ""}`,
-  guard({ member, record }, now) {
-    const { process, staged } = now.members[member] ?? {};
-    if (process === "stopped" && staged === record.token) return undefined;
-    return { code: "E_REFUSED", message: `${member} is not stopped, or its new data is not ready` };
-  },
+  guard: ({ member, record }, now) => exchangeGuard(member, record.token, now),
   effect: ({ member, record, file }, now) =>
     withMember(withUnit(member, file, withPhase(now, member, record)), member, {
       data: "ours",

@@ -13,7 +13,7 @@ import type { Joining, SalvagedFile } from "../../data/salvage/order.js";
 import { misleadingContainers, hasUnadvertisedPeers } from "../observe/advertised-peers.js";
 import { restoreFolders } from "../observe/restore-folders.js";
 import { ownersProgramOf, startOnce } from "./first-start.js";
-import { receiving } from "./send-data.js";
+import { receiving } from "./new-data.js";
 import type { StepContext } from "./step.js";
 
 const deadline = 5_000;

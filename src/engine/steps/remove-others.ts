@@ -7,6 +7,7 @@ import { noteRecovery, type NoteRecovery } from "./note-recovery.js";
 import { isInPlace } from "../observe/in-place.js";
 import { putText } from "./put-text.js";
 import type { StepBase, StepKind } from "./step.js";
+import { exchangeGuard } from "./new-data.js";
 
 /**
  * Make a stopped member a cluster of one, by moving its data aside and the tried copy in. etcd is never started with
@@ -35,11 +36,7 @@ export const removeOthers: StepKind<RemoveOthers> = {
   timeoutMs: 30_000,
   title: ({ exchanges }) => `move the new data in, and the old to ${exchanges.map(({ aside }) => aside).join(" and ")}`,
   final: () => "the IDs of the other members, and the alarms",
-  guard({ member, note }, now) {
-    const { process, staged } = now.members[member] ?? {};
-    if (process === "stopped" && staged === note.record.copy) return undefined;
-    return { code: "E_REFUSED", message: `${member} is not stopped, or its new data is not ready` };
-  },
+  guard: ({ member, note }, now) => exchangeGuard(member, note.record.copy, now),
   effect: ({ member, note }, now) =>
     withMember(noteRecovery.effect(note, now), member, {
       data: "ours",

@@ -10,6 +10,7 @@ import type { RunWorld } from "../../world/upkeep-world.js";
 import type { World } from "../../world/world.js";
 import type { ErrorCode, QuorateError } from "../../base/errors/errors.js";
 import type { RestartWithUnit } from "./restart-member.js";
+import type { NewData } from "../../data/salvage/order.js";
 
 export type Risk =
   /** Invisible to a running member. */
@@ -58,6 +59,8 @@ export interface FaultActions {
 export interface StepContext<C extends Connection = Spec, W extends RunWorld = World> {
   readonly spec: C;
   readonly world: W;
+  /** What a restore or a recovery has made for its plan. */
+  readonly newData?: NewData | undefined;
   /** The last observation of a member's host. */
   readonly hostOf: (member: string) => HostObservation | undefined;
   /** Whether it is a former member that answers neither by its host nor by its API. Nothing waits for such a one. */

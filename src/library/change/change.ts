@@ -40,7 +40,6 @@ export interface Change {
   readonly obstaclesTo?: (surveyed: Survey, plan: Plan) => Promise<readonly Problem[]>;
   /** Applies the plan in place of `applyPlan`. */
   readonly apply?: typeof applyPlan;
-  readonly afterFailure?: Applicable["afterFailure"];
 }
 
 type Options = ChangeOptions & NameOptions & TrialOptions;
@@ -91,7 +90,6 @@ export async function prepare(
     survey,
     site: { spec, world },
     trials,
-    afterFailure: change.afterFailure,
     question: { cluster: spec.name, text: change.question, plan, needsName },
     async onConsent() {
       const written = await context.readText();
@@ -146,10 +144,9 @@ async function askAndApply(context: Context, prepared: Applicable, options: Opti
       signal: options.signal,
     }),
   );
-  const { outcome, deviations } = report;
+  const { outcome, deviations, undone } = report;
   const problems = outcome === "degraded" ? problemsLeft(deviations, plan.problems) : plan.problems;
   const needsHealth = outcome === "failed" && options.checkHealth !== false;
-  const undone = outcome === "failed" ? await prepared.afterFailure?.() : undefined;
   const health = needsHealth ? await proveHealth(spec, world.cluster, healthAfterFailureMs) : undefined;
   const site = { spec: survey.spec, world };
   const members = needsHealth && isRepair(plan.goal) && hasHosts(site) ? await memberStates(site) : undefined;

@@ -22,8 +22,6 @@ export interface Applicable extends Found {
   readonly question: Question;
   /** Called once the caller agrees. */
   onConsent?(): Promise<void>;
-  /** Called after a run that has failed. @returns whether it has put the cluster back as it was */
-  readonly afterFailure?: (() => Promise<boolean>) | undefined;
   run(options: Pick<ApplyOptions, "command" | "listen" | "signal">): Promise<Report>;
 }
 

@@ -7,6 +7,7 @@ import type { AliasedSurvey } from "./observation.js";
 import type { AliasedPlan, AliasedPlanOptions } from "./plan.js";
 import type { AliasedSpec } from "./spec.js";
 import type { AliasedWorld } from "./world.js";
+import { withAwaitedTrial } from "./new-data.js";
 
 /** @deprecated No release has emitted this event; use `health`. */
 interface HealthEvent {
@@ -54,6 +55,7 @@ export interface AliasedApplyOptions extends Omit<ApplyPlanOptions, "listen">, P
 export function apply({ stamp, boundary, listen, ...options }: AliasedApplyOptions): Promise<AliasedReport> {
   return applyPlan({
     ...options,
+    survey: withAwaitedTrial(options.survey, options.world),
     suffix: options.suffix ?? stamp,
     listen(event) {
       if (event.type === "step-started" || (event.type === "step-done" && !event.already)) boundary?.();

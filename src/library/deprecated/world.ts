@@ -14,6 +14,7 @@ import {
   type Anchors,
   type CheckNames,
 } from "./observation.js";
+import { newDataAliases, type NewDataNames } from "./new-data.js";
 
 interface LedgerNames {
   /** @deprecated Use `knownMembers`. */
@@ -68,7 +69,7 @@ interface AliasedHost<P extends Presence> extends Host {
   observe(question: HostQuestion): Promise<AliasedHostObservation<P>>;
 }
 
-export interface AliasedWorld<P extends Presence> extends World {
+export interface AliasedWorld<P extends Presence> extends World, NewDataNames {
   host(member: string): AliasedHost<P>;
   cluster: AliasedCluster<P> & Aliases<ClusterNames, P>;
   authority: JudgingAuthority & Aliases<AuthorityNames, P>;
@@ -80,6 +81,7 @@ export function withWorldAliases(world: World): AliasedWorld<Always> {
   const { authority, ledger, release } = world;
   return {
     ...world,
+    ...newDataAliases(world),
     host: (member) => withHostAliases(world.host(member)),
     cluster: withClusterAliases(world),
     authority: {

@@ -78,6 +78,8 @@ export async function rehearseRestore(context: Context, options: RestoreOptions)
 export const rehearseRecovery = (context: Context, options: RecoveryOptions & JobOptions): Promise<Rehearsed> =>
   context.inWorld({}, async (spec, world) => {
     const recovery = await planRecovery(spec, world, { ...options, supposesLoss: true });
+    // The staging makes it again, since its time is measured.
+    await recovery.surveyed.newData?.remove();
     const { planning, diagnosis } = recovery;
     if (diagnosis.case === "data-denied") return { problems: deniedTo(diagnosis.members, spec), trials: noTrials };
     const prepared = await prepare(context, { spec, world, planning, question: "" }, options, recovery);

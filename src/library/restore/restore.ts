@@ -25,7 +25,7 @@ import { inPhase, inTransfer } from "../job.js";
 import { inheritRecords } from "./inherit-records.js";
 import type { LostNodes } from "./lost-nodes.js";
 import { sourceOf, type SourceChoice } from "./source.js";
-import { canUndoRestore, undoUnlessUsed } from "./undo-restore.js";
+import { canUndoRestore } from "./undo-restore.js";
 import { withoutGone } from "./without-gone.js";
 
 export interface RestoreOptions
@@ -33,7 +33,7 @@ export interface RestoreOptions
     ChangeOptions,
     SourceChoice,
     Pick<Allowances, "moveAside">,
-    Omit<RestoreChoices, "source" | "folder" | "isRehearsal" | "onTrial"> {
+    Omit<RestoreChoices, "source" | "folder" | "isRehearsal" | "onTrial" | "defersTrial"> {
   /** Without a cluster file: the names of members whose hosts will not return. The restored cluster lacks them. */
   readonly gone?: readonly string[] | undefined;
 }
@@ -83,37 +83,13 @@ export async function restore(
     const fence = isAsked || options.fence;
     return inWorkFolder((folder) =>
       ofRest.inWorld({ check: true, behindFence: fence === true }, (spec, world) =>
-        restoreBesideTrial(ofRest, spec, nodes?.equip(world) ?? world, { ...options, fence, folder }, nodes),
+        restoreIn(ofRest, spec, nodes?.equip(world) ?? world, { ...options, fence, folder }, nodes),
       ),
     );
   });
 }
 
-type OptionsInFolder = RestoreOptions & Pick<RestoreChoices, "folder" | "isRehearsal" | "onTrial">;
-
-/** A restore that is to be applied stages its data while a throw-away etcd starts on a copy. */
-async function restoreBesideTrial(
-  context: Context,
-  spec: Spec,
-  world: World,
-  options: OptionsInFolder,
-  nodes: LostNodes | undefined,
-): Promise<RestoreResult | Fenced> {
-  if (options.dryRun === true || options.isRehearsal === true) return restoreIn(context, spec, world, options, nodes);
-  let trial: Promise<unknown> | undefined;
-  const onTrial = (begun: Promise<unknown>): void => void (trial = begun);
-  try {
-    return await restoreIn(
-      context,
-      spec,
-      { ...world, restoredDataTried: async () => trial },
-      { ...options, onTrial },
-      nodes,
-    );
-  } finally {
-    await Promise.allSettled([trial]);
-  }
-}
+type OptionsInFolder = RestoreOptions & Pick<RestoreChoices, "folder" | "isRehearsal">;
 
 async function restoreIn(
   context: Context,
@@ -136,7 +112,7 @@ async function restoreIn(
     asked,
     fetch: (folder) => inTransfer(options, (transfer) => fetch(folder, transfer)),
   };
-  const choices = { ...options, source };
+  const choices = { ...options, source, defersTrial: options.dryRun !== true && options.isRehearsal !== true };
   const planning = { ...planningOf(spec, options), goal: "restored" } as const;
   const first = await survey(spec, world, planning.goal);
   if (continuesBehindFence(first, choices)) return { kind: "fenced" };
@@ -155,9 +131,8 @@ async function restoreIn(
     question: questionOf(spec, chosen),
     async apply(applying) {
       if (chosen !== undefined) await demandSameDefinitions(first, world, chosen);
-      return applyPlan(applying);
+      return applyPlan({ ...applying, undoesRestore: true });
     },
-    afterFailure: () => undoUnlessUsed(context, { spec, world }, planned.plan.before),
   };
   const result = await changeAndCheck(context, change, options, planned);
   const record = chosen?.record;

@@ -8,7 +8,7 @@ import { hasEnded, type ChangeResult } from "../change/result.js";
 import { demandMembers } from "../check-options.js";
 import { demandSameName, type NameOptions } from "../consent.js";
 import type { Context } from "../context.js";
-import { applyCase, prepareCase, type AppliedCase, type Cases, type PreparedCase } from "./recovery-case.js";
+import { applyCase, withNextCase, type AppliedCase, type Cases, type PreparedCase } from "./recovery-case.js";
 import { afterRemoval, isRemovalDue, removalsIn, removeGone } from "./remove-gone.js";
 
 /** `name` is needed only where writes may be lost, or a voter is removed. */
@@ -90,10 +90,11 @@ async function repairAll(
   }
 }
 
-async function repairNext(cases: Cases, choice: CaseChoice): Promise<AppliedCase | Fenced> {
-  const next = await prepareCase(cases);
-  if (next.kind === "fenced") return next;
-  const last = cases.repaired.at(-1);
-  if (last !== undefined && choice.endsBefore?.(next) === true) return { kind: "ended", result: last };
-  return applyCase(cases, next);
+function repairNext(cases: Cases, choice: CaseChoice): Promise<AppliedCase | Fenced> {
+  return withNextCase(cases, async (next) => {
+    if (next.kind === "fenced") return next;
+    const last = cases.repaired.at(-1);
+    if (last !== undefined && choice.endsBefore?.(next) === true) return { kind: "ended", result: last };
+    return applyCase(cases, next);
+  });
 }

@@ -13,6 +13,7 @@ import type { Fenced, Prepared } from "../change/prepared.js";
 import { hasEnded } from "../change/result.js";
 import type { Context } from "../context.js";
 import type { RecoverOptions, RecoverResult } from "./recover.js";
+import { KeptCopies } from "../../data/salvage/kept-copies.js";
 
 /** One call of `recover`, as far as it has come. */
 export interface Cases {
@@ -35,10 +36,23 @@ export interface AppliedCase {
   readonly result: RecoverResult;
 }
 
-/** Changes and reports nothing. Only the recovery of an earlier release has fenced members. */
-export async function prepareCase({ context, spec, world, options, repaired }: Cases): Promise<PreparedCase | Fenced> {
+/** Changes and reports nothing. The new data of the case exists while `use` runs. */
+export async function withNextCase<T>(cases: Cases, use: (next: PreparedCase | Fenced) => Promise<T>): Promise<T> {
+  const { spec, world, options, repaired } = cases;
   const startOver = options.startOver === true && repaired.length === 0;
-  const recovery = await planRecovery(spec, world, { ...options, startOver });
+  const copies = new KeptCopies();
+  const planning = { ...options, startOver, copies, makesData: options.dryRun !== true };
+  const recovery = await planRecovery(spec, world, planning).finally(() => copies.close());
+  return prepareCase(cases, recovery)
+    .then(use)
+    .finally(() => recovery.surveyed.newData?.remove());
+}
+
+/** Only the recovery of an earlier release has fenced members. */
+async function prepareCase(
+  { context, spec, world, options }: Cases,
+  recovery: PlannedRecovery,
+): Promise<PreparedCase | Fenced> {
   const { diagnosis, planning } = recovery;
   if (diagnosis.needsFence === true) return { kind: "fenced" };
   const needsName =

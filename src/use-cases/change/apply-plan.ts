@@ -6,7 +6,7 @@ import { withCrashLoopsAsIn } from "./crash-loops.js";
 import { expectationOf, planOf, type PlanOptions, type Survey } from "./survey.js";
 
 export interface ApplyPlanOptions
-  extends Omit<PlanOptions, "goal">, Omit<ApplyOptions, "versions" | "expected" | "replan"> {
+  extends Omit<PlanOptions, "goal">, Omit<ApplyOptions, "versions" | "expected" | "replan" | "newData"> {
   readonly survey: Survey;
 }
 
@@ -24,6 +24,7 @@ export async function applyPlan(options: ApplyPlanOptions): Promise<Report> {
     ...options,
     spec,
     versions: survey.versions,
+    newData: survey.newData,
     expected: expectationOf(survey, { goal: plan.goal, only: options.only, remove: options.remove }),
     async replan(now) {
       const observation = isRepair(plan.goal) ? withCrashLoopsAsIn(survey.observation, now) : now;

@@ -47,6 +47,7 @@ import { withUsualRemedies } from "./usual-remedies.js";
 import { planKeepingConnections } from "../../engine/plan/connections/keep-connections.js";
 import type { TlsOutlook } from "../../engine/plan/connections/simulate.js";
 import { issueMissingClient, surveyTls } from "./tls-outlook.js";
+import type { NewData } from "../../data/salvage/order.js";
 
 export interface Survey<C extends Connection = Spec> {
   /**
@@ -88,6 +89,8 @@ export interface Survey<C extends Connection = Spec> {
   readonly restoration?: Restoration | undefined;
   /** The case, for a recovery. */
   readonly diagnosis?: Diagnosis | undefined;
+  /** What a restore or a recovery has made to replace the data. */
+  readonly newData?: NewData | undefined;
   /** Result of the database survey, for goals that maintain the database. */
   readonly upkeep?: Upkeep | undefined;
   /** The hashes of the voters that a new member may copy; absent unless one is to be added. */

@@ -1,6 +1,6 @@
 /** Diagnose a cluster, and plan the change that its case needs. */
-import { QuorateError } from "../../base/errors/errors.js";
-import { memberNamed, type Spec } from "../../cluster-file/spec.js";
+import { ifQuorateError } from "../../base/errors/errors.js";
+import type { Spec } from "../../cluster-file/spec.js";
 import { reachableHost } from "../../engine/observe/observation.js";
 import { isFenced } from "../../engine/observe/recovery-record.js";
 import { restoreFolders } from "../../engine/observe/restore-folders.js";
@@ -8,7 +8,7 @@ import { votersNeededToAdd } from "../../engine/plan/hazards/reconfig.js";
 import { isTransient, refused, type Plan } from "../../engine/plan/plan.js";
 import { diagnose } from "../../engine/recovery/diagnose.js";
 import type { Diagnosed, Diagnosis } from "../../engine/recovery/diagnosis.js";
-import { versionOf, type RecoveryOptions } from "../../engine/recovery/situation.js";
+import { versionOf, type RecoveryOptions, type Situation } from "../../engine/recovery/situation.js";
 import type { World } from "../../world/world.js";
 import { planComparing } from "../change/compare-before-adding.js";
 import { explainRefusal } from "../change/explain-refusal.js";
@@ -16,6 +16,7 @@ import { surveyDatabase } from "../change/survey-database.js";
 import { survey, type PlanOptions, type Survey } from "../change/survey.js";
 import { situationOf } from "./situation-of.js";
 import { supposeLoss } from "./suppose-loss.js";
+import { survivorsData } from "../../engine/steps/copy-data.js";
 
 export interface PlannedRecovery extends Diagnosed {
   readonly surveyed: Survey;
@@ -24,7 +25,9 @@ export interface PlannedRecovery extends Diagnosed {
   readonly planning: PlanOptions;
 }
 
-interface PlanningOptions extends RecoveryOptions {
+export interface PlanningOptions extends RecoveryOptions, Pick<Situation, "copies"> {
+  /** Make the new data also where the plan does not depend on it. */
+  readonly makesData?: boolean;
   /** For a rehearsal: plan for a healthy cluster as if it had lost its quorum. */
   readonly supposesLoss?: boolean;
 }
@@ -35,6 +38,7 @@ const pauseMs = 1_000;
 
 /**
  * Changes nothing. A plan solves one case: apply it, and call this again until the case is "healthy".
+ * The caller removes the survey's `newData`.
  * @param world needs `behindFence` only when the diagnosis says `needsFence`
  * @throws QuorateError E_FENCE, E_SNAPSHOT, and E_HOST_* when a host fails while its files are read
  */
@@ -42,29 +46,31 @@ export async function planRecovery(spec: Spec, world: World, options: PlanningOp
   const until = world.clock.elapsed() + timeoutMs;
   for (let isLast = false; ; isLast = world.clock.elapsed() >= until) {
     const planned = await planOnce(await survey(spec, world, "recovered"), world, options);
-    if (isLast || !isTransient(planned.plan)) return withCoordination(planned, world);
+    if (isLast || !isTransient(planned.plan)) return withNewData(planned, world, options);
     await world.clock.sleep(pauseMs);
   }
 }
 
 /** Only the new data shows which keys are left out, since the survivor's WAL may change any of them. */
-async function withCoordination(planned: PlannedRecovery, world: World): Promise<PlannedRecovery> {
+async function withNewData(planned: PlannedRecovery, world: World, options: PlanningOptions): Promise<PlannedRecovery> {
   const { diagnosis, plan, surveyed } = planned;
   const step = plan.stages.flatMap(({ steps }) => steps).find((one) => one.kind === "copy-data");
-  if (step?.order.setsBack === undefined || refused(plan) || diagnosis.isSupposed === true) return planned;
-  const coordination = await world.salvageAhead?.(memberNamed(surveyed.spec, step.member), step.order).then(
-    (salvaged) => salvaged.coordination,
-    (error: unknown) => {
-      // The preflight checks and the step meet the same obstacle, and report it with their advice.
-      if (error instanceof QuorateError) return "unread" as const;
-      throw error;
-    },
-  );
-  return { ...planned, diagnosis: { ...diagnosis, coordination } };
+  if (step === undefined || refused(plan) || diagnosis.isSupposed === true || world.salvage === undefined)
+    return planned;
+  const setsBack = step.order.setsBack !== undefined;
+  if (!setsBack && options.makesData !== true) return planned;
+  // The preflight checks and the step meet the same obstacle, and report it with their advice.
+  const newData = await survivorsData(step, { ...surveyed, world }, undefined, options.copies).catch(ifQuorateError);
+  const coordination = newData === undefined ? "unread" : newData.coordination;
+  return {
+    ...planned,
+    surveyed: { ...surveyed, newData },
+    diagnosis: { ...diagnosis, ...(setsBack && { coordination }) },
+  };
 }
 
 async function planOnce(found: Survey, world: World, options: PlanningOptions): Promise<PlannedRecovery> {
-  const situation = situationOf(found, options);
+  const situation = { ...situationOf(found, options), copies: options.copies };
   const { spec, facts } = situation;
   const real = await explainRefusal(await diagnose(situation, world), spec, world);
   const isSupposed = options.supposesLoss === true && real.diagnosis.case === "healthy";

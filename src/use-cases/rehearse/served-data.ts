@@ -5,6 +5,8 @@ import { saveDatabase, saveSnapshot } from "../../data/salvage/served-database.j
 import { reachableHost, servingIn, servingUrl } from "../../engine/observe/observation.js";
 import type { World } from "../../world/world.js";
 import type { Survey } from "../change/survey.js";
+import type { NewData } from "../../data/salvage/order.js";
+import { survivorsData, type CopyData } from "../../engine/steps/copy-data.js";
 
 export function databaseBytesOf({ observation }: Survey, member: string): number {
   const status = servingIn(observation.etcd).find(({ name }) => name === member)?.status;
@@ -18,12 +20,9 @@ const apiOf = (member: string, { spec, observation }: Survey, world: World): Mem
 export const saveSnapshotOf = (member: string, surveyed: Survey, world: World, to: string): Promise<void> =>
   saveSnapshot(apiOf(member, surveyed, world), to);
 
-/** The world in which the survivor of a supposed loss gives its database in this way. */
-export function withServedDatabase(world: World, surveyed: Survey): World {
-  if (surveyed.diagnosis?.isSupposed !== true || world.salvage === undefined) return world;
-  const salvage = world.salvage.bind(world);
-  return {
-    ...world,
-    salvage: (member, order) => salvage(member, order, (to) => saveDatabase(apiOf(member.name, surveyed, world), to)),
-  };
+/** The survivor of a supposed loss gives its database in this way. A rehearsal starts even data that is sound. */
+export async function rehearsedData(step: CopyData, surveyed: Survey, world: World): Promise<NewData> {
+  const save = (to: string): Promise<void> => saveDatabase(apiOf(step.member, surveyed, world), to);
+  const data = await survivorsData(step, { ...surveyed, world }, surveyed.diagnosis?.isSupposed ? save : undefined);
+  return { ...data, isSound: false };
 }

@@ -11,7 +11,7 @@ import type { StepContext } from "../../engine/steps/step.js";
 import type { World } from "../../world/world.js";
 import type { Planned } from "../change/compare-before-adding.js";
 import { lackOfRoom } from "./room-to-stage.js";
-import { databaseBytesOf, withServedDatabase } from "./served-data.js";
+import { databaseBytesOf, rehearsedData } from "./served-data.js";
 import type { Trial } from "./trial.js";
 
 export const stagingOfData = "the new data, staged beside the old";
@@ -21,13 +21,14 @@ export function stagingTrials(planned: Planned, world: World, progress: StepCont
   const { spec, observation } = surveyed;
   const steps = plan.stages.flatMap((stage) => stage.steps);
   const warnings = new Map<string, string>();
-  async function perform(step: Step, inWorld = world): Promise<string | undefined> {
-    await kindOf(step).run(step, contextFor(step, inWorld), undefined);
+  async function perform(step: Step): Promise<string | undefined> {
+    const newData = step.kind === "copy-data" ? await rehearsedData(step, surveyed, world) : undefined;
+    await kindOf(step).run(step, { ...contextFor(step), newData }, undefined);
     return step.kind === "try-host" ? warnings.get(step.member) : undefined;
   }
-  const contextFor = ({ member }: Step, inWorld: World): StepContext => ({
+  const contextFor = ({ member }: Step): StepContext => ({
     spec,
-    world: inWorld,
+    world,
     hostOf: (name) => observation.hosts[name],
     urlOf: (name) => servingUrl(observation, memberNamed(spec, name)),
     progress,
@@ -38,16 +39,11 @@ export function stagingTrials(planned: Planned, world: World, progress: StepCont
       ? "the restore would first prepare the host"
       : undefined;
 
-  async function stage(
-    step: Step,
-    bytes: number,
-    paths: readonly string[],
-    inWorld = world,
-  ): Promise<string | undefined> {
+  async function stage(step: Step, bytes: number, paths: readonly string[]): Promise<string | undefined> {
     const lack = lackOfRoom(surveyed, memberNamed(spec, step.member), bytes);
     if (lack !== undefined) return lack;
     try {
-      return await perform(step, inWorld);
+      return await perform(step);
     } finally {
       await world.host(step.member).act(paths.map((path): HostAction => ({ do: "remove", path })));
     }
@@ -55,14 +51,12 @@ export function stagingTrials(planned: Planned, world: World, progress: StepCont
 
   /** Without room on the survivor's disk, its data is still made and tried on this machine. */
   function ofSurvivor(step: CopyData): Trial[] {
-    const served = withServedDatabase(world, surveyed);
     const paths = [step.note.path, ...step.copies.map(({ to }) => to)];
-    const staging = stage(step, databaseBytesOf(surveyed, step.member), paths, served);
+    const staging = stage(step, databaseBytesOf(surveyed, step.member), paths);
     async function tryHere(): Promise<string | undefined> {
       const lack = await staging.catch(() => null);
       if (lack === null) return "its staging has failed";
-      const salvaged =
-        lack === undefined ? undefined : await served.salvage?.(memberNamed(spec, step.member), step.order);
+      const salvaged = lack === undefined ? undefined : await rehearsedData(step, surveyed, world);
       await salvaged?.tryOut().finally(() => salvaged.remove());
       return undefined;
     }

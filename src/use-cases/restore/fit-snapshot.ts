@@ -9,7 +9,7 @@ import { snapshotContent, type DatabaseEdits, type SnapshotContent } from "../..
 import { databaseIn } from "../../data/salvage/data-folder.js";
 import { commonNameIn } from "../../engine/observe/auth.js";
 import { quotaOf } from "../../engine/observe/database.js";
-import type { Restoration } from "../../engine/plan/restoration.js";
+import type { PreparedRestore } from "../../engine/plan/restoration.js";
 import { compareVersions, lineOf } from "../../base/versions/versions.js";
 import { readOldData, type OldData } from "../../data/coordination/old-data.js";
 import { failsAs } from "../../engine/steps/ask-cluster.js";
@@ -20,7 +20,7 @@ import { makeMembers } from "./make-members.js";
 import type { RestoreChoices } from "./prepare-restore.js";
 import type { FetchedSnapshot } from "./restore-source.js";
 
-interface Fitting extends Pick<DatabaseEdits, "puts"> {
+interface Fitting extends Pick<DatabaseEdits, "puts">, Pick<RestoreChoices, "onTrial" | "defersTrial"> {
   readonly spec: Spec;
   readonly world: World;
   readonly fetched: FetchedSnapshot;
@@ -34,7 +34,6 @@ interface Fitting extends Pick<DatabaseEdits, "puts"> {
   /** Milliseconds since the epoch. */
   readonly at: number;
   readonly v2Keys?: FetchedSnapshot["v2Keys"];
-  readonly onTrial?: RestoreChoices["onTrial"];
 }
 
 const statusDeadlineMs = 60_000;
@@ -58,7 +57,12 @@ export const oldDataOf = (fetched: FetchedSnapshot, choices: RestoreChoices): Pr
     .then(({ file, v2Keys = [] }) => readOldData(file, choices.dropV2 === true ? [] : v2Keys, choices))
     .catch(asUnfit(fetched));
 
-type Fitted = Pick<Restoration, "snapshot"> & { keys: number; measuredMs: number };
+interface Tried {
+  readonly keys: number;
+  readonly measuredMs: number;
+}
+
+type Fitted = Tried & Pick<PreparedRestore, "snapshot" | "newData">;
 
 /**
  * At most two copies of the database exist on this machine at a time.
@@ -74,20 +78,30 @@ export async function fitSnapshot(fitting: Fitting): Promise<Fitted> {
   const members = await makeMembers(spec, fetched.file, cluster, folder).catch(asUnfit(fetched));
   demandBelowQuota(fitting, members.databaseBytes);
   if (fetched.isTemporary === true) await rm(fetched.file, { force: true });
-  const [made, tried] = await Promise.all([members.listFiles(), beginTrial(fitting, members.first)]);
-  return { snapshot: { file: databaseIn(members.first), length: members.databaseBytes, bump: "0", made }, ...tried };
+  let trial: Promise<Tried> | undefined;
+  const tryOnce = (): Promise<Tried> => (trial ??= awaitedLater(tryData(fitting, members.first)));
+  const known = knownFromTest(fitting);
+  if (known !== undefined) fitting.onTrial?.(tryOnce());
+  const [made, tried] = await Promise.all([members.listFiles(), known ?? tryOnce()]);
+  return {
+    ...tried,
+    snapshot: { file: databaseIn(members.first), length: members.databaseBytes, bump: "0", made },
+    newData: {
+      files: made,
+      isSound: trial === undefined && fetched.testedWith === fitting.version,
+      tryOut: async () => void (await tryOnce()),
+      // The files go with the caller's directory.
+      remove: async () => undefined,
+    },
+  };
 }
 
-type Tried = Omit<Fitted, "snapshot">;
-
 /** Data that has never been started, and a password that may be wrong, must refuse the restore before consent. */
-async function beginTrial(fitting: Fitting, data: string): Promise<Tried> {
-  const { spec, fetched, content, onTrial } = fitting;
+function knownFromTest(fitting: Fitting): Tried | undefined {
+  const { spec, fetched, content, onTrial, defersTrial = onTrial !== undefined } = fitting;
   const { keys, provenMs } = fetched;
-  const trial = tryData(fitting, data);
   const hasLoginToTry = content.roots !== undefined && spec.login?.user !== undefined;
-  if (onTrial === undefined || keys === undefined || provenMs === undefined || hasLoginToTry) return trial;
-  onTrial(awaitedLater(trial));
+  if (!defersTrial || keys === undefined || provenMs === undefined || hasLoginToTry) return undefined;
   return { keys: keysAfterEdits(keys, fitting), measuredMs: provenMs };
 }
 

@@ -34,10 +34,9 @@ export interface RestoreChoices extends ExactChoice {
   readonly dropV2?: boolean | undefined;
   /** Do not try units, certificates and peer connections on the hosts before the old members stop. */
   readonly skipHostChecks?: boolean | undefined;
-  /**
-   * With this, the plan for a restore-tested backup does not wait for the throw-away start of its new data. The caller
-   * gets that start, and must let the staging wait for it, by `World.restoredDataTried`.
-   */
+  /** The plan for a restore-tested backup leaves the throw-away start of its new data to the run. */
+  readonly defersTrial?: boolean | undefined;
+  /** @deprecated Use `defersTrial`. With this, that start begins at once, and the caller gets it. */
   readonly onTrial?: ((trial: Promise<unknown>) => void) | undefined;
   /** No unfinished restore is continued. */
   readonly isRehearsal?: boolean | undefined;
@@ -85,7 +84,7 @@ export async function prepareRestore(
     choices.bumpRevision === undefined ? revisionAfter(known, at) : content.revision + choices.bumpRevision;
   const token = `restore-${new Date(at).toISOString().replace(/[-:]|\.\d+/g, "")}-${randomBytes(2).toString("hex")}`;
   const v2 = prepareV2Keys(spec, fetched, version, choices);
-  const { snapshot, keys, measuredMs } = await fitSnapshot({
+  const { snapshot, newData, keys, measuredMs } = await fitSnapshot({
     spec,
     world,
     fetched,
@@ -99,6 +98,7 @@ export async function prepareRestore(
     at,
     v2Keys: v2.keys,
     onTrial: choices.onTrial,
+    defersTrial: choices.defersTrial,
   });
   const record: RestoreRecord = {
     token,
@@ -124,6 +124,7 @@ export async function prepareRestore(
   return {
     record,
     snapshot,
+    newData,
     v2Outcome: v2.outcome,
     coordination,
     definitionsRead,

@@ -52,6 +52,8 @@ export interface FetchedSnapshot {
   readonly v2Keys?: readonly V2Key[] | undefined;
   /** Milliseconds in which exactly these bytes were restored with that version; absent when they never were. */
   readonly provenMs?: number;
+  /** The version of the etcd that has served them then. */
+  readonly testedWith?: string;
 }
 
 /**
@@ -106,7 +108,8 @@ export const backupSource = (
       hasLater,
       v2Keys: await fetchV2Keys(store, backup),
     };
-    if (proof !== undefined) return { ...fetched, provenMs: proof.rtoMs - proof.fetchMs };
+    if (proof !== undefined)
+      return { ...fetched, provenMs: proof.rtoMs - proof.fetchMs, testedWith: proof.servedBy ?? manifest.version };
     await checkUntested(world, file, manifest);
     return fetched;
   },

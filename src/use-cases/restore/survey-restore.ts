@@ -100,7 +100,7 @@ async function withRestoration(
   prepared: PreparedRestore,
   { skipHostChecks }: RestoreChoices,
 ): Promise<Survey> {
-  const { record, snapshot, own, fence = false } = prepared;
+  const { record, snapshot, newData, own, fence = false } = prepared;
   const { version, token } = record;
   const { members } = factsOf(surveyed.spec, surveyed.observation, [], surveyed.formed);
   const present = surveyed.spec.former.filter(({ name }) => members[name] !== undefined && !members[name].occupied);
@@ -121,9 +121,11 @@ async function withRestoration(
     ...{ ...surveyed, spec, observation, version, versions: [version], hops: [version], from: version },
     ...{ blocked: undefined, pathWarnings: [], later: undefined },
     ...(version !== surveyed.version && { versionSource: "that of the backup", warnings: [] }),
+    newData,
     restoration: {
       record,
       snapshot,
+      isSound: newData?.isSound,
       own,
       fence,
       skipHostChecks,

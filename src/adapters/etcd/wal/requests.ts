@@ -18,11 +18,24 @@ const field = { put: 4, delete: 5, transaction: 6, compaction: 7, "lease grant":
 /** Sets the name and client URLs of a member. */
 const memberAttributes = 1_301;
 
+/** The ID and the header, which every request may have. */
+const envelope: readonly number[] = [1, 100];
+
+/** Each `endpoint health` lists the alarms, and that goes through the log. */
+function isKnownRead(fields: NonNullable<ReturnType<typeof fieldsOf>>): boolean {
+  const [only, ...others] = [...fields.keys()].filter((number) => !envelope.includes(number));
+  if (only !== field.alarm || others.length > 0) return false;
+  // The action GET is 0, which protobuf leaves out. The member and the kind of alarm only filter the list.
+  const request = fieldsOf(bytesAt(fields, field.alarm));
+  return request !== undefined && [...request.keys()].every((number) => number === 2 || number === 3);
+}
+
 /** v3: the database. v2: keys or users of the v2 API. members: the member list, or /0 in the v2 store. */
 export function storeChangedBy({ isChange, data }: LogEntry): "v3" | "v2" | "members" | "none" {
   if (isChange) return "members";
   if (data.length === 0) return "none";
   const fields = fieldsOf(data);
+  if (fields !== undefined && isKnownRead(fields)) return "none";
   if (fields?.has(2) !== true) return fields?.has(memberAttributes) === true ? "members" : "v3";
   // A request without a path expires keys.
   return /^\/0(\/|$)/.test(Buffer.from(bytesAt(fields, 3)).toString()) ? "members" : "v2";

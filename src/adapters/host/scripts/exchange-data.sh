@@ -26,6 +26,8 @@ held_aside=/proc/self/fd/9
 
 create_and_enter_own_folder "$staged"
 exec 8<.
+# return-data.sh was cut short while it staged the new data again.
+if [ -d new.part ]; then mv -T -- new.part moving; fi
 [ -d new ] || [ -d moving ] || fail_in_the_way "the restored data in $staged is gone"
 create_and_enter_folder "$data"
 set_owner "$ownership" .

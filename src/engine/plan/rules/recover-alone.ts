@@ -73,6 +73,7 @@ export const stageSurvivor: RecoveryRule = ({ spec, diagnosis, version }, now, r
       ...mends,
       ...(choice.setsBack === true && { setsBack: { exact: record.exact === true } }),
     },
+    ...(choice.source.isUndamaged === true && { startIsTrial: true }),
     user: spec.service.user,
     group: spec.service.group,
     note: { path: stagedPath(survivor), text: record.copy, mode: "0644", ...stateOwnerOf(spec) },

@@ -9,6 +9,7 @@ import { stateOwnerOf } from "../desired.js";
 import type { PlanRequest, Rule } from "../request.js";
 import { membersAt, restorationOf } from "../restoration.js";
 import { prepare } from "./prepare.js";
+import { quorumOf } from "../../observe/quorum.js";
 
 /** What `up` would install for new members: there is no upgrade path from the version that the old ones run. */
 export function preparations(request: PlanRequest, now: Facts): readonly Step[] {
@@ -36,15 +37,23 @@ function sparingOldData(step: PrepareHost, { spec }: PlanRequest, now: Facts): S
   return step.newUser || isAmiss ? [{ ...step, directories }] : [];
 }
 
+/** Members that run and do not answer this machine may serve others. */
+function isDown({ members }: Facts): boolean {
+  const all = Object.values(members);
+  const mayServe = all.filter(({ process }) => process !== "stopped" && process !== "failed");
+  return !all.some(({ leader }) => leader) && mayServe.length < quorumOf(all.length);
+}
+
 export const stageEverywhere: Rule = (request, now) => {
-  const { record, snapshot, folders } = restorationOf(request);
+  const { record, snapshot, folders, isSound, fence } = restorationOf(request);
+  const trial = isSound === true && !fence && isDown(now) && ({ startIsTrial: true } as const);
   const { user: owner, group } = request.spec.service;
   const steps = membersAt(request, now, undefined).flatMap((member): Step[] => {
     const files = snapshot?.made?.[member.name];
     if (files === undefined || factsAbout(now, member).staged === record.token) return [];
     const staged = (folders[member.name] ?? []).map((folder) => folder.staged);
     const note = { path: stagedPath(member), mode: "0644", text: record.token, ...stateOwnerOf(request.spec) };
-    return [{ kind: "send-data", member: member.name, files, staged, note, owner, group }];
+    return [{ kind: "send-data", member: member.name, files, staged, note, owner, group, ...trial }];
   });
   return { title: "put the restored data on every host, beside the old data", steps };
 };

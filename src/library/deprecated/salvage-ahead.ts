@@ -1,6 +1,6 @@
 /** Keeps the data that was made for a plan, so that the run of that plan does not copy the database again. */
 import { isDeepStrictEqual } from "node:util";
-import type { Salvaged, SalvageOrder } from "./order.js";
+import type { Salvaged, SalvageOrder } from "../../data/salvage/order.js";
 
 export class SalvagedAhead {
   #kept: { readonly order: SalvageOrder; readonly salvaged: Salvaged } | undefined;

@@ -1,0 +1,93 @@
+/** After a failed restore or recovery, the members get their old data back, unless that could lose a client's write. */
+import { isWrite, requestIn } from "../../adapters/etcd/wal/requests.js";
+import { ifQuorateError, QuorateError, type ErrorCode } from "../../base/errors/errors.js";
+import { memberNamed } from "../../cluster-file/spec.js";
+import { MemberFiles } from "../../data/salvage/member-files.js";
+import type { Plan } from "../plan/plan.js";
+import { shortGraceSeconds } from "../plan/rules/restore-exchange.js";
+import { oldDataOfRecovery, oldDataOfRestore, type FailedRun } from "./old-data.js";
+import type { HostStageContext } from "./perform-stage.js";
+import { withOutcome } from "./restore-member.js";
+
+export interface WayBack {
+  /** The run's error, with what was done about it. */
+  readonly error: QuorateError;
+  readonly undone?: true;
+}
+
+const failedChecks: readonly ErrorCode[] = ["E_RESTORE_CHECK", "E_RECOVERY_CHECK"];
+/** Milliseconds for the old members to serve again, and between two looks at them. */
+const servingMs = 120_000;
+const pauseMs = 250;
+
+export async function goBack(run: FailedRun, error: QuorateError, context: HostStageContext): Promise<WayBack> {
+  const stagings = run.steps.filter((step) => step.kind === "send-data" || step.kind === "copy-data");
+  const members = stagings.map(({ member }) => member);
+  try {
+    await Promise.all(members.map((name) => context.watcher.look(name, "host")));
+    if (members.some((name) => context.watcher.host(name)?.reach !== "reachable")) return { error };
+    const old = run.plan.goal === "restored" ? await oldDataOfRestore(run, context) : oldDataOfRecovery(run, context);
+    if (old === undefined) return { error };
+    if (old.mayHaveServed) {
+      const wasTrial = stagings.some(({ startIsTrial }) => startIsTrial === true);
+      if (!wasTrial || !(await hasFailedTrial(run, error, context))) return { error };
+      if (!(await stopUnlessWritten(members, context)))
+        return { error: withOutcome(error, "The new data stays, since clients may have written to it") };
+    }
+    await old.putBack();
+    await untilServing(run.plan, context);
+    const data = old.mayHaveServed ? "The old data is back, with the new beside it" : "No data was changed";
+    return { error: withOutcome(error, `${data}, and what ran was started again`), undone: true };
+  } catch (failure) {
+    if (!(failure instanceof QuorateError)) throw failure;
+    return { error: withOutcome(error, `The way back to the old data has failed too: ${failure.message}`) };
+  }
+}
+
+/** A cluster that only does not answer this machine, or that serves without one member, is better than the old one. */
+async function hasFailedTrial(
+  { done }: FailedRun,
+  { code }: QuorateError,
+  context: HostStageContext,
+): Promise<boolean> {
+  if (done.some(({ kind }) => kind === "check-restored" || kind === "check-survivor")) return false;
+  if (code !== "E_MEMBER_FAILED") return failedChecks.includes(code);
+  await context.watcher.observeCluster();
+  return !Object.values(context.watcher.facts().members).some(({ leader }) => leader);
+}
+
+/** The WALs are read before the stop too, so that a cluster which clients use is not disturbed. */
+async function stopUnlessWritten(members: readonly string[], context: HostStageContext): Promise<boolean> {
+  const { spec, world, watcher } = context;
+  const forAll = <T>(act: (name: string, unit: string) => Promise<T>): Promise<T[]> =>
+    Promise.all(members.map((name) => act(name, memberNamed(spec, name).unit)));
+  const areUnwritten = async (): Promise<boolean> =>
+    (await forAll((name) => isUnwritten(name, context))).every(Boolean);
+  if (!(await areUnwritten())) return false;
+  await forAll((name, unit) => world.host(name).act([{ do: "stop", unit, graceSeconds: shortGraceSeconds }]));
+  await forAll((name) => watcher.look(name, "host"));
+  const areStopped = members.every((name) => watcher.facts().members[name]?.process === "stopped");
+  if (areStopped && (await areUnwritten())) return true;
+  await forAll((name, unit) => world.host(name).act([{ do: "start", unit }]));
+  return false;
+}
+
+/** New data begins with an empty WAL. One that cannot be read whole may have any write. */
+async function isUnwritten(name: string, { spec, world }: HostStageContext): Promise<boolean> {
+  let writes = 0;
+  const log = await new MemberFiles(world.host(name), memberNamed(spec, name))
+    .readLog(0n, (entry) => void (writes += Number(isWrite(entry) || requestIn(entry).what === "lease grant")))
+    .catch(ifQuorateError);
+  return writes === 0 && log !== undefined && log.end.segment !== "" && log.damage?.torn !== false;
+}
+
+/** The result names the members that do not serve by then. */
+async function untilServing({ before }: Plan, { world: { clock }, watcher }: HostStageContext): Promise<void> {
+  if (!Object.values(before.members).some(({ leader }) => leader)) return;
+  const served = Object.keys(before.members).filter((name) => before.members[name]?.serving === "yes");
+  for (const until = clock.elapsed() + servingMs; clock.elapsed() < until; await clock.sleep(pauseMs)) {
+    await watcher.observeCluster();
+    const answers = served.map((name) => watcher.observation().etcd[name]);
+    if (answers.every((answer) => answer?.state === "serving" && answer.status.leaderId !== "0")) return;
+  }
+}
