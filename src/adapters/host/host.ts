@@ -53,7 +53,12 @@ export interface LockHolder {
 }
 
 /** What to observe. Paths are absolute. */
+/** The member's process with its unit, ports and the `stats`; or its data directory. */
+export type HostPart = "process" | "data";
+
 export interface HostQuestion {
+  /** Only the texts, the marker and these parts need to be read. The other fields of the answer then mean nothing. */
+  readonly only?: readonly HostPart[] | undefined;
   readonly service: {
     readonly kind: ServiceSpec["kind"];
     readonly unit: string;

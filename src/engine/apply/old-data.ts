@@ -86,36 +86,30 @@ export function oldDataOfRecovery(run: FailedRun, context: HostStageContext): Ol
   }
   async function putBack(): Promise<void> {
     // The new data is staged again, so that after a kill the same command goes on with the recovery.
-    await world
-      .host(member)
-      .act([
-        ...exchanges
-          .flatMap(({ staged }) => [staged, `${staged}/moving`])
-          .map((path): HostAction => ({
-            do: "make-directory",
-            path,
-            mode: "0700",
-            owner: note.owner,
-            group: note.group,
-          })),
-        putText(note),
-        ...exchanges
-          .toReversed()
-          .map((one): HostAction => ({ do: "return-data", ...one, undone: `${one.staged}/new` })),
-      ]);
+    await world.host(member).act([
+      ...exchanges
+        .flatMap(({ staged }) => [staged, `${staged}/moving`])
+        .map((path): HostAction => ({
+          do: "make-directory",
+          path,
+          mode: "0700",
+          owner: note.owner,
+          group: note.group,
+        })),
+      putText(note),
+      ...exchanges.toReversed().map((one): HostAction => ({ do: "return-data", ...one, undone: `${one.staged}/new` })),
+    ]);
     const formed = run.formed ?? (await world.ledger.formed());
     if (formed !== undefined) await world.ledger.recordFormed({ ...formed, recovery: run.formed?.recovery });
     await Promise.all(notes.map((file) => world.host(file.member).act([withdrawal(file)])));
-    await world
-      .host(member)
-      .act([
-        ...exchanges.map(({ staged, aside }): HostAction => ({
-          do: "move-aside",
-          path: staged,
-          to: `${aside}-undone`,
-        })),
-        ...[note.path, ...copies.map(({ to }) => to)].map((path): HostAction => ({ do: "remove", path })),
-      ]);
+    await world.host(member).act([
+      ...exchanges.map(({ staged, aside }): HostAction => ({
+        do: "move-aside",
+        path: staged,
+        to: `${aside}-undone`,
+      })),
+      ...[note.path, ...copies.map(({ to }) => to)].map((path): HostAction => ({ do: "remove", path })),
+    ]);
     const stopped = Object.keys(plan.before.members).filter((name) => startOf(name, steps, plan, context).length > 0);
     await Promise.all(stopped.map((name) => world.host(name).act(startOf(name, steps, plan, context))));
   }

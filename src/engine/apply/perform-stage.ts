@@ -22,6 +22,7 @@ import { QuorumWatch, type Waiting } from "./quorum-watch.js";
 import { missing, waitForEffect, waitForGuard } from "./wait.js";
 import { emitDone, emitRest, type Begun } from "./step-events.js";
 import { beforeReplacing, tryCertificates, type Replaced } from "./replaced-certificates.js";
+import type { HostPart } from "../../adapters/host/host.js";
 
 export interface StageContext extends Waiting, Pick<RequestContext, "newData"> {
   readonly spec: Connection;
@@ -126,7 +127,9 @@ async function actAll(
     facts = effectOf(one.step, facts);
   }
   await new Promise(setImmediate); // Let the steps send first: the observation follows in the same round trip.
-  const hostObserved = willBeSeenOnHost(steps, stageContext) ? stageContext.watcher.look(member, "host") : undefined;
+  const hostObserved = willBeSeenOnHost(steps, stageContext)
+    ? stageContext.watcher.look(member, "host", changedBy(steps))
+    : undefined;
   const [outcomes] = await Promise.all([Promise.allSettled(running), hostObserved]);
   const failures: Failures = new Map();
   for (const [index, one] of begun.entries()) {
@@ -134,6 +137,11 @@ async function actAll(
     if (outcome?.status === "rejected") failures.set(one, outcome.reason);
   }
   return { begun, failures };
+}
+
+function changedBy(steps: readonly Begun[]): HostPart[] | undefined {
+  const parts = steps.map(({ step }) => kindOf(step).changes?.(step));
+  return parts.every((some) => some !== undefined) ? parts.flat() : undefined;
 }
 
 const hasFailed = (work: Promise<unknown>): Promise<boolean> =>
@@ -264,7 +272,9 @@ function runStep(step: Step, context: RequestContext, prefetched: unknown): Prom
 export async function confirm(unconfirmed: readonly Begun[], stageContext: StageContext): Promise<void> {
   const facts = stageContext.watcher.facts();
   const open = unconfirmed.filter(({ step }) => missing(step, facts).includes("host"));
-  await Promise.all(open.map(({ step }) => stageContext.watcher.look(step.member, "host")));
+  await Promise.all(
+    open.map(({ step }) => stageContext.watcher.look(step.member, "host", kindOf(step).changes?.(step))),
+  );
   const outcomes = await Promise.allSettled(
     unconfirmed.map(async (one) => {
       try {

@@ -55,13 +55,13 @@ export async function waitForGuard(step: Step, before: Facts, waiting: Waiting):
     // A step without risk waits until the process serves, so a failed process ends the wait; other steps may repair it.
     if (!affectsMember(kind.risk) && world.clock.elapsed() - hostSeenAt >= hostPause) {
       hostSeenAt = world.clock.elapsed();
-      await watcher.look(step.member, "host");
+      await watcher.look(step.member, "host", ["process"]);
       throwIfGivenUp(step.member, watcher);
     }
     if (refusal.code === "E_NOT_SERVING" && world.clock.elapsed() - searchedAt >= hopelessPause) {
       searchedAt = world.clock.elapsed();
       for (const member of "members" in step ? step.members : []) {
-        await watcher.look(member, "host");
+        await watcher.look(member, "host", ["process"]);
         throwIfGivenUp(member, watcher);
       }
       const site = { spec: watcher.spec, world };
@@ -85,7 +85,7 @@ export async function waitForEffect(
   waiting: Waiting,
 ): Promise<string | undefined> {
   const { world, watcher } = waiting;
-  const { timeoutMs, risk, process, initialDelayMs } = kindOf(step);
+  const { timeoutMs, risk, process, initialDelayMs, changes } = kindOf(step);
   const started = world.clock.elapsed();
   const initialDelay = initialDelayMs?.(step) ?? 0;
   if (initialDelay > 0) await world.clock.sleep(initialDelay);
@@ -125,7 +125,7 @@ export async function waitForEffect(
         : affectsMember(risk) && now - hostSeenAt >= startingHostPause(now - started);
     if (hostIsDue) {
       hostSeenAt = now;
-      await watcher.look(step.member, "host");
+      await watcher.look(step.member, "host", changes?.(step));
       // A pod that was killed counts as failed until kubelet starts it again.
       const isKilledPod = step.kind === "kill-member" && step.isPod === true;
       if ((process === "starts" || process === "restarts") && !isKilledPod) throwIfGivenUp(step.member, watcher);

@@ -3,7 +3,7 @@
  * often over the network; hosts, which need a round trip, seldom.
  */
 import type { PeerLink } from "../../adapters/etcd/cluster.js";
-import type { HostObservation, ServiceFact } from "../../adapters/host/host.js";
+import type { HostObservation, HostQuestion, ServiceFact } from "../../adapters/host/host.js";
 import { factsOf } from "../observe/facts-of.js";
 import { equal, withMember, type Facts, type MemberFacts } from "../observe/facts.js";
 import { servingIn, servingUrl, type Observation } from "../observe/observation.js";
@@ -22,6 +22,7 @@ import { dialTimeoutOf, Restarts } from "./restarts.js";
 import { StreamLogs } from "./stream-logs.js";
 import type { Formed } from "../../adapters/records/ledger.js";
 import { isLocalCluster } from "../../cluster-file/local-cluster.js";
+import { withAnswer } from "../observe/host-parts.js";
 
 /** Milliseconds for one request to a member. */
 const observationDeadline = 1_000;
@@ -222,7 +223,8 @@ export class Watcher {
     return this.#hosts !== undefined && isLocalCluster(this.#hosts.spec);
   }
 
-  async look(name: string, source: FactSource): Promise<void> {
+  /** @param parts of the host; all by default */
+  async look(name: string, source: FactSource, parts?: HostQuestion["only"]): Promise<void> {
     if (this.#hosts === undefined) return source === "host" ? undefined : this.observeCluster();
     const { spec, world } = this.#hosts;
     if (source === "cluster") {
@@ -238,7 +240,10 @@ export class Watcher {
     const member = everyPlace(spec).find((candidate) => candidate.name === name);
     if (member === undefined) return undefined;
     if (source === "host") {
-      const host = await world.host(name).observe(questionFor(spec, member, this.#context.versions));
+      const known = this.host(name);
+      const only = known?.reach === "reachable" ? parts : undefined;
+      const question = { ...questionFor(spec, member, this.#context.versions), ...(only && { only }) };
+      const host = withAnswer(known, await world.host(name).observe(question), question);
       const hosts = { ...this.#observation.hosts, [name]: host };
       const trust = await observeTrust(spec, world, hosts, world.clock.now());
       this.#observation = { ...this.#observation, hosts: { ...this.#observation.hosts, [name]: host }, ...trust };

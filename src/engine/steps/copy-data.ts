@@ -23,6 +23,7 @@ export const copyData: StepKind<CopyData> = {
   kind: "copy-data",
   risk: "none",
   actsOn: "operator",
+  changes: () => [],
   timeoutMs: 30_000,
   title: ({ copies, startIsTrial }) =>
     `make the new data in ${copies.map(({ to }) => to).join(" and ")}${startIsTrial ? "" : ", and try it"}`,

@@ -15,6 +15,7 @@ export const disableMember: StepKind<DisableMember> = {
   kind: "disable-member",
   risk: "restart",
   actsOn: "host",
+  changes: () => ["process"],
   process: "stops",
   disturbs: () => ({ kind: "stop" }),
   timeoutMs: 60_000,

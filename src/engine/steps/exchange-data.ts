@@ -27,6 +27,7 @@ export const exchangeData: StepKind<ExchangeData> = {
   kind: "exchange-data",
   risk: "data",
   actsOn: "host",
+  changes: () => ["process", "data"],
   guardedBy: ["host"],
   timeoutMs: 30_000,
   writes: ({ file, keepsUnit }) => (keepsUnit === true ? [] : [file]),

@@ -27,6 +27,7 @@ export const installUnit: StepKind<InstallUnit> = {
   kind: "install-unit",
   risk: "none",
   actsOn: "host",
+  changes: () => ["process"],
   writes: ({ path, text }) => [{ path, text }],
   removes: ({ dropIns = [] }) => dropIns,
   timeoutMs: 20_000,

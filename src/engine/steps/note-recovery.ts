@@ -23,6 +23,7 @@ export const noteRecovery: StepKind<NoteRecovery> = {
   kind: "note-recovery",
   risk: "none",
   actsOn: "host",
+  changes: () => [],
   timeoutMs: 20_000,
   title: ({ record }) => `note that ${reached[record.phase]}`,
   effect({ member, record }, now) {

@@ -30,6 +30,7 @@ export const noteRestore: StepKind<NoteRestore> = {
   kind: "note-restore",
   risk: "none",
   actsOn: "host",
+  changes: ({ disable }) => (disable === undefined ? [] : ["process"]),
   timeoutMs: 30_000,
   title: ({ record, disable }) =>
     `note that the restore is ${record.undone === true ? "being undone" : phaseText(record.phase)}${disable === undefined ? "" : ", and disable the unit"}`,

@@ -32,6 +32,7 @@ export const removeOthers: StepKind<RemoveOthers> = {
   kind: "remove-others",
   risk: "data",
   actsOn: "host",
+  changes: () => ["process", "data"],
   guardedBy: ["host"],
   timeoutMs: 30_000,
   title: ({ exchanges }) => `move the new data in, and the old to ${exchanges.map(({ aside }) => aside).join(" and ")}`,

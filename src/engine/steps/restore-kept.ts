@@ -28,7 +28,7 @@ export async function keepOld(step: Beginning, keeping: Keeping, context: StepCo
   const member = memberNamed(context.spec, step.member);
   const question = questionFor(context.spec, member, []);
   const stats = [...question.stats, member.paths.unit];
-  const host = await context.world.host(step.member).observe({ ...question, stats });
+  const host = await context.world.host(step.member).observe({ ...question, stats, only: ["process", "data"] });
   if (host.reach === "unreachable") throw host.error;
   const earlier = await readKept(context.world.host(step.member), member);
   const kept = keeping.isAnew

@@ -9,6 +9,7 @@ export const sendData: StepKind<SendData> = {
   kind: "send-data",
   risk: "none",
   actsOn: "host",
+  changes: () => [],
   timeoutMs: 30_000,
   title: ({ staged }) => `put the new data into ${staged.join(" and ")}`,
   effect: ({ member, note }, now) => withMember(now, member, { staged: note.text }),

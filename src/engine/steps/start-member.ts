@@ -24,6 +24,7 @@ export const startMember: StepKind<StartMember> = {
   kind: "start-member",
   risk: "restart",
   actsOn: "host",
+  changes: () => ["process", "data"],
   guardedBy: ["host"],
   process: "starts",
   disturbs: ({ joinsByLog }) => (joinsByLog === true ? { kind: "stop" } : undefined),

@@ -3,7 +3,7 @@
  * checks "already done?" and "has it worked?", and the proof that a plan converges all follow from `effect`.
  */
 import type { Connection } from "../../cluster-file/connection.js";
-import type { Disturbance, HostAction, HostObservation, PeerTraffic } from "../../adapters/host/host.js";
+import type { Disturbance, HostAction, HostObservation, HostPart, PeerTraffic } from "../../adapters/host/host.js";
 import type { Facts } from "../observe/facts.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import type { RunWorld } from "../../world/upkeep-world.js";
@@ -107,6 +107,8 @@ export interface StepKind<S extends StepBase, G = undefined> {
   readonly process?: "starts" | "restarts" | "stops" | "interrupts";
   /** What the step does to its member. The plan names what that sets off in the member's place. */
   disturbs?(step: S): Disturbance | undefined;
+  /** All that it changes on its host, besides text files. Only that is read back; by default the whole host is. */
+  readonly changes?: (step: S) => readonly HostPart[] | undefined;
   /** Timeout in milliseconds for the guard to allow the step, and then again for the effect to be observed. */
   readonly timeoutMs: number;
   /** Milliseconds before the first observation: the effect takes at least that long, and observing slows it down. */

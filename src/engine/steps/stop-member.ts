@@ -12,6 +12,7 @@ export const stopMember: StepKind<StopMember> = {
   kind: "stop-member",
   risk: "restart",
   actsOn: "host",
+  changes: () => ["process"],
   process: "stops",
   disturbs: () => ({ kind: "stop" }),
   timeoutMs: 60_000,

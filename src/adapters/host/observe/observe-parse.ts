@@ -36,7 +36,8 @@ export function parseObservation(
   const sections = new Sections(sectionsOf(output, nonce));
   const system = fieldsOf(sections.lines("system"), " ");
   const hostClock = /^\d{19}$/.exec(sections.all("clock")[0]?.words[0] ?? "")?.[0].slice(0, -6);
-  if (system["arch"] === undefined || !sections.has("clock")) {
+  const { arch = "" } = system;
+  if ((arch === "" && question.only === undefined) || !sections.has("clock")) {
     throw new QuorateError("E_HOST_OUTPUT", "the host's answer is not complete", {
       found: output.subarray(0, 200).toString("utf8"),
     });
@@ -50,7 +51,7 @@ export function parseObservation(
   const freePorts = question.ports.filter((port) => listeners.every((one) => one.port !== port));
   return {
     reach: "reachable",
-    arch: architectures[system["arch"]] ?? system["arch"],
+    arch: architectures[arch] ?? arch,
     machineId: (system["machine"] ?? "") === "" ? "" : `${system["machine"]} ${system["boot"] ?? ""}`,
     systemd: Number.isSafeInteger(systemd) ? systemd : undefined,
     root: system["uid"] === "0",

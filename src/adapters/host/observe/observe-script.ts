@@ -4,7 +4,7 @@
  * `@NONCE KEY INDEX`. File contents are printed unchanged: nobody who writes a file can know the nonce.
  */
 import { posix } from "node:path";
-import { markerPath, type HostQuestion } from "../host.js";
+import { markerPath, type HostPart, type HostQuestion } from "../host.js";
 import { lockSight } from "../lock-script.js";
 import { quote, quoteAccount, quotePath, quoteProtectedFolders } from "../quote.js";
 import { textOfCall } from "../script-call.js";
@@ -32,26 +32,28 @@ const part = (name: string, args: readonly Argument[]): string => shellScript(`h
 export function observeScript(question: HostQuestion, nonce: string): string {
   const { user, group = user, data, wal, folders = [], binaries, ports } = question;
   const places = binaries === undefined ? folders : [...folders, binaries];
+  const { only } = question;
+  const ofWhole = (...scripts: string[]): string[] => (only === undefined ? scripts : []);
+  const of = (wanted: HostPart, ...scripts: string[]): string[] => (only?.includes(wanted) === false ? [] : scripts);
   return [
     part("begin", [quote(nonce)]),
-    part("system", [quoteAccount(user), quoteAccount(group)]),
+    ...ofWhole(part("system", [quoteAccount(user), quoteAccount(group)])),
     part("texts", [textLimit, ...textArguments(question)]),
-    part("digests", question.digests.map(quotePath)),
-    part("releases", question.releases.map(quotePath)),
-    part("stats", statPaths(question).map(quotePath)),
-    part("linked-folders", [quoteProtectedFolders(), ...places.map(quotePath)]),
-    part("disks", [quoteAccount(user), ...diskPaths(question).map(quotePath)]),
-    ...supervisorOf(question).observationScripts(question).map(textOfCall),
-    textOfCall(dataUsersScript(question)),
-    part("data", [quotePath(data), quotePath(walFolder(question)), Number(wal !== undefined)]),
+    ...ofWhole(part("digests", question.digests.map(quotePath)), part("releases", question.releases.map(quotePath))),
+    ...of("process", part("stats", statPaths(question).map(quotePath))),
+    ...of("process", part("linked-folders", [quoteProtectedFolders(), ...places.map(quotePath)])),
+    ...ofWhole(part("disks", [quoteAccount(user), ...diskPaths(question).map(quotePath)])),
+    ...of("process", ...supervisorOf(question).observationScripts(question).map(textOfCall)),
+    ...of("process", textOfCall(dataUsersScript(question))),
+    ...of("data", part("data", [quotePath(data), quotePath(walFolder(question)), Number(wal !== undefined)])),
     ...(question.program === undefined ? [] : [part("data-ids", [quotePath(data)])]),
-    ...(question.noteDirectories === undefined ? [] : [part("notes", question.noteDirectories.map(quotePath))]),
-    ...leftoversScript(question),
-    ...(ports.length === 0 ? [] : [part("listeners", ports.map(hexadecimalPort))]),
-    ...certificatesScript(question),
-    ...processesScript(question),
-    ...binaryVersionScript(question),
-    ...lockSight(question.state),
+    ...(question.noteDirectories === undefined
+      ? []
+      : of("data", part("notes", question.noteDirectories.map(quotePath)))),
+    ...ofWhole(...leftoversScript(question)),
+    ...(ports.length === 0 ? [] : of("process", part("listeners", ports.map(hexadecimalPort)))),
+    ...ofWhole(...certificatesScript(question), ...processesScript(question), ...binaryVersionScript(question)),
+    ...ofWhole(...lockSight(question.state)),
     part("end", []),
   ].join("\n");
 }

@@ -72,6 +72,7 @@ export class ContainerHost implements Host {
     try {
       await this.#order.afterAlone();
       await this.#helper.ready();
+      if (question.only?.length === 0) return await this.#files.observe(question);
       const [files, state] = await Promise.all([this.#files.observe(question), this.#container.state()]);
       return files.reach === "reachable" ? await this.#withContainer(files, state, question) : files;
     } catch (error) {
