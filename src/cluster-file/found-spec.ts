@@ -16,7 +16,8 @@ export interface FoundParts {
   readonly records: string;
 }
 
-export function specOfFound(connection: Connection, { members, service, settings, records }: FoundParts): Spec {
+export function specOfFound(connection: Connection, { service, settings, records, ...parts }: FoundParts): Spec {
+  const members = parts.members.map((member) => withEveryPeerUrl(member, connection));
   const others = (connection.others ?? []).map((other) => foundMember(other, nowhere));
   return {
     ...connection,
@@ -32,6 +33,16 @@ export function specOfFound(connection: Connection, { members, service, settings
     release: connection.release ?? usualRelease,
     consumers: resolveConsumers(undefined),
   };
+}
+
+/** The member list decides. The settings have the URLs of a member that a repair has removed from it. */
+function withEveryPeerUrl(member: MemberSpec, { memberList, machines, workload }: Connection): MemberSpec {
+  const isMember = ({ name }: { readonly name: string }): boolean => name === member.name;
+  const { settings } = machines?.members.find(isMember)?.place.definition ?? workload?.members.find(isMember) ?? {};
+  const written = settings?.["initial-advertise-peer-urls"]?.split(",").map((url) => url.trim()) ?? [];
+  const listed = memberList?.members.map(({ peerUrls }) => peerUrls) ?? [];
+  const urls = [...listed, written].find((some) => some.includes(member.peer.url)) ?? [];
+  return urls.length > 1 ? { ...member, peerUrls: urls.toSorted() } : member;
 }
 
 const byName = (a: MemberSpec, b: MemberSpec): number => a.name.localeCompare(b.name, "en", { numeric: true });

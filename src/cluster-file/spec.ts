@@ -109,6 +109,8 @@ export interface MemberSpec {
   readonly zone?: string | undefined;
   readonly client: Endpoint;
   readonly peer: Endpoint;
+  /** Only for a member that was found with several peer URLs, as on a dual stack: all of them, sorted as by etcd. */
+  readonly peerUrls?: readonly string[] | undefined;
   /** URLs of --listen-metrics-urls; absent: metrics are served on the client port alone. */
   readonly metrics?: readonly string[] | undefined;
   readonly host: HostSpec;

@@ -141,8 +141,8 @@ function fakeMember(clientUrl: string, { etcd, authority, now, alive }: Caller):
       const process = await voter();
       moveLeader(etcd.of(process), process, toMemberId, etcd);
     },
-    addLearner: (peerUrl) => change((asked) => addMember(asked, peerUrl, true)),
-    addVoter: (peerUrl) => change((asked) => addMember(asked, peerUrl, false)),
+    addLearner: (peerUrl) => change((asked) => addMember(asked, String(peerUrl), true)),
+    addVoter: (peerUrl) => change((asked) => addMember(asked, String(peerUrl), false)),
     promoteMember: (id) => change((asked) => promoteMember(asked, id)),
     removeMember: (id) => change((asked) => removeMember(asked, id)),
     updateMember: (id, peerUrl) => change((asked) => updateMember(asked, id, peerUrl)),

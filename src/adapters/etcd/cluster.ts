@@ -65,8 +65,8 @@ export interface Member {
   alarms(deadline: number): Promise<readonly Alarm[]>;
   moveLeader(toMemberId: string, deadline: number): Promise<void>;
   /** Changes of the member list. Each is one raft entry, and rejects with etcd's own error when etcd refuses it. */
-  addLearner(peerUrl: string, deadline: number): Promise<void>;
-  addVoter?(peerUrl: string, deadline: number): Promise<void>;
+  addLearner(peerUrls: string | readonly string[], deadline: number): Promise<void>;
+  addVoter?(peerUrls: string | readonly string[], deadline: number): Promise<void>;
   promoteMember(memberId: string, deadline: number): Promise<void>;
   removeMember(memberId: string, deadline: number): Promise<void>;
   updateMember(memberId: string, peerUrl: string, deadline: number): Promise<void>;

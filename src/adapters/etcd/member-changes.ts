@@ -44,9 +44,9 @@ export function memberChanges(caller: Caller): Pick<Member, Changes> {
     return check ? checkedSnapshot(answers) : blobsOf(answers);
   };
   return {
-    addLearner: async (peerUrl, deadline) =>
-      void (await cluster(memberAdd, { peerURLs: [peerUrl], isLearner: true }, deadline)),
-    addVoter: async (peerUrl, deadline) => void (await cluster(memberAdd, { peerURLs: [peerUrl] }, deadline)),
+    addLearner: async (urls, deadline) =>
+      void (await cluster(memberAdd, { peerURLs: [urls].flat(), isLearner: true }, deadline)),
+    addVoter: async (urls, deadline) => void (await cluster(memberAdd, { peerURLs: [urls].flat() }, deadline)),
     promoteMember: async (memberId, deadline) => void (await cluster(memberPromote, { ID: idOf(memberId) }, deadline)),
     removeMember: async (memberId, deadline) => void (await cluster(memberRemove, { ID: idOf(memberId) }, deadline)),
     updateMember: async (memberId, peerUrl, deadline) =>

@@ -36,7 +36,7 @@ export async function writeRestoredFolders(
   // As if each member had been added by one entry, and a snapshot had been taken then.
   const position = { term: 1n, index: BigInt(members.length) };
   const v2Store = v2StoreJson(withMembership(emptyV2Store, membership));
-  const peerUrls = members.flatMap((member) => member.peerUrls);
+  const peerUrls = members.map((member) => member.peerUrls);
   const withV2Keys = v2Keys && raftSnapshotWith(v2Keys, { peerUrls, token }, now);
   let database: string | undefined;
   for (const [{ id, name }, folder] of folders) {

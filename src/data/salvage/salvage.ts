@@ -116,7 +116,7 @@ async function makeAlone(data: string, member: MemberSpec, order: SalvageOrder, 
   const self = {
     id,
     name: member.name,
-    peerUrls: [member.peer.url],
+    peerUrls: member.peerUrls ?? [member.peer.url],
     clientUrls: [member.client.url],
     isLearner: false,
   };

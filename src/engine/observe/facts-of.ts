@@ -31,7 +31,7 @@ import { startIn } from "./member-start.js";
 
 /** The cluster ID that etcd will derive from this spec at its first start. */
 export function plannedClusterId(spec: Spec): string {
-  return clusterIdOf(spec.members.map((member) => memberIdOf([member.peer.url], spec.token)));
+  return clusterIdOf(spec.members.map((member) => memberIdOf(member.peerUrls ?? [member.peer.url], spec.token)));
 }
 
 /** @param saved labels of the recent snapshots in the operator's records */
@@ -162,7 +162,7 @@ function memberFacts(context: FactsContext, member: MemberSpec): MemberFacts {
     ...hostFacts,
     ...restoreFacts(observation, member),
     ...endpointFacts(spec, observation.etcd, awaitedMembers(spec, listing), member.name),
-    ...listFacts(spec, listing.known, listing.entries.get(member.name)),
+    ...listFacts(spec, listing.known, listing.entries.get(member.name), member.peer.url),
     corrupt: isSuspect(observation, listing.entries.get(member.name)),
   };
 }

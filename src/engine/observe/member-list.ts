@@ -101,6 +101,7 @@ export function listFacts(
   { token }: Spec,
   known: boolean,
   entry: ListedMember | undefined,
+  peerUrl?: string,
 ): Pick<MemberFacts, "listed" | "listedPeerUrl" | "added"> & { learner?: boolean } {
   if (!known) return { listed: "unknown", listedPeerUrl: "" };
   if (entry === undefined) return { listed: "absent", listedPeerUrl: "", learner: false };
@@ -108,7 +109,11 @@ export function listFacts(
   // The ID of a member that was added to an existing cluster also depends on the time.
   const isAdded = listed === "unstarted" && !entry.isLearner && entry.id !== memberIdOf(entry.peerUrls, token);
   return {
-    ...{ listed, listedPeerUrl: entry.peerUrls[0] ?? "", learner: entry.isLearner },
+    ...{
+      listed,
+      listedPeerUrl: entry.peerUrls.find((url) => url === peerUrl) ?? entry.peerUrls[0] ?? "",
+      learner: entry.isLearner,
+    },
     ...(isAdded && { added: true }),
   };
 }

@@ -39,13 +39,14 @@ export const addMember: StepKind<AddMember> = {
     });
   },
   async run(step, context) {
+    const urls = context.spec.members.find(({ peer }) => peer.url === step.peerUrl)?.peerUrls ?? step.peerUrl;
     await changeCluster(
       context,
       async () => (await entryAt(context, step.peerUrl)) !== undefined,
       (leader) => {
-        if (step.asVoter !== true) return leader.addLearner(step.peerUrl, callDeadline);
+        if (step.asVoter !== true) return leader.addLearner(urls, callDeadline);
         invariant(leader.addVoter !== undefined, "this world cannot add a voter");
-        return leader.addVoter(step.peerUrl, callDeadline);
+        return leader.addVoter(urls, callDeadline);
       },
     );
     await waitUntilListed(context, step.peerUrl);

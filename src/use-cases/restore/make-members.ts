@@ -25,8 +25,8 @@ export async function makeMembers(
   cluster: Omit<RestoredCluster, "members" | "hasOneDatabase">,
   folder: string,
 ): Promise<MadeMembers> {
-  const members = spec.members.map(({ name, peer }): ListedMember => {
-    return { id: memberIdOf([peer.url], cluster.token), name, peerUrls: [peer.url], clientUrls: [], isLearner: false };
+  const members = spec.members.map(({ name, peer, peerUrls = [peer.url] }): ListedMember => {
+    return { id: memberIdOf(peerUrls, cluster.token), name, peerUrls, clientUrls: [], isLearner: false };
   });
   const folders = new Map(members.map((member) => [member, join(folder, `member-${member.id}`)]));
   await writeRestoredFolders(snapshot, { ...cluster, members, hasOneDatabase: true }, folders);

@@ -10,7 +10,7 @@ import { crc32c } from "../wal/crc32c.js";
 
 export interface NewCluster {
   /** One for each member, as in --initial-cluster. */
-  readonly peerUrls: readonly string[];
+  readonly peerUrls: readonly (string | readonly string[])[];
   readonly token: string;
 }
 
@@ -39,10 +39,10 @@ const term = 1;
  * @throws RangeError when a key's directory is missing
  */
 export function raftSnapshotWith(keys: readonly V2Key[], { peerUrls, token }: NewCluster, now: number): RaftSnapshot {
-  const ids = peerUrls.map((url) => memberIdOf([url], token));
-  const members = peerUrls.flatMap((url, at) => [
+  const ids = peerUrls.map((urls) => memberIdOf([urls].flat(), token));
+  const members = peerUrls.flatMap((urls, at) => [
     { path: `/0/members/${ids[at]}` },
-    { path: `/0/members/${ids[at]}/raftAttributes`, value: JSON.stringify({ peerURLs: [url] }) },
+    { path: `/0/members/${ids[at]}/raftAttributes`, value: JSON.stringify({ peerURLs: [urls].flat() }) },
   ]);
   const own = [{ path: "/0" }, { path: "/0/members" }, ...members, { path: "/1" }];
   const all = [
