@@ -87,11 +87,15 @@ export class LocalCluster {
     return Number(readFileSync(this.#record(member), "utf8").trim().split(/\s/)[0]);
   }
 
-  /** Kills a member's process and removes its data. */
-  async lose(member: string): Promise<void> {
+  async kill(member: string): Promise<void> {
     const pid = this.pid(member);
     process.kill(pid, "SIGKILL");
     await until(`${member} to end`, 10_000, () => startOf(pid) === undefined);
+  }
+
+  /** Kills a member's process and removes its data. */
+  async lose(member: string): Promise<void> {
+    await this.kill(member);
     rmSync(join(this.#home(member), "data"), { recursive: true });
   }
 

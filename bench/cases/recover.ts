@@ -11,6 +11,7 @@ import { fillLikeKubernetes, keyCounts } from "../kubernetes-keys.js";
 import { LocalCluster, version } from "../local-cluster.js";
 import { takeTurns, type Figure } from "../measure.js";
 import { untilFirstWrite } from "../outage.js";
+import { openClient } from "../../test/etcd-client/client.js";
 
 type Filler = (url: string, identity: Identity) => Promise<unknown>;
 
@@ -22,27 +23,40 @@ export const recover: Case = {
   name: "recover",
   title: "a cluster that has lost its quorum is recovered",
   needsLab: false,
-  runs: 3,
+  runs: 5,
   async measure(runs) {
     const figures: Figure[] = [];
-    for (const count of keyCounts) figures.push(await firstWrite(runs, count));
+    for (const count of keyCounts) figures.push(...(await firstWrite(runs, count)));
     return [...figures, await rejoining(runs)];
   },
 };
 
-async function firstWrite(runs: number, count: number): Promise<Figure> {
+async function firstWrite(runs: number, count: number): Promise<Figure[]> {
   const filler: Filler = (url, identity) => fillLikeKubernetes(url, identity, count);
-  const ours = (): Promise<number> =>
-    afterLoss(filler, async (cluster) =>
-      untilFirstWrite(cluster.clientUrls.slice(0, 1), await cluster.identity(), () => cluster.quorate(...command)),
-    );
-  return {
+  const untilWrite = async (cluster: LocalCluster): Promise<number> =>
+    untilFirstWrite(cluster.clientUrls.slice(0, 1), await cluster.identity(), () => cluster.quorate(...command));
+  const ours = (): Promise<number> => afterLoss(filler, untilWrite);
+  const idle: Figure = {
     name: `recover-write-${count / 1_000}k`,
     kind: "ratio",
-    limit: count >= judgedFrom ? 2 : Infinity,
+    limit: count >= judgedFrom ? 1.3 : Infinity,
     ...(await takeTurns(runs, ours, () => onBare(filler, forceNewCluster))),
     what: `start of recover → first write, ${count} keys ÷ copy of the data folder, --force-new-cluster, first write`,
   };
+  if (count < judgedFrom) return [idle];
+  const times: number[] = [];
+  while (times.length < runs) times.push(await afterLoss(filler, untilWrite, crashWhileBusy));
+  const what = "the same for a survivor that crashed during writes, so that its WAL is replayed ÷ the same baseline";
+  return [idle, { ...idle, name: "recover-write-busy", limit: Infinity, ours: times, what }];
+}
+
+async function crashWhileBusy(cluster: LocalCluster): Promise<void> {
+  const identity = await cluster.identity();
+  const client = openClient(cluster.clientUrls[0] ?? "", { tls: async () => identity });
+  // etcd commits its database every 100 ms, so the last of these are only in the WAL.
+  for (let write = 0; write < 500; write += 1) await client.kv.put("bench/busy", `${write}`);
+  await cluster.kill("m1");
+  await client.close();
 }
 
 async function rejoining(runs: number): Promise<Figure> {
@@ -61,12 +75,17 @@ async function rejoining(runs: number): Promise<Figure> {
 }
 
 /** Each run has a new cluster, since a recovery changes what learners receive. */
-async function afterLoss(filler: Filler, measure: (cluster: LocalCluster) => Promise<number>): Promise<number> {
+async function afterLoss(
+  filler: Filler,
+  measure: (cluster: LocalCluster) => Promise<number>,
+  beforeLoss?: (cluster: LocalCluster) => Promise<void>,
+): Promise<number> {
   const cluster = await LocalCluster.of(3);
   try {
     await cluster.quorate("up", "--yes");
     await filler(cluster.clientUrls[0] ?? "", await cluster.identity());
     await cluster.quorate("health");
+    await beforeLoss?.(cluster);
     await Promise.all([cluster.lose("m2"), cluster.lose("m3")]);
     await pause(leaderNoticedMs);
     return await measure(cluster);

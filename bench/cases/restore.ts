@@ -21,7 +21,7 @@ export const restore: Case = {
   name: "restore",
   title: "three members are restored from a backup",
   needsLab: true,
-  runs: 3,
+  runs: 5,
   async measure(runs) {
     const cluster = await LocalCluster.of(3);
     try {
@@ -33,6 +33,7 @@ export const restore: Case = {
         await cluster.quorate("backup");
         figures.push(...(await whileServing(cluster, count, runs)));
       }
+      figures.push(await whileDead(cluster, runs));
       figures.push({
         name: "restore-hosts",
         kind: "time",
@@ -84,6 +85,23 @@ async function whileServing(cluster: LocalCluster, count: number, runs: number):
   };
   const what = `the whole process of the same restores ÷ the same baseline`;
   return isLargest ? [outage, { ...outage, name: "restore-local", limit: 1.8, ours: wholes, what }] : [outage];
+}
+
+async function whileDead(cluster: LocalCluster, runs: number): Promise<Figure> {
+  const identity = await cluster.identity();
+  const ours = async (): Promise<number> => {
+    await Promise.all(cluster.names.map((name) => cluster.lose(name)));
+    const time = await untilFirstWrite(cluster.clientUrls, identity, () => cluster.quorate("restore", "--yes"));
+    await untilIdle();
+    return time;
+  };
+  return {
+    name: "restore-dead",
+    kind: "ratio",
+    limit: 1,
+    ...(await takeTurns(runs, ours, () => byHand(latestSnapshot(cluster)))),
+    what: `start of \`quorate restore\` → first write, when all members have lost their data ÷ ${anchor}`,
+  };
 }
 
 async function byHand(snapshot: string): Promise<number> {
