@@ -1,0 +1,101 @@
+/** Without a quorum, the real start is the trial of sound data. When it fails, the old data returns, but not after a write. */
+import { readdirSync, statSync, truncateSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
+import { ShellHost } from "../../src/adapters/host/shell-host.js";
+import { startScratchEtcd } from "../../src/data/backup/scratch-etcd.js";
+import { runUntil } from "../../src/data/salvage/throw-away.js";
+import { checkSurvivor } from "../../src/engine/steps/check-survivor.js";
+import { open, QuorateError } from "../../src/index.js";
+import type { JobEvent } from "../../src/library/events.js";
+import { harm } from "../truth/catalogue/harms.js";
+import { BrokenCluster } from "./broken-cluster.js";
+
+vi.mock("../../src/data/backup/scratch-etcd.js", { spy: true });
+vi.mock("../../src/data/salvage/throw-away.js", { spy: true });
+
+const cluster = new BrokenCluster("3.5.30");
+const all = ["etcd-0", "etcd-1", "etcd-2"];
+const opened = () => open(join(cluster.folder, "cluster.yaml"));
+const valueOf = async (key: string) => (await cluster.etcdctlAt("etcd-0", "get", key, "--print-value-only")).trim();
+const databaseOf = (name: string, suffix = "") => join(cluster.dataOf(name) + suffix, "member/snap/db");
+const undoneOn = (name: string) => readdirSync(dirname(cluster.dataOf(name))).filter((one) => one.endsWith("-undone"));
+
+beforeAll(async () => {
+  await cluster.start();
+  await cluster.etcdctl("put", "key", "saved");
+  await cluster.must("backup");
+});
+afterAll(() => cluster.leave());
+afterEach(() => {
+  vi.restoreAllMocks();
+  vi.clearAllMocks();
+});
+
+async function loseQuorum(): Promise<void> {
+  // This puts an alarm GET at the end of the WAL.
+  await cluster.etcdctl("endpoint", "health");
+  for (const name of all) await cluster.stopMember(name);
+  await harm(cluster, "data removed", all.slice(1));
+}
+
+const spoilingStaged = (names: readonly string[]) => (event: JobEvent) => {
+  if (event.type !== "run" || event.event.type !== "stage-started" || !event.event.title.startsWith("begin")) return;
+  for (const name of names) truncateSync(databaseOf(name, ".aside-staged/new"), 100);
+};
+
+test("a restore of three observes whole hosts at most 15 times", async () => {
+  const observe = vi.spyOn(ShellHost.prototype, "observe");
+  await (await opened()).restore();
+  const whole = observe.mock.calls.filter(([{ only }]) => only === undefined).length;
+  expect(whole).toBeGreaterThanOrEqual(9);
+  expect(whole).toBeLessThanOrEqual(15);
+});
+
+test("a survivor whose new data does not start gets its old data back, and needs no throw-away etcd", async () => {
+  await loseQuorum();
+  const old = statSync(databaseOf("etcd-0")).ino;
+  const recovering = (await opened()).recover({ name: "trial", onEvent: spoilingStaged(["etcd-0"]) });
+  await expect(recovering).rejects.toMatchObject({ result: { outcome: "failed", undone: true } });
+  expect([statSync(databaseOf("etcd-0")).ino, undoneOn("etcd-0").length]).toEqual([old, 1]);
+  expect((await cluster.diagnosis()).summary).not.toContain("unfinished");
+  await (await opened()).recover({ name: "trial" });
+  expect([await valueOf("key"), vi.mocked(runUntil).mock.calls.length]).toEqual(["saved", 0]);
+});
+
+test("a way back that is cut short ends in the recovery, by the same command", async () => {
+  await loseQuorum();
+  vi.spyOn(checkSurvivor, "run").mockRejectedValue(new QuorateError("E_RECOVERY_CHECK", "it has other data"));
+  const act = vi.spyOn(ShellHost.prototype, "act");
+  act.mockImplementation(async function cutShort(this: ShellHost, actions) {
+    act.mockReset();
+    const acting = this.act(actions);
+    act.mockImplementation(cutShort);
+    await acting;
+    if (actions.some((action) => action.do === "return-data")) throw new Error("killed");
+  });
+  await expect((await opened()).recover({ name: "trial" })).rejects.toThrow("killed");
+  await cluster.must("recover", "--yes", "--name", "trial");
+  expect(await valueOf("key")).toBe("saved");
+});
+
+test("after a client's write, a failed check leaves the recovery unfinished", async () => {
+  await loseQuorum();
+  vi.spyOn(checkSurvivor, "run").mockImplementation(async () => {
+    await cluster.etcdctlAt("etcd-0", "put", "acknowledged", "yes");
+    throw new QuorateError("E_RECOVERY_CHECK", "it has other data");
+  });
+  await expect((await opened()).recover({ name: "trial" })).rejects.toThrow("clients may have written");
+  await cluster.must("recover", "--yes", "--name", "trial");
+  expect(await valueOf("acknowledged")).toBe("yes");
+});
+
+test("a dead cluster whose restored data does not start gets its old data back", async () => {
+  await loseQuorum();
+  const old = statSync(databaseOf("etcd-0")).ino;
+  const restoring = (await opened()).restore({ onEvent: spoilingStaged(all) });
+  await expect(restoring).rejects.toMatchObject({ result: { outcome: "failed", undone: true } });
+  expect([statSync(databaseOf("etcd-0")).ino, undoneOn("etcd-1").length]).toEqual([old, 1]);
+  await (await opened()).restore();
+  expect([await valueOf("key"), vi.mocked(startScratchEtcd).mock.calls.length]).toEqual(["saved", 0]);
+});
