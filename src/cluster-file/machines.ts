@@ -1,7 +1,7 @@
 /** Members that were found on this machine, or on hosts that were named. No file describes them. Types only. */
 import type { MachinePlace } from "./place.js";
 import type { OwnersStart } from "./start-script.js";
-import type { FoundTrust } from "./workload.js";
+import type { FoundTrust, ListenerFiles } from "./workload.js";
 
 /** What names the hosts. */
 export interface HostsRequest {
@@ -41,6 +41,11 @@ export interface MachineMember extends MemberAddresses {
   readonly unit?: string | undefined;
   /** Its host was named for ssh, and is the machine on which quorate runs. */
   readonly isOnThisMachine?: boolean | undefined;
+  /** The IP addresses of its machine. */
+  readonly addresses?: readonly string[] | undefined;
+  /** Its machine reaches the client port at this loopback address. The host in `clientUrl` then only names the machine. */
+  readonly loopback?: string | undefined;
+  readonly clientFiles?: ListenerFiles | undefined;
   readonly manifest?: string | undefined;
   /** As for a member in a container. */
   readonly ownersStart?: (() => OwnersStart) | undefined;

@@ -30,6 +30,14 @@ export interface FoundTrust {
   readonly key?: Password | undefined;
   /** With `--auto-tls`, no CA has signed the members' certificates. */
   readonly insecureSkipTlsVerify?: boolean | undefined;
+  /** By the host of a client URL that its member's certificate lacks: the names under which it is verified. */
+  readonly otherNames?: ReadonlyMap<string, readonly string[]> | undefined;
+}
+
+/** The PEM texts of a member's `cert-file` and `trusted-ca-file`, as far as they could be read. */
+export interface ListenerFiles {
+  readonly certificate?: string | undefined;
+  readonly ca?: string | undefined;
 }
 
 export interface WorkloadMember {
@@ -48,6 +56,7 @@ export interface WorkloadMember {
   readonly readFile?: ((path: string) => Promise<string | undefined>) | undefined;
   /** Absent where etcd is started directly. It is a function, so that no variable is ever printed with the member. */
   readonly ownersStart?: (() => OwnersStart) | undefined;
+  readonly clientFiles?: ListenerFiles | undefined;
   readonly client: ContainerListener;
   readonly peer: ContainerListener;
   /** undefined unless all its data is on volumes that a helper can share. */

@@ -21,8 +21,11 @@ export async function openFoundLogin({ clientTrust, peerTrust }: Found, login: L
   // Later, a file that cannot be used would look like members that do not answer.
   await authority.storedClient();
   const insecureSkipTlsVerify = login?.insecureSkipTlsVerify ?? clientTrust?.insecureSkipTlsVerify;
+  const ofLogin = clusterOptionsOf({ ...login, insecureSkipTlsVerify }, authority);
+  const otherNames = clientTrust?.otherNames;
   const options = {
-    ...clusterOptionsOf({ ...login, insecureSkipTlsVerify }, authority),
+    ...ofLogin,
+    ...(otherNames && { tls: async () => ({ ...(await ofLogin.tls()), otherNames }) }),
     ...(peerTrust && { probe: async () => ({ ...peerTrust, key: peerTrust.key?.reveal() }) }),
   };
   return { options, authority };

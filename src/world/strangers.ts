@@ -17,7 +17,7 @@ export async function withoutStrangers(
 ): Promise<Through> {
   const strangers = new Set<WorkloadMember>();
   async function check(member: WorkloadMember): Promise<void> {
-    const entry = await whoAnswers(member, options);
+    const entry = await whoAnswers(member.client.urls[0], options);
     if (entry === undefined) return;
     if (isOther(entry, member)) strangers.add(member);
     else strangers.delete(member);
@@ -37,10 +37,10 @@ export async function withoutStrangers(
 }
 
 /** @returns its own entry in its member list; undefined when it does not tell */
-async function whoAnswers({ client }: WorkloadMember, options: ClusterOptions): Promise<ListedMember | undefined> {
+export async function whoAnswers(clientUrl: string, options: ClusterOptions): Promise<ListedMember | undefined> {
   const cluster = openCluster(options);
   try {
-    const api = cluster.member(client.urls[0]);
+    const api = cluster.member(clientUrl);
     const [{ memberId }, { members }] = await Promise.all([api.status(deadline), api.memberList(deadline)]);
     return members.find(({ id }) => id === memberId);
   } catch (error) {

@@ -97,6 +97,8 @@ export interface World {
   ): Promise<void>;
   /** Path of the local socket for this port; undefined when it is reached directly. @throws QuorateError E_SSH_* */
   through?: Through;
+  /** Only with a cluster file: tries the tunnel to this member's client port. @throws QuorateError E_CANNOT_ASK */
+  tryTunnel?(member: MemberSpec): Promise<void>;
   /** Try a TCP connection from this machine, without a tunnel. Never throws. */
   dialPort?(address: string, port: number): Promise<Route["connection"]>;
   /** Check that this member could be reached if it were fenced. @throws QuorateError E_FENCE */

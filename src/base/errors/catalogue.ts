@@ -247,6 +247,7 @@ export const catalogue = define({
   E_NO_EFFECT: { title: "a step was applied but had no visible effect", ...orWithoutFile(byHand`correct the cause and run ${quorate("plan")}`) },
   E_METRICS_UNREAD: { title: "the metrics of a member cannot be read", next: "let this machine reach the port with the metrics, or set listen-metrics-urls" },
   E_PORT_BLOCKED: { title: "a port that a new member needs is blocked", next: "open the port in the firewall, and run the same command again" },
+  E_CANNOT_ASK: { title: "quorate could not ask a member after its repair", next: "correct the cause and run the same command again" },
   E_NOT_CONNECTED: { title: "a member is not connected with the other members in both directions", next: "correct the cause and run the same command again" },
   E_REFUSED: { title: "a step would be unsafe now", ...orWithoutFile(byHand`correct the cause and run ${quorate("plan")}`) },
 });

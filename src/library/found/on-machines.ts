@@ -14,6 +14,8 @@ import { placementOf, type Obstacle } from "../../use-cases/found/on-machine.js"
 import { readTrustOn } from "../../use-cases/found/read-trust.js";
 import { withMachinesListed } from "./machines-listed.js";
 import { recordsOf } from "./records.js";
+import { withOwnClientUrl } from "../../use-cases/found/loopback-url.js";
+import { withOtherNames } from "../../use-cases/found/other-names.js";
 
 export interface FoundOnMachine {
   readonly host: Host;
@@ -34,13 +36,17 @@ export async function connectionOnMachines(
   searches: readonly FoundOnMachine[],
   { request, env }: { readonly request?: HostsRequest; readonly env: NodeJS.ProcessEnv },
 ): Promise<Connection & { readonly machines: Machines; readonly records: string }> {
-  const [first, ...rest] = (await Promise.all(searches.map(place))).toSorted(byName);
+  const placed = (await Promise.all(searches.map(place))).toSorted(byName);
+  const all = placed.map(({ member }) => member);
+  const [first, ...rest] = placed.map((one) => ({ ...one, member: withOwnClientUrl(one.member, all) }));
   if (first === undefined) throw new QuorateError("E_USAGE", "no host is named");
   demandAlike(first, rest);
   const trust = await readTrustOn(first.host, first.found.member);
   const records = recordsOf(first.member, env);
   const members = [first.member, ...rest.map(({ member }) => member)] as const;
-  const machines: Machines = { title: titleOf(members), request, members, ...trust };
+  const onLoopback = members.filter(({ loopback }) => loopback !== undefined);
+  const clientTrust = withOtherNames(trust.clientTrust, onLoopback);
+  const machines: Machines = { title: titleOf(members), request, members, ...trust, clientTrust };
   return withMachinesListed({ ...base, machines, records, canRepair: true }, [first, ...rest], env);
 }
 

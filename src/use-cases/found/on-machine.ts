@@ -14,6 +14,7 @@ import { clientUrlsOf } from "../here/endpoints.js";
 import { layoutFaultOf, type LayoutFault } from "./layout-fault.js";
 import { initialPeerUrl, isQualifiedFormOf } from "../../cluster-file/flags/listed-peer-url.js";
 import { stateRoot } from "../../cluster-file/state-root.js";
+import { anchorPathOf, leafPathOf } from "../adopt/member-certificates.js";
 
 /**
  * Why a member has no place. supervisor: quorate cannot stop and start what runs it. managed: quorate has written its
@@ -44,6 +45,11 @@ export function placementOf(search: FoundMember, machine: HostSpec, version?: st
     name: valueOf(found.flags, "name") ?? "default",
     clientUrl,
     peerUrl: writtenPeerUrl(found) ?? usualUrls["initial-advertise-peer-urls"],
+    addresses: search.observed.addresses,
+    clientFiles: {
+      certificate: found.certificates[leafPathOf(found, "client") ?? ""],
+      ca: found.certificates[anchorPathOf(found, "client") ?? ""],
+    },
     ...runner,
     data,
     walDir,

@@ -11,6 +11,7 @@ import { platformKeeps } from "../../platforms/of-cluster.js";
 import type { World } from "../../world/world.js";
 import type { Planned } from "../change/compare-before-adding.js";
 import { runTrials, type Trial, type TrialResults } from "./trial.js";
+import { answerTrials } from "./try-answers.js";
 import { firstStartTrial } from "./try-first-start.js";
 import { peerUrlTrials } from "./try-peer-urls.js";
 import { peerTrials } from "./try-peers.js";
@@ -46,6 +47,7 @@ export function tryPlan(
     ...scriptTrials(planned, world),
     ...(plan.goal === "drilled" ? [] : peerUrlTrials(surveyed)),
     ...peerTrials(planned, world),
+    ...(steps.some(movesData) ? answerTrials(membersWith(startsProcess), surveyed, world) : []),
   ];
   // The temporary unit has one name, by which a run removes what a killed one has left.
   const needsLock = firstStarts.length > 0 && !run.stealsLock;
@@ -56,6 +58,8 @@ const joinsByLog = (step: Step): boolean => step.kind === "start-member" && step
 
 const movesData = (step: Step): boolean =>
   ["exchange-data", "remove-others", "move-aside"].includes(step.kind) || joinsByLog(step);
+
+const startsProcess = (step: Step): boolean => step.kind === "start-member";
 
 const switchesProcess = (step: Step): boolean => kindOf(step).process !== undefined && kindOf(step).fault === undefined;
 

@@ -8,6 +8,7 @@ import { containerName, type ContainerCluster } from "./clusters.js";
 import { membersOf } from "./members.js";
 import { readTrust, readUser } from "./read-login.js";
 import type { ContainerStart } from "./read-start.js";
+import { withOtherNames } from "../found/other-names.js";
 
 /** @throws QuorateError E_CONTAINER */
 export async function connectionOf(
@@ -25,7 +26,10 @@ export async function connectionOf(
   ]);
   // Two clusters with the same names have the same ID too, so only their places tell them apart.
   const key = `${name}-${digestOf(`${first.found.scope} ${name}`).slice(0, 8)}`;
-  const helperImage = request.helperImage ?? (env["QUORATE_HELPER_IMAGE"] || usualHelperImage);
+  // CRI-O refuses a short name that several registries could have.
+  const usualImage = first.found.place.kind === "pod" ? `docker.io/library/${usualHelperImage}` : usualHelperImage;
+  const helperImage = request.helperImage ?? (env["QUORATE_HELPER_IMAGE"] || usualImage);
+  const listeners = members.map(({ client, clientFiles }) => ({ clientUrl: client.urls[0], clientFiles }));
   const workload: Workload = {
     title: titleOf(cluster),
     key,
@@ -33,7 +37,7 @@ export async function connectionOf(
     owner: first.found.owner,
     restoresAtStart: starts.some(restoresAtStart) ? bitnamiRecovery : undefined,
     helperImage,
-    clientTrust,
+    clientTrust: withOtherNames(clientTrust, listeners),
     peerTrust,
     env: () => env,
   };

@@ -25,6 +25,7 @@ export function membersOf(starts: readonly ContainerStart[]): WorkloadMember[] {
       settingSources,
       ownersStart: start.ownersStart,
       readFile: (path) => found.readFile(path),
+      clientFiles: start.clientFiles,
       client: listenerOf(start, others, "client", new URL(peer.urls[0]).hostname),
       peer,
       storage: storageOf(start),

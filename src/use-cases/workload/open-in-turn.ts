@@ -8,6 +8,7 @@ import { deadlineOf } from "../../engine/observe/health.js";
 import { questionAbout } from "../../engine/observe/question.js";
 import type { HostSite } from "../../world/upkeep-world.js";
 import type { ConnectionWorld } from "../../world/world.js";
+import { hasPlace } from "../../cluster-file/target.js";
 
 /** @returns the ID of the member's present start; undefined unless it commits a proposal */
 export type ServingStart = (member: string) => Promise<string | undefined>;
@@ -57,7 +58,8 @@ export function servingStartIn(
 /** The helpers stay until the world is closed. Members on machines have none. */
 export async function startHelpersInTurn({ spec, world }: HostSite): Promise<void> {
   if (spec.workload === undefined) return;
-  await openInTurn(spec.members, servingStartIn(spec, world), (member) =>
+  const placed = spec.members.filter((member) => hasPlace(spec, member));
+  await openInTurn(placed, servingStartIn(spec, world), (member) =>
     world.host(member.name).observe(questionAbout(member, spec.service)),
   );
 }

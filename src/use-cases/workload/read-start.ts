@@ -22,6 +22,7 @@ import { readScripts, startBehindScript } from "../../engine/observe/start-scrip
 import { versionOfImage } from "../../base/versions/image.js";
 import { certifiedName } from "./certified-name.js";
 import { withoutLoggedDefaults } from "./logged-defaults.js";
+import { readableCertificates } from "../../adapters/pki/leaf-certificate.js";
 
 export interface ContainerStart {
   readonly found: FoundContainer;
@@ -36,6 +37,7 @@ export interface ContainerStart {
   readonly logsDefaultPeer?: boolean;
   /** Where it advertises no peer URL: its host name, in the form that its certificate has. */
   readonly certifiedName?: string | undefined;
+  readonly clientFiles?: WorkloadMember["clientFiles"];
   readonly ownersStart?: WorkloadMember["ownersStart"];
   /** It may have passwords. */
   readonly environment: Readonly<Record<string, string>>;
@@ -48,7 +50,8 @@ export async function readStart(found: FoundContainer): Promise<ContainerStart> 
   const environment = await found.readEnvironment();
   const isBitnami = /bitnami/.test(found.image) || ["BITNAMI_DEBUG", "BITNAMI_APP_NAME"].some((n) => n in environment);
   const [program = "etcd", ...args] = found.command[0]?.startsWith("-") ? ["etcd", ...found.command] : found.command;
-  const isDirect = posix.basename(program) === "etcd" && (!isBitnami || found.command.length > 0);
+  const mayHaveScript = found.isOnlyNamed === true || (isBitnami && found.command.length === 0);
+  const isDirect = posix.basename(program) === "etcd" && !mayHaveScript;
   const start = isDirect ? undefined : await readOwnersStart(found, environment, isBitnami);
   const traced = start && flagsBehindScript(start);
   const written =
@@ -70,10 +73,11 @@ export async function readStart(found: FoundContainer): Promise<ContainerStart> 
   const loggedVersion = lacksVersion ? log?.version : undefined;
   const settingSources = sourcesOf(ofFile ?? written);
   const ownersStart = start && ((): OwnersStart => start);
-  const certificateFile = advertisingFlag in settings ? undefined : settings["cert-file"];
-  const certificate = certificateFile === undefined ? undefined : await found.readFile(certificateFile);
+  const clientFiles = await readClientFiles(found, settings);
+  const certificate = advertisingFlag in settings ? undefined : clientFiles?.certificate;
   return {
     found,
+    clientFiles,
     certifiedName: certificate === undefined ? undefined : certifiedName(found.hostname, certificate),
     settings,
     hasAllSettings,
@@ -84,6 +88,15 @@ export async function readStart(found: FoundContainer): Promise<ContainerStart> 
     ownersStart,
     environment,
   };
+}
+
+async function readClientFiles(found: FoundContainer, settings: Settings): Promise<WorkloadMember["clientFiles"]> {
+  if (!settings["cert-file"]) return undefined;
+  // Such a file may have the key too.
+  const read = async (path: string | undefined): Promise<string | undefined> =>
+    readableCertificates(path && (await found.readFile(path))).join("") || undefined;
+  const [certificate, ca] = await Promise.all([settings["cert-file"], settings["trusted-ca-file"]].map(read));
+  return { certificate, ca };
 }
 
 const sourcesOf = (flags: Flags): WorkloadMember["settingSources"] =>

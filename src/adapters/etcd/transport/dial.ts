@@ -13,6 +13,8 @@ export interface TlsMaterial {
   readonly key?: string | undefined;
   /** The name that the certificate of the server must have. Absent: the host of its address. */
   readonly serverName?: string | undefined;
+  /** By the host of an address: names that may stand in for it, where the route itself leads to the right server. */
+  readonly otherNames?: ReadonlyMap<string, readonly string[]> | undefined;
   /** Accept any certificate of the server. */
   readonly insecureSkipTlsVerify?: boolean | undefined;
 }
@@ -30,6 +32,7 @@ export function dial(
 ): Socket {
   const { host } = address;
   const target = dialTarget(address, path);
+  const name = material?.serverName ?? host;
   const socket = address.secure
     ? // servername stays unset: Node derives it from a host name and checks IP SANs for an IP, and newer Node
       // refuses an IP there.
@@ -38,7 +41,7 @@ export function dial(
         secureContext: contextOf(material),
         ...(material?.insecureSkipTlsVerify === true && { rejectUnauthorized: false }),
         ALPNProtocols: [protocol],
-        checkServerIdentity: (_dialled, certificate) => checkIdentity(material?.serverName ?? host, certificate),
+        checkServerIdentity: (_dialled, certificate) => checkIdentity(name, certificate, material?.otherNames?.get(name)),
       })
     : connectTcp(target);
   return socket.setNoDelay(true);
@@ -64,9 +67,11 @@ function contextOf(material: TlsMaterial = {}): ReturnType<typeof createSecureCo
  * Accepts what etcdctl accepts, where Node's check refuses it: a short wildcard, and with some releases of Node 22 any
  * IPv6 address.
  */
-function checkIdentity(host: string, certificate: PeerCertificate): Error | undefined {
+function checkIdentity(host: string, certificate: PeerCertificate, otherNames: readonly string[] = []): Error | undefined {
   const refusal = checkServerIdentity(host, certificate);
-  return refusal === undefined || isValidFor(new X509Certificate(certificate.raw), host) ? undefined : refusal;
+  if (refusal === undefined) return undefined;
+  const leaf = new X509Certificate(certificate.raw);
+  return [host, ...otherNames].some((name) => isValidFor(leaf, name)) ? undefined : refusal;
 }
 
 export const readyEvent = (address: Address): string => (address.secure ? "secureConnect" : "connect");

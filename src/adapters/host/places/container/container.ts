@@ -14,6 +14,8 @@ export interface FoundContainer {
   readonly scope: string;
   /** As in `Workload`. */
   readonly owner?: string | undefined;
+  /** Nothing shows that it runs etcd, except that the operator has named it. */
+  readonly isOnlyNamed?: boolean;
   readonly isRunning: boolean;
   readonly hostname: string;
   readonly image: string;
@@ -28,6 +30,13 @@ export interface FoundContainer {
   readFile(path: string): Promise<string | undefined>;
   /** The first lines of its last start, as far as they are kept. */
   readLogStart(): Promise<readonly string[]>;
+}
+
+/** A workload or container that a search has not taken for etcd. */
+export interface PassedOver {
+  readonly name: string;
+  /** A clause. */
+  readonly reason: string;
 }
 
 export interface ContainerState extends Pick<ServiceFact, "state" | "invocation"> {
@@ -70,6 +79,8 @@ export interface Container {
   start(): Promise<void>;
   /** Fails where `stop`, or the `start` after it, would be refused. Changes nothing. */
   tryStop?(): Promise<void>;
+  /** Fails where `routeTo` would lead nowhere once it runs. @throws also QuorateError E_CANNOT_ASK */
+  tryRoute?(port: number): Promise<void>;
   /**
    * What to dial for one of its ports, as `Through` gives it.
    * @throws also an Error with the code ECONNREFUSED while it does not run

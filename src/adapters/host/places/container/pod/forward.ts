@@ -2,6 +2,8 @@
 import { spawn, type ChildProcessWithoutNullStreams } from "node:child_process";
 import { within } from "../../../../../base/time/within.js";
 import { kubectlFailure, type Kubectl } from "./kubectl.js";
+import { QuorateError } from "../../../../../base/errors/errors.js";
+import { runProgram } from "../program.js";
 
 const openingMs = 30_000;
 
@@ -43,6 +45,18 @@ export class Forward {
     this.#current?.child.kill();
     this.#current = undefined;
   }
+}
+
+/** A pod that does not run takes no forward, so the permission is asked for. @throws QuorateError E_CONTAINER_DENIED */
+export async function demandForwarding({ argv, env, namespace }: Kubectl, pod: string): Promise<void> {
+  // Either verb is enough for one of kubectl's two protocols.
+  for (const verb of ["create", "get"]) {
+    const { stdout } = await runProgram([...argv, "auth", "can-i", verb, `pods/${pod}`, "--subresource=portforward"], env);
+    if (!/^no\b/.test(stdout.toString("utf8"))) return;
+  }
+  throw new QuorateError("E_CONTAINER_DENIED", "Kubernetes does not let this user create pods/portforward", {
+    next: `ask for a Role in ${namespace} with the rule {apiGroups: [""], resources: [pods/portforward], verbs: [get, create]}`,
+  });
 }
 
 async function addressOf(child: ChildProcessWithoutNullStreams): Promise<string> {

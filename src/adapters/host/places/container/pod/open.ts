@@ -5,7 +5,7 @@ import type { HostLine, StopEffect } from "../../../host.js";
 import type { ContainerState, SetEditor, SetState } from "../container.js";
 import { linesIn, maxAge, notRunning, SharedReading } from "../runtime.js";
 import type { HelperContainer, HelperRequest, OpenedContainer } from "../runtime.js";
-import { Forward } from "./forward.js";
+import { demandForwarding, Forward } from "./forward.js";
 import { KeptName, type ServiceReader } from "./kept-name.js";
 import { helperPod, type MemberPod } from "./volume-pod.js";
 import { Kubectl } from "./kubectl.js";
@@ -187,6 +187,10 @@ class PodContainer implements OpenedContainer {
   async tryStop(): Promise<void> {
     const member = await this.#read(maxAge.route);
     await Promise.all([this.#switch.try(member), this.#name.try(member)]);
+  }
+
+  tryRoute(): Promise<void> {
+    return demandForwarding(this.#kubectl, this.#place.pod);
   }
 
   /** A brief connection often ends with a reset, for which kubectl ends all others. So those have another forward. */

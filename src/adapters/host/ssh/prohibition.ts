@@ -1,0 +1,35 @@
+/** Whether sshd forwards to a port. A tunnel opens either way, so only a connection through it shows that. */
+import { once } from "node:events";
+import { connect } from "node:net";
+import { setTimeout as pause } from "node:timers/promises";
+import { QuorateError } from "../../../base/errors/errors.js";
+import { within } from "../../../base/time/within.js";
+import type { Port, Tunnel } from "./tunnel.js";
+
+const answerMs = 2_000;
+/** ssh prints the reason before it closes the socket, but into another pipe. */
+const reasonMs = 20;
+
+/** Nothing has to listen at the port. etcd would log this connection, so it is for members that have not answered. */
+export async function isProhibited(tunnel: Tunnel, port: Port): Promise<boolean> {
+  const before = tunnel.prohibitions();
+  const socket = connect(await tunnel.pathTo(port));
+  socket.resume().end();
+  const closing = once(socket, "close").catch(() => undefined);
+  await within(answerMs, closing, undefined);
+  socket.destroy();
+  return (await prohibitionsOf(tunnel)) > before;
+}
+
+/** The count includes a connection that has just failed. */
+export async function prohibitionsOf(tunnel: Tunnel): Promise<number> {
+  await pause(reasonMs);
+  return tunnel.prohibitions();
+}
+
+/** @param otherWay a clause with what the operator can do instead */
+export function prohibitionError(host: string, { port }: Port, otherWay: string): QuorateError {
+  return new QuorateError("E_CANNOT_ASK", `sshd on ${host} forwards no connection to port ${port}`, {
+    next: `allow it with \`DisableForwarding no\` and \`AllowTcpForwarding local\`, or ${otherWay}`,
+  });
+}

@@ -1,0 +1,96 @@
+/** Where sshd forwards nothing, a member that was found over SSH is dialled at its host's own address. */
+import { lookup } from "node:dns/promises";
+import { networkInterfaces } from "node:os";
+import { ifEtcdFails, type Through } from "../adapters/etcd/cluster.js";
+import { openCluster, type ClusterOptions } from "../adapters/etcd/grpc-cluster.js";
+import { prohibitionError, prohibitionsOf } from "../adapters/host/ssh/prohibition.js";
+import type { Port, Tunnel } from "../adapters/host/ssh/tunnel.js";
+import { QuorateError } from "../base/errors/errors.js";
+import { isLoopback } from "../cluster-file/address.js";
+import { addressIn, isAnyAddress } from "../cluster-file/any-address.js";
+import type { MachineMember, Machines } from "../cluster-file/machines.js";
+import { isOther, whoAnswers } from "./strangers.js";
+
+type Routed = ClusterOptions & { readonly through: Through };
+
+/** A prohibition takes one round trip. */
+const deadlineMs = 1_000;
+
+/** @returns the same options, with other routes for the members whose tunnels are prohibited */
+export async function withDirectRoutes(
+  { members }: Machines,
+  options: Routed,
+  tunnelOf: (member: MachineMember) => Tunnel | undefined,
+): Promise<Routed> {
+  const direct = new Map<MachineMember, () => Promise<string>>();
+  async function choose(member: MachineMember): Promise<void> {
+    const tunnel = tunnelOf(member);
+    if (tunnel === undefined || (await answers(member, options)) || (await prohibitionsOf(tunnel)) === 0) return;
+    direct.set(member, checkedRoute(member, await ownAddressOf(member), options));
+  }
+  await Promise.all(members.map(choose));
+  if (direct.size === 0) return options;
+  const through: Through = async (port, isLasting) => {
+    const member = members.find(({ clientUrl, peerUrl }) => isAt(clientUrl, port) || isAt(peerUrl, port));
+    const route = direct.get(member ?? members[0]);
+    if (route === undefined) return options.through(port, isLasting);
+    if (member !== undefined && isAt(member.clientUrl, port)) return route();
+    const [address] = await outerAddressesOf(port.host);
+    return address ?? options.through(port, isLasting);
+  };
+  const metricsRoutesOf: Routed["metricsRoutesOf"] = (clientUrl) => {
+    const routes = options.metricsRoutesOf?.(clientUrl) ?? [];
+    if (!direct.has(members.find((one) => one.clientUrl === clientUrl) ?? members[0])) return routes;
+    return routes.map(({ url }) => ({ url, through: () => through(addressIn(clientUrl)) }));
+  };
+  return { ...options, through, metricsRoutesOf };
+}
+
+const isAt = (url: string, { host, port }: Port): boolean =>
+  addressIn(url).host === host && addressIn(url).port === port;
+
+async function answers({ clientUrl }: MachineMember, options: Routed): Promise<boolean> {
+  const cluster = openCluster({ ...options, userLogin: undefined });
+  try {
+    return (await cluster.member(clientUrl).status(deadlineMs).catch(ifEtcdFails(undefined))) !== undefined;
+  } finally {
+    await cluster.close();
+  }
+}
+
+/** From this machine, the address may lead to another etcd. So the ID that answers must be listed as this member. */
+function checkedRoute(member: MachineMember, address: string | undefined, options: Routed): () => Promise<string> {
+  const { name, clientUrl, place } = member;
+  const expected = { settings: { ...place.definition?.settings, name }, hasAllSettings: true };
+  let isConfirmed = false;
+  return async () => {
+    if (address === undefined)
+      throw prohibitionError(name, addressIn(clientUrl), "let etcd listen for clients at the address that --ssh names");
+    if (isConfirmed) return address;
+    const entry = await whoAnswers(clientUrl, { ...options, through: async () => address });
+    if (entry !== undefined && isOther(entry, expected))
+      throw new QuorateError("E_CANNOT_ASK", `sshd on ${name} forwards nothing, and another etcd answers at ${address}`, {
+        next: "set `DisableForwarding no` and `AllowTcpForwarding local` there",
+      });
+    isConfirmed = entry !== undefined;
+    return address;
+  };
+}
+
+/** @returns an address of its host on which it listens for clients, and which is not one of this machine too */
+async function ownAddressOf(member: MachineMember): Promise<string | undefined> {
+  const { clientUrl, addresses = [], place } = member;
+  const { host, port } = addressIn(clientUrl);
+  const urls = place.definition?.settings["listen-client-urls"]?.split(",").filter((url) => URL.canParse(url)) ?? [];
+  const bound = urls.map(addressIn).flatMap((one) => (one.port === port ? [one.host] : []));
+  const listening = bound.some(isAnyAddress) ? [host, place.machine.kind === "ssh" ? place.machine.host : host] : bound;
+  const names = listening.length === 0 ? [member.loopback ?? host] : listening;
+  const candidates = (await Promise.all(names.map(outerAddressesOf))).flat();
+  const ours = Object.values(networkInterfaces()).flatMap((all = []) => all.map(({ address }) => address));
+  return candidates.find((one) => addresses.includes(one) && (member.isOnThisMachine === true || !ours.includes(one)));
+}
+
+async function outerAddressesOf(host: string): Promise<string[]> {
+  const found = await lookup(host, { all: true }).catch(() => []);
+  return found.map(({ address }) => address).filter((address) => !isLoopback(address) && !isAnyAddress(address));
+}
