@@ -6,6 +6,7 @@ import type { Connection } from "../cluster-file/connection.js";
 import { addressIn } from "../cluster-file/any-address.js";
 import type { Machines, MemberAddresses } from "../cluster-file/machines.js";
 import type { HostSpec } from "../cluster-file/spec.js";
+import { withDirectRoutes } from "./direct-routes.js";
 import { openFoundLogin, type FoundLogin } from "./found-trust.js";
 import { openMetricsRoutes } from "./open-metrics.js";
 
@@ -27,9 +28,11 @@ export async function openMachines(machines: Machines, { login, others = [] }: C
   const options = { ...ofLogin, metricsRoutesOf: metrics.routesOf };
   if (first.machine.kind === "local") return { options, authority, close: async () => metrics.close() };
   const tunnels = new Map<string, Tunnel>();
+  const loopbacks = new Map(machines.members.map((one) => [keyOf(addressIn(one.clientUrl)), one.loopback]));
+  const onItsHost = (port: Port): Port => ({ host: loopbacks.get(keyOf(port)) ?? port.host, port: port.port });
   function open(machine: HostSpec, ports: readonly Port[]): Tunnel | undefined {
     if (machine.kind === "local") return undefined;
-    const tunnel = openTunnel(machine.host, machine, ports);
+    const tunnel = openTunnel(machine.host, machine, ports.map(onItsHost));
     for (const port of ports) tunnels.set(keyOf(port), tunnel);
     return tunnel;
   }
@@ -38,10 +41,11 @@ export async function openMachines(machines: Machines, { login, others = [] }: C
     ...machines.members.map((member) => open(member.place.machine, portsOf(member))),
   ].filter((tunnel) => tunnel !== undefined);
   await within(openingMs, Promise.allSettled(opened.map((tunnel) => tunnel.begin())), []);
-  const through: Through = async (port) => (tunnels.get(keyOf(port)) ?? open(first.machine, [port]))?.pathTo(port);
+  const through: Through = async (port) => (tunnels.get(keyOf(port)) ?? open(first.machine, [port]))?.pathTo(onItsHost(port));
   const close = async (): Promise<void> =>
     new Set([metrics, ...opened, ...tunnels.values()]).forEach((one) => one.close());
-  return { options: { ...options, through }, authority, close };
+  const tunnelOf = ({ clientUrl }: MemberAddresses): Tunnel | undefined => tunnels.get(keyOf(addressIn(clientUrl)));
+  return { options: await withDirectRoutes(machines, { ...options, through }, tunnelOf), authority, close };
 }
 
 const portsOf = ({ clientUrl, peerUrl }: MemberAddresses): Port[] => [clientUrl, peerUrl].map(addressIn);

@@ -72,7 +72,7 @@ const tunnelTimeoutMs = 8_000;
 /** The part of the world that is needed to send requests to the members. */
 export type ClusterApi = Pick<
   World,
-  "cluster" | "authority" | "foundLogin" | "ledger" | "through" | "clock" | "openNode" | "containers" | "close"
+  "cluster" | "authority" | "foundLogin" | "ledger" | "through" | "tryTunnel" | "clock" | "openNode" | "containers" | "close"
 >;
 
 /** What `ClusterApi` is for a connection without a cluster file. */
@@ -231,6 +231,7 @@ async function clusterApi(
   await tunnels?.begin(options.connectSeconds === undefined ? tunnelTimeoutMs : options.connectSeconds * 1000);
   return {
     ...through,
+    ...(tunnels && { tryTunnel: tunnels.tryTunnel }),
     cluster: withOrWithoutTls(cluster, plainListeners(spec, knownMembers)),
     authority,
     ...(platformOfCluster(spec).hasControlPlane === true && { openNode: nodeOpener(options) }),

@@ -11,7 +11,7 @@ import { isThisMachine } from "./without-ssh.js";
 const isRemote = (host: HostSpec): host is SshTarget => host.kind === "ssh" && !isThisMachine(host);
 
 /** `through` takes the advertised client port of a member. Each tunnel connects on first use. */
-export function openFenceTunnels(members: readonly MemberSpec[]): Omit<Tunnels, "begin"> {
+export function openFenceTunnels(members: readonly MemberSpec[]): Pick<Tunnels, "through" | "close"> {
   const ways = members.map(({ name, host, client }) => {
     const inside = { host: fenceAddress, port: client.port };
     return { client, inside, tunnel: isRemote(host) ? openTunnel(name, host, [inside]) : undefined };

@@ -15,6 +15,7 @@ import { within } from "../../../base/time/within.js";
 import { effectiveConfig, sessionOptions, sshLimits } from "./ssh-config.js";
 import { sshDestination, type SshOptions, type SshTarget } from "./ssh-target.js";
 import { isThisMachine } from "./without-ssh.js";
+import { isProhibited, prohibitionError } from "./prohibition.js";
 
 export interface Port {
   readonly host: string;
@@ -162,6 +163,8 @@ export function tunnelArguments(
 export interface Tunnels {
   /** Path of the local socket for this port; undefined when it is reached directly. @throws QuorateError E_SSH_* */
   through(port: Port): Promise<string | undefined>;
+  /** @throws QuorateError E_CANNOT_ASK when sshd prohibits the tunnel to this member's client port */
+  readonly tryTunnel: (member: MemberSpec) => Promise<void>;
   /** Open all tunnels and wait for them, up to `timeoutMs` in total. `through` reports failures. */
   begin(timeoutMs: number): Promise<void>;
   close(): void;
@@ -181,6 +184,12 @@ export function openTunnels(members: readonly MemberSpec[]): Tunnels | undefined
   if (tunnels.length === 0) return undefined;
   return {
     through: async (port) => byPort.get(keyOf(port))?.pathTo(port),
+    async tryTunnel({ name, client }) {
+      const port = { host: client.address, port: client.port };
+      const tunnel = byPort.get(keyOf(port));
+      if (tunnel !== undefined && (await isProhibited(tunnel, port)))
+        throw prohibitionError(name, port, "set `ssh.ports` to direct in the cluster file");
+    },
     async begin(timeoutMs) {
       await within(timeoutMs, Promise.allSettled(tunnels.map((tunnel) => tunnel.begin())), undefined);
     },

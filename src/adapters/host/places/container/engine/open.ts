@@ -22,6 +22,7 @@ import {
   type Listener,
 } from "./inspected.js";
 import { machineOf, type EngineMachine } from "./machine.js";
+import { isProhibited, prohibitionError } from "../../../ssh/prohibition.js";
 
 export function openEngineContainers(
   places: readonly EnginePlace[],
@@ -113,6 +114,15 @@ class EngineContainer implements OpenedContainer {
     await this.#engine.run(isWaiting ? "restart" : "start", this.#name);
     this.#reading.forget();
     this.#isMeantToRun = true;
+  }
+
+  async tryRoute(port: number): Promise<void> {
+    const [inspected, machine] = await Promise.all([this.#inspect(maxAge.route), this.#machine.get(Infinity)]);
+    if (machine.reach !== "ssh") return;
+    const address = addressOf(inspected, this.#listeners.find((one) => one.port === port) ?? { port });
+    const tunnel = openTunnel(machine.target.host, machine.target, [address], { environment: this.#env });
+    if (await isProhibited(tunnel, address).finally(() => tunnel.close()))
+      throw prohibitionError(machine.target.host, address, "run quorate on that host");
   }
 
   async routeTo(port: number): Promise<string> {
