@@ -9,8 +9,7 @@ export function runsEtcd(
   if (isProxy(command)) return false;
   if (isEtcd(command[0])) return true;
   const words = wordsIn(command);
-  const hasImage = /(?:^|[/-])etcd(?:-wrapper)?(?:[:@]|$)/.test(image.slice(image.lastIndexOf("/") + 1));
-  if (hasImage) return words.some(isEtcd) || !/^tail\b|\b(?:etcdctl|etcdutl|sleep)\b/.test(command.join(" "));
+  if (isEtcdImage(image)) return words.some(isEtcd) || !/^tail\b|\b(?:etcdctl|etcdutl|sleep)\b/.test(command.join(" "));
   // In `--store etcd`, it is the value of another program's flag.
   const program = words.findIndex((word, at) => isEtcd(word) && !/^--[\w-]+$/.test(words[at - 1] ?? ""));
   if (program !== -1 && words.slice(program).some((word) => memberFlag.test(word))) return true;
@@ -18,6 +17,15 @@ export function runsEtcd(
   const isScript = /\.sh$|entrypoint$/.test(last) || (program !== -1 && isEtcd(last));
   return isScript && ["ETCD_LISTEN_CLIENT_URLS", "ETCD_LISTEN_PEER_URLS"].some((name) => name in environment);
 }
+
+/** Why `runsEtcd` says no, as a clause. It quotes no command, which may have a password. */
+export function whyNoMember(image: string, command: readonly string[]): string {
+  if (isProxy(command)) return "it runs a proxy of etcd";
+  return isEtcdImage(image) ? "its command starts no member" : `neither its image ${image} nor its command is etcd's`;
+}
+
+const isEtcdImage = (image: string): boolean =>
+  /(?:^|-)etcd(?:-(?:wrapper|amd64|arm|arm64|ppc64le|s390x))?(?:[:@]|$)/.test(image.slice(image.lastIndexOf("/") + 1));
 
 /** `etcd grpc-proxy` and `etcd gateway` pass requests on, and have no data. An image's entry point may be etcd. */
 export function isProxy(command: readonly string[]): boolean {

@@ -13,6 +13,7 @@ import { rootNote, settingsNote, titleOfFound } from "../../use-cases/here/title
 import type { AccessFlags } from "../connection/flags.js";
 import type { Session } from "../session.js";
 import { several, type Offer } from "./several.js";
+import { passedOverText } from "../../use-cases/workload/passed-over.js";
 
 export interface Choice {
   /** In a sentence. */
@@ -31,6 +32,8 @@ export interface Search {
   readonly choices: readonly Choice[];
   /** What could not be searched, as clauses. */
   readonly unread: readonly string[];
+  /** The containers that were not taken for etcd, as clauses. */
+  readonly passedOver?: string | undefined;
 }
 
 /** A run searches once, whichever of its sessions asks. */
@@ -50,11 +53,11 @@ export function searchHere({ access: { here }, terminal }: Session): Promise<Sea
 
 /** @throws QuorateError E_NO_FILE when there is none; E_ADOPT_SEVERAL when there are several; as `searchHere` */
 export async function chooseHere(session: Session): Promise<Choice> {
-  const { choices, unread } = await searchHere(session);
+  const { choices, unread, passedOver } = await searchHere(session);
   if (choices.length > 1) throw several(choices.map(offerOf));
   if (choices[0] !== undefined) return choices[0];
   const choice = await atUsualPort();
-  if (choice === undefined) throw none(session.file, unread);
+  if (choice === undefined) throw none(session.file, unread.concat(passedOver ?? []));
   return { ...choice, notes: unread };
 }
 
@@ -75,12 +78,13 @@ function ofContainers(connection: Connection): Choice {
 }
 
 async function search(env: NodeJS.ProcessEnv): Promise<Search> {
-  const [members, { connections, failures }] = await Promise.all([membersHere(), containersHere({ env })]);
+  const [members, { connections, passedOver, failures }] = await Promise.all([membersHere(), containersHere({ env })]);
   const isOfUnit = ({ place }: WorkloadMember): boolean =>
     place.kind === "engine" && members.some(({ member }) => isRunByUnit(member, place.container));
   const withoutUnit = connections.filter(({ workload }) => workload?.members.some(isOfUnit) !== true);
   return {
     choices: [...members.map(ofMember), ...withoutUnit.map(ofContainers)],
+    passedOver: passedOverText(passedOver),
     unread: failures.map(({ message }) => `containers were not searched: ${message}`),
   };
 }

@@ -1,5 +1,5 @@
 /** Finds the members of a cluster in pods, or in containers of Docker or Podman. Changes nothing. */
-import type { FoundContainer } from "../../adapters/host/host.js";
+import type { FoundContainer, PassedOver } from "../../adapters/host/host.js";
 import { adviceWord } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { Connection } from "../../cluster-file/connection.js";
@@ -15,6 +15,7 @@ import { connectionOf, selectionOf, titleOf } from "../../use-cases/workload/con
 import { readStart, type ContainerStart } from "../../use-cases/workload/read-start.js";
 import { searchEngines, searchPods } from "../../world/open-workload.js";
 import { areListedTogether, withOthers } from "../found/with-others.js";
+import { passedOverText } from "../../use-cases/workload/passed-over.js";
 
 export interface SearchOptions {
   /** For kubectl, docker and ssh. */
@@ -44,15 +45,16 @@ export async function findWorkload(request: WorkloadRequest, options: SearchOpti
 export interface ContainersHere {
   /** Each has the `words` that choose it, and `workload.title`. */
   readonly connections: readonly Connection[];
+  readonly passedOver: readonly PassedOver[];
   /** Of engines that are installed, and could not be asked. */
   readonly failures: readonly QuorateError[];
 }
 
 /** Every cluster in the containers of this machine, also those that are stopped. */
 export async function containersHere({ env }: SearchOptions): Promise<ContainersHere> {
-  const { containers, failures } = await searchEngines(undefined, env);
+  const { containers, passedOver, failures } = await searchEngines(undefined, env);
   const clusters = await clustersInEngines(await startsOf(containers), { env });
-  return { connections: await Promise.all(clusters.map((cluster) => connectionOf(cluster, {}, env))), failures };
+  return { connections: await Promise.all(clusters.map((cluster) => connectionOf(cluster, {}, env))), passedOver, failures };
 }
 
 /** @param names only the projects with one of these names are asked; by default all are */
@@ -84,12 +86,14 @@ async function findPods(text: string, request: WorkloadRequest, { env, warn }: S
       found: JSON.stringify(text.slice(0, 200)),
     });
   const access = { context: request.context, kubeconfig: request.kubeconfig };
-  const pods = await searchPods({ access, namespace, env, warn: warn ?? (() => undefined) });
+  const passedOver: PassedOver[] = [];
+  const onPassedOver = (passed: PassedOver): void => void passedOver.push(passed);
+  const pods = await searchPods({ access, namespace, name, onPassedOver, env, warn: warn ?? (() => undefined) });
   // Only the chosen cluster's Secrets are read.
   const all = clustersOf(pods.map(unread));
   const named = all.filter((cluster) => name === undefined || isCalled(cluster, name));
   const where = namespace === undefined ? "this Kubernetes cluster" : `the namespace ${namespace}`;
-  const chosen = onlyOne(named, all, name === undefined ? where : `${where} under the name ${name}`);
+  const chosen = onlyOne(named, all, name === undefined ? where : `${where} under the name ${name}`, {passedOver, flag: `--kube ${namespace ?? "NAMESPACE"}/NAME`});
   const [cluster] = clustersOf(await startsOf(chosen.starts.map(({ found }) => found)));
   return connectionOf(cluster ?? chosen, request, env);
 }
@@ -130,7 +134,8 @@ async function findContainers(
   { env, login }: SearchOptions,
 ): Promise<Connection> {
   const targets = [...new Set(choices.map(({ host }) => host))].map((host) => ({ host, ssh: sshTo(host) }));
-  const searching = targets.map(async ({ host, ssh }) => ({ host, ...(await searchEngines(ssh, env)) }));
+  const namesOn = (host: string | undefined): string[] => choices.filter((one) => one.host === host).map(({ name }) => name);
+  const searching = targets.map(async ({ host, ssh }) => ({ host, ...(await searchEngines(ssh, env, namesOn(host))) }));
   try {
     const searches = await Promise.all(searching);
     const all = await clustersInEngines(
@@ -139,11 +144,11 @@ async function findContainers(
       choices.map(({ name }) => name),
     );
     const named = choices.map(({ host, name }) => {
-      const { containers = [], failures = [] } = searches.find((search) => search.host === host) ?? {};
+      const { containers = [], passedOver = [], failures = [] } = searches.find((search) => search.host === host) ?? {};
       const there = all.filter(({ starts }) => starts.some(({ found }) => containers.includes(found)));
       const called = there.filter((cluster) => isCalled(cluster, name));
       if (called.length === 0 && failures[0] !== undefined) throw failures[0];
-      return onlyOne(called, there, `the containers of ${host ?? "this machine"} under the name ${name}`);
+      return onlyOne(called, there, `the containers of ${host ?? "this machine"} under the name ${name}`, { passedOver, flag: "--container" });
     });
     return await connectionOf(onlyOne([...new Set(named)], all, "the containers that are named"), request, env);
   } finally {
@@ -156,6 +161,7 @@ function onlyOne(
   named: readonly ContainerCluster[],
   all: readonly ContainerCluster[],
   where: string,
+  rest?: { readonly passedOver: readonly PassedOver[]; readonly flag: string },
 ): ContainerCluster {
   const [first, second] = named;
   if (first !== undefined && second === undefined) return first;
@@ -163,7 +169,10 @@ function onlyOne(
     (cluster) => `\`${selectionOf(cluster).map(adviceWord).join(" ")}\` for ${titleOf(cluster)}`,
   );
   const message = first === undefined ? `no etcd was found in ${where}` : `${named.length} clusters are in ${where}`;
+  const found = first === undefined ? passedOverText(rest?.passedOver ?? []) : undefined;
+  const naming = found && `if one of them is a member of etcd, name it with ${rest?.flag}`;
   throw new QuorateError("E_NO_CONTAINER", message, {
-    next: offered.length === 0 ? undefined : `choose with ${offered.join(", or ")}`,
+    found,
+    next: offered.length === 0 ? naming : `choose with ${offered.join(", or ")}`,
   });
 }

@@ -76,7 +76,8 @@ function unlessGone(error: unknown): never[] {
 export async function findHere(host: Host, target: Target, id: string, runners?: EtcdRunners): Promise<FoundHere> {
   const runner = runnerOf(id);
   if (runner === "unit") {
-    const inContainer = await findInContainerUnit(host, target, id, runners ?? (await findRunners(host)), true);
+    const known = runners ?? { ...(await findRunners(host)), namedUnit: id };
+    const inContainer = await findInContainerUnit(host, target, id, known, true);
     if (inContainer !== undefined) return { ...inContainer, id, runner };
   }
   const found = await searchHost(host, target, {

@@ -49,6 +49,8 @@ export interface EtcdRunners {
   readonly containers: readonly ContainerFact[];
   /** Services of any name whose files name docker or podman, and etcd or one of `containers`. */
   readonly engineUnits?: readonly string[];
+  /** The unit that the operator has named. Its only container counts as etcd, whatever its image is. */
+  readonly namedUnit?: string | undefined;
   /** The scripts that these start, by path. */
   readonly scripts?: Readonly<Record<string, string>>;
   /** Only with such units: the named volumes that are directories of the host while no container uses them. */

@@ -1,6 +1,6 @@
 /** The container of etcd that a unit runs, whether it exists at present or not. Pure. */
 import type { ContainerFact, EtcdRunners, ProcessFact, Reachable } from "../../../adapters/host/host.js";
-import { runsEtcd } from "../../../cluster-file/runs-etcd.js";
+import { isProxy, runsEtcd } from "../../../cluster-file/runs-etcd.js";
 import { unknown, type Command } from "../../../engine/observe/flags.js";
 import type { DiscoveredMember, Supervisor, UnitContainer } from "../discovered-member.js";
 import { sectionOf } from "../stopped-unit.js";
@@ -44,24 +44,59 @@ export function containerInUnit(
   // The podman of another user has containers and volumes of its own.
   const isRootless = supervisor.fact.user !== "root" && own[0]?.program === "podman";
   const runners = isRootless ? { units: [], containers: [] } : found;
-  const starts = own.filter(({ verb }) => verb === "start");
+  const before = commands("ExecStartPre");
+  const launches = [...before.filter((command) => isFollowed(command, own)), ...own];
+  const starts = launches.filter(({ verb }) => verb === "start");
   const isStarted = (command: UnitCommand): boolean =>
     command.verb === "create" && starts.some(({ operands }) => operands[0] === optionOf(command, "name"));
-  const makers = [...commands("ExecStartPre").filter(isStarted), ...own]
-    .filter((command) => command.verb === "run" || isStarted(command))
-    .flatMap((command) => madeBy(command, texts, runners, observed) ?? []);
+  const making = [...before.filter(isStarted), ...launches].filter((one) => one.verb === "run" || isStarted(one));
   const existing = starts.flatMap((command) => startedBy(command, runners, observed) ?? []);
+  const isBelieved = found.namedUnit === supervisor.name && making.length === 1 && existing.length === 0;
+  const makers = making
+    .filter((command) => showsEtcd(command, texts) || (isBelieved && !isProxy(wordsOf(command))))
+    .map((command) => madeBy(command, texts, runners, observed));
   // Of several, only the shell knows which one runs.
   const [only, another] = makers.length > 0 ? makers : existing;
   if (only === undefined || another !== undefined) return undefined;
   const { fact, ...inUnit } = only;
   const isRemovedAtStop =
     inUnit.container.isRemovedAtStop || commands("ExecStop", "ExecStopPost").some(({ verb }) => verb === "rm");
-  const isAttached = own.some((one) => (one.verb === "run" ? !isSet(one, "detach") : isSet(one, "attach-all")));
+  const isAttached = own.some(printsLog);
   // The journal outlives a container, and has podman's lines under its unit.
   const isInJournal = isAttached || (isRemovedAtStop && fact?.logsToJournal === true);
   const log = isInJournal || fact === undefined ? {} : { logId: fact.id };
   return { ...inUnit, container: { ...inUnit.container, isRemovedAtStop, ...log } };
+}
+
+/** Whether the command starts a container, for whose end the unit's main process then waits. */
+function isFollowed(command: UnitCommand, own: readonly UnitCommand[]): boolean {
+  if (command.verb !== "run" && command.verb !== "start") return false;
+  const name = command.verb === "run" ? optionOf(command, "name") : command.operands[0];
+  return name !== undefined && own.some(({ verb, operands }) => /^(?:logs|wait|attach)$/.test(verb) && operands[0] === name);
+}
+
+function printsLog(command: UnitCommand): boolean {
+  if (command.verb === "run") return !isSet(command, "detach");
+  return command.verb === "logs" || command.verb === "attach" || isSet(command, "attach-all");
+}
+
+function showsEtcd(command: UnitCommand, texts: Texts): boolean {
+  const environment = variablesOf(command, command.environment, (path) => texts[path]);
+  return runsEtcd(command.operands[0] ?? "", wordsOf(command), environment);
+}
+
+/** Whether one of the unit's commands makes, starts or ends this container, in whatever way. */
+export function controlsContainer(supervisor: Supervisor, texts: Texts, name: string): boolean {
+  if (supervisor.kind !== "unit") return false;
+  const section = sectionOf(supervisor, texts, true);
+  return ["ExecStartPre", "ExecStart", "ExecStartPost", "ExecStop", "ExecStopPost"]
+    .flatMap((key) => engineCommandsOf(section, key, texts))
+    .some((command) => {
+      const { verb, operands, options } = command;
+      if (verb === "run" || verb === "create") return optionOf(command, "name") === name;
+      // The switches of these commands are not known, so the name may have been taken for a value.
+      return /^(?:start|restart|stop|kill|rm)$/.test(verb) && [...operands, ...options.flat()].includes(name);
+    });
 }
 
 type WithFact = InUnit & { readonly fact: ContainerFact | undefined };
@@ -80,12 +115,11 @@ function startedBy(command: UnitCommand, { containers }: EtcdRunners, observed: 
   };
 }
 
-function madeBy(command: UnitCommand, texts: Texts, runners: EtcdRunners, observed: Observed): WithFact | undefined {
+function madeBy(command: UnitCommand, texts: Texts, runners: EtcdRunners, observed: Observed): WithFact {
   const [image = ""] = command.operands;
   const words = wordsOf(command);
   const files = valuesOf(command, "env-file");
   const environment = variablesOf(command, command.environment, (path) => texts[path]);
-  if (!runsEtcd(image, words, environment)) return undefined;
   const named = optionOf(command, "name");
   const ofName = runners.containers.find(({ name }) => named !== undefined && name === named);
   const others = runners.containers.filter(({ name }) => named !== undefined && name !== named);

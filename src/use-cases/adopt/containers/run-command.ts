@@ -25,7 +25,8 @@ export interface RunMount {
 }
 
 const switches = new Set(
-  `attach-all debug detach disable-content-trust env-host help http-proxy init interactive no-healthcheck no-hostname
+  `attach-all debug detach details disable-content-trust env-host follow help http-proxy init interactive
+   no-healthcheck no-hostname no-stdin timestamps
    no-hosts oom-kill-disable passwd privileged publish-all quiet read-only read-only-tmpfs remote replace rm rmi rootfs
    sig-proxy syslog tls tls-verify tlsverify transient-store tty unsetenv-all use-api-socket`.split(/\s+/),
 );
@@ -46,6 +47,10 @@ const ofRun: Variables = {
   net: "network",
 };
 const ofStart: Variables = { a: "attach-all", attach: "attach-all", i: "interactive" };
+const aliasesByVerb = new Map<string, Variables>([
+  ["start", ofStart],
+  ["logs", { f: "follow", t: "timestamps" }],
+]);
 
 /** With these, the container is not among those of this host's engine. */
 const elsewhere = ["host", "context", "remote", "url", "connection", "root"];
@@ -57,7 +62,7 @@ export function engineCommandIn([path = "", ...words]: readonly string[]): Engin
   const global = optionsIn(words, ofEngine);
   if (global.options.some(([name]) => elsewhere.includes(name))) return undefined;
   const [verb = "", ...rest] = global.operands.slice(global.operands[0] === "container" ? 1 : 0);
-  return { program, verb, ...optionsIn(rest, verb === "start" ? ofStart : ofRun) };
+  return { program, verb, ...optionsIn(rest, aliasesByVerb.get(verb) ?? ofRun) };
 }
 
 /** As pflag reads them, up to the first operand. @param aliases other names of options */

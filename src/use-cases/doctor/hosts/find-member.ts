@@ -30,7 +30,7 @@ export interface FoundMember {
  * @throws QuorateError E_ADOPT_NONE, E_ADOPT_SEVERAL, E_NOT_ROOT, or the error of a host that cannot be reached
  */
 export async function findMember(host: Host, target: Target, unit: string | undefined): Promise<FoundMember> {
-  const runners = await findRunners(host);
+  const runners = { ...(await findRunners(host)), namedUnit: unit };
   const names = (runners.engineUnits ?? []).filter((name) => (unit === undefined ? isOfMember(name) : name === unit));
   const searches = names.slice(0, mostUnits).map((name) => findInContainerUnit(host, target, name, runners));
   const inUnits = (await Promise.all(searches)).filter((found) => found !== undefined);
@@ -88,7 +88,13 @@ export async function findInContainerUnit(
   mayLackRoot = false,
 ): Promise<FoundMember | undefined> {
   if (runners.engineUnits?.includes(name) !== true) return undefined;
-  const found = await searchHost(host, target, {
+  const found = await readUnit(host, target, name, runners, mayLackRoot);
+  return found.member.container === undefined ? undefined : found;
+}
+
+/** Reads a unit as a member's, whatever it runs. */
+export function readUnit(host: Host, target: Target, name: string, runners: EtcdRunners, mayLackRoot: boolean): Promise<FoundMember> {
+  return searchHost(host, target, {
     unit: name,
     mayLackRoot,
     runners,
@@ -98,7 +104,6 @@ export async function findInContainerUnit(
     },
     more: questionAbout,
   });
-  return found.member.container === undefined ? undefined : found;
 }
 
 /** Others, such as etcd-backup and etcd-defrag, only work on a member. */

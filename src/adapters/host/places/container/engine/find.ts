@@ -4,16 +4,17 @@ import { QuorateError } from "../../../../../base/errors/errors.js";
 import type { ComposeProject } from "../../../../../cluster-file/compose-project.js";
 import type { EngineAccess } from "../../../../../cluster-file/workload.js";
 import { fieldsOf } from "../../../observe/observe-sections.js";
-import type { FoundContainer } from "../container.js";
+import type { FoundContainer, PassedOver } from "../container.js";
 import { missing, type Ended } from "../program.js";
 import { linesIn } from "../runtime.js";
 import { Engine } from "./engine.js";
 import { commandOf, inspectedIn, isHelper, isRunning, nameOf, type Inspected } from "./inspected.js";
-import { runsEtcd } from "../../../../../cluster-file/runs-etcd.js";
+import { chooseMembers, showsEtcd } from "./choose-members.js";
 
 export interface EngineSearch {
   /** The newest first. */
   readonly containers: readonly FoundContainer[];
+  readonly passedOver: readonly PassedOver[];
   /** Of engines that are installed, and could not be asked. */
   readonly failures: readonly QuorateError[];
   /** Ends the connections through which the containers read their files. */
@@ -28,8 +29,9 @@ function withoutBecome(error: unknown): never {
   });
 }
 
-/** @throws QuorateError E_SSH_* */
-export async function searchEngines(ssh: EngineAccess["ssh"], env: NodeJS.ProcessEnv): Promise<EngineSearch> {
+/** @param names what the operator has named @throws QuorateError E_SSH_* */
+export async function searchEngines(ssh: EngineAccess["ssh"], env: NodeJS.ProcessEnv, names: readonly string[] = []): Promise<EngineSearch> {
+  const passedOver: PassedOver[] = [];
   const opened: Engine[] = [];
   const failures: QuorateError[] = [];
   const close = async (): Promise<void> => void (await Promise.all(opened.map((engine) => engine.close())));
@@ -37,7 +39,11 @@ export async function searchEngines(ssh: EngineAccess["ssh"], env: NodeJS.Proces
     const engine = new Engine(access, env);
     opened.push(engine);
     const listed = await engine.attempt("ps", "--all", "--quiet");
-    if (listed.status === 0) return inspectAll(engine, linesIn(listed.stdout.toString("utf8")));
+    if (listed.status === 0) {
+      const chosen = chooseMembers(await inspectAll(engine, linesIn(listed.stdout.toString("utf8"))), names);
+      passedOver.push(...chosen.passedOver);
+      return chosen.members.map((inspected) => foundOf(engine, inspected));
+    }
     if (listed.status === missing) return [];
     const failure = engine.failure("ps", listed.stderr);
     if (failure.code === "E_CONTAINER_DENIED" && access.ssh?.become === "none")
@@ -49,7 +55,7 @@ export async function searchEngines(ssh: EngineAccess["ssh"], env: NodeJS.Proces
     const ofDocker = await search({ program: "docker", ssh });
     // `docker` may be podman under another name.
     const containers = ofDocker.length > 0 ? ofDocker : await search({ program: "podman", ssh });
-    return { containers, failures, close };
+    return { containers, passedOver, failures, close };
   } catch (error) {
     await close();
     throw error;
@@ -57,26 +63,10 @@ export async function searchEngines(ssh: EngineAccess["ssh"], env: NodeJS.Proces
 }
 
 /** A container may be removed meanwhile, so a failure leaves the others. */
-async function inspectAll(engine: Engine, ids: readonly string[]): Promise<FoundContainer[]> {
+async function inspectAll(engine: Engine, ids: readonly string[]): Promise<Inspected[]> {
   if (ids.length === 0) return [];
   const { stdout } = await engine.attempt("inspect", "--type", "container", ...ids);
-  return inspectedIn(stdout)
-    .filter(isMember)
-    .map((inspected) => foundOf(engine, inspected));
-}
-
-/** Those of kubelet and of `compose run` are not the engine's to repair. */
-function isMember(inspected: Inspected): boolean {
-  const labels = inspected.Config.Labels ?? {};
-  const isOfOthers = "io.kubernetes.pod.name" in labels || labels["com.docker.compose.oneoff"] === "True";
-  const environment = fieldsOf(inspected.Config.Env ?? [], "=");
-  const hasPlainName = /^\w[\w.-]*$/.test(nameOf(inspected));
-  return (
-    !isOfOthers &&
-    !isHelper(inspected) &&
-    hasPlainName &&
-    runsEtcd(inspected.Config.Image, commandOf(inspected), environment)
-  );
+  return inspectedIn(stdout).filter((one) => !isHelper(one) && /^\w[\w.-]*$/.test(nameOf(one)));
 }
 
 function foundOf(engine: Engine, inspected: Inspected): FoundContainer {
@@ -94,6 +84,7 @@ function foundOf(engine: Engine, inspected: Inspected): FoundContainer {
     },
     group: Config.Labels?.["com.docker.compose.project"],
     scope: engine.access.ssh?.host ?? hostname(),
+    isOnlyNamed: !showsEtcd(inspected),
     isRunning: isRunning(inspected),
     hostname: Config.Hostname ?? container,
     image: Config.Image,

@@ -2,19 +2,22 @@
 import { QuorateError } from "../../../../../base/errors/errors.js";
 import { jsonIn } from "../../../../../base/files/json.js";
 import type { KubectlAccess } from "../../../../../cluster-file/workload.js";
-import type { FoundContainer } from "../container.js";
+import type { FoundContainer, PassedOver } from "../container.js";
 import { linesIn } from "../runtime.js";
 import { Kubectl } from "./kubectl.js";
 import type { Metadata, Pod, PodContainer, PodSpec, StatefulSet } from "./objects.js";
 import { environmentOf, expanded, KeyStore, mountedFile } from "./pod-content.js";
 import { imageOf, statusOf } from "./pod-state.js";
 import { podsOfSet } from "./stateful-set.js";
-import { runsEtcd } from "../../../../../cluster-file/runs-etcd.js";
+import { isProxy, runsEtcd, whyNoMember } from "../../../../../cluster-file/runs-etcd.js";
 
 export interface PodSearch {
   readonly access: KubectlAccess;
   /** undefined: that of the context, and then those with a StatefulSet of etcd. */
   readonly namespace: string | undefined;
+  /** The StatefulSet or pod that the operator has named. It counts, whatever its image and its command are. */
+  readonly name?: string | undefined;
+  readonly onPassedOver?: (passed: PassedOver) => void;
   readonly env: NodeJS.ProcessEnv;
   readonly warn: (line: string) => void;
 }
@@ -69,10 +72,15 @@ async function podsIn(kubectl: Kubectl, server: string, search: PodSearch): Prom
   const exists = ({ metadata }: Pod): boolean => pods.some((pod) => pod.metadata.name === metadata.name);
   const all = [...pods, ...sets.flatMap(podsOfSet).filter((pod) => !exists(pod))];
   const store = new KeyStore(kubectl, search.warn);
+  const called = all.filter((pod) => search.name !== undefined && [pod.metadata.name, groupOf(pod)].includes(search.name));
+  const believed = called.some(etcdIn) ? [] : called.map(groupOf);
   const found = all.flatMap((pod) => {
-    const container = etcdIn(pod);
+    const container = etcdIn(pod) ?? (believed.includes(groupOf(pod)) ? likeliestIn(pod) : undefined);
     const controller = controllerOf(pod.metadata);
-    if (container === undefined || controller?.kind === "Job") return [];
+    if (container === undefined || controller?.kind === "Job") {
+      search.onPassedOver?.({ name: groupOf(pod), reason: container === undefined ? whyNoneIn(pod) : "it is a Job" });
+      return [];
+    }
     const set = sets.find(({ metadata }) => controller?.kind === "StatefulSet" && metadata.name === controller.name);
     return [foundOf({ pod, container, set, kubectl, store, server })];
   });
@@ -87,6 +95,24 @@ const wordsOf = ({ command = [], args = [] }: PodContainer): string[] => [...com
 const etcdIn = (pod: Pod): PodContainer | undefined =>
   pod.spec.containers.find((container) => runsEtcd(imageOf(pod, container), wordsOf(container)));
 
+/** Each static pod is owned by its own node. */
+function groupOf({ metadata }: Pod): string {
+  const controller = controllerOf(metadata);
+  return (controller?.kind === "Node" ? metadata.labels?.["component"] : controller?.name) ?? metadata.name;
+}
+
+/** A sidecar usually has no volume for data, and comes after the main container. */
+function likeliestIn({ spec }: Pod): PodContainer | undefined {
+  const candidates = spec.containers.filter((one) => !isProxy(wordsOf(one)));
+  const withData = candidates.find((one) => lastingMounts(spec, one).length > 0);
+  return candidates.find(({ name }) => name === "etcd") ?? withData ?? candidates[0];
+}
+
+function whyNoneIn(pod: Pod): string {
+  const container = likeliestIn(pod) ?? pod.spec.containers[0];
+  return container === undefined ? "it has no container" : whyNoMember(imageOf(pod, container), wordsOf(container));
+}
+
 interface Candidate {
   readonly pod: Pod;
   readonly container: PodContainer;
@@ -97,7 +123,7 @@ interface Candidate {
 }
 
 async function foundOf({ pod, container, set, kubectl, store, server }: Candidate): Promise<FoundContainer> {
-  const { name, namespace = "default", labels } = pod.metadata;
+  const { name, namespace = "default" } = pod.metadata;
   const controller = controllerOf(pod.metadata);
   const owner = set === undefined ? (controller ?? { kind: "Pod", name }) : controllerOf(set.metadata);
   let environment: Promise<Readonly<Record<string, string>>> | undefined;
@@ -107,8 +133,8 @@ async function foundOf({ pod, container, set, kubectl, store, server }: Candidat
   const variables = words.some((word) => word.includes("$(")) ? await readEnvironment() : {};
   return {
     place: { kind: "pod", kubectl: kubectl.access, namespace, pod: name, container: container.name },
-    // Each static pod is owned by its own node.
-    group: controller?.kind === "Node" ? (labels?.["component"] ?? name) : (controller?.name ?? name),
+    group: groupOf(pod),
+    isOnlyNamed: container !== etcdIn(pod),
     scope: `${server} ${namespace}`,
     owner: owner && `${owner.kind}/${owner.name}`,
     isRunning: statusOf(pod, container)?.state?.running !== undefined,
