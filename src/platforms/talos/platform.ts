@@ -136,6 +136,10 @@ function wipe(member: SiteMember, site: Site): Remedy[] {
       ...say`save what else you need from /var, such as local volumes, since a reset erases that partition`,
       isOnce: true,
     },
+    {
+      ...say`where etcd has a partition of its own, as Talos allows from 1.14 on, add --system-labels-to-wipe=ETCD to the reset`,
+      isOnce: true,
+    },
     say`run ${reset}`,
   ];
 }

@@ -6,7 +6,7 @@
 # Exit codes: 1 there is no root directory
 
 umask 077
-export LC_ALL=C PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
+export LC_ALL=C PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:/run/current-system/sw/bin
 cd / || exit 1
 # shellcheck disable=SC2034 # scripts/lib/user.sh reads it
 user_id=$(id -u)

@@ -24,13 +24,26 @@ data_entries=$5
 held_staged=/proc/self/fd/8
 held_aside=/proc/self/fd/9
 
+# Whether etcd's user can write to the current directory, by its owner, group and mode.
+is_writable_for_etcd() {
+  etcd_user=${ownership%:*}
+  case $etcd_user in
+    root | 0 | "$(stat -c %U .)" | "$(stat -c %u .)") return 0 ;;
+  esac
+  case " ${ownership#*:} $(id -G -- "$etcd_user" 2>/dev/null) " in
+    *" $(stat -c %G .) "* | *" $(stat -c %g .) "*) stat -c %a . | grep -q '7.$' ;;
+    *) stat -c %a . | grep -q '7$' ;;
+  esac
+}
+
 create_and_enter_own_folder "$staged"
 exec 8<.
 # return-data.sh was cut short while it staged the new data again.
 if [ -d new.part ]; then mv -T -- new.part moving; fi
 [ -d new ] || [ -d moving ] || fail_in_the_way "the restored data in $staged is gone"
 create_and_enter_folder "$data"
-set_owner "$ownership" .
+# A directory of which only some entries are etcd's is the owner's.
+if [ -z "$data_entries" ] || ! is_writable_for_etcd; then set_owner "$ownership" .; fi
 
 if [ -d "$held_staged/new" ]; then
   if has_data_entries; then

@@ -19,7 +19,16 @@ nonce=$1
 shift
 
 umask 077
+login_path=$PATH:
 export LC_ALL=C PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
+# Where the tools are elsewhere, as on NixOS, the absolute directories of the login follow.
+{ command -v head && command -v sed && command -v find; } >/dev/null && login_path=
+while [ -n "$login_path" ]; do
+  case $login_path in
+    /*) PATH=$PATH:${login_path%%:*} ;;
+  esac
+  login_path=${login_path#*:}
+done
 unset ENV BASH_ENV CDPATH
 cd / || exit 1
 # shellcheck disable=SC2034 # the scripts read it through lib/user.sh

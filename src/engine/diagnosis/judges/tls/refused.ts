@@ -183,7 +183,8 @@ function whatToCheck({ access }: ClusterEvidence, member: MemberEvidence, isAbou
       ? byHand`compare the clocks of the hosts and of this machine with the dates in ${quorate("certs")}`
       : byHand`run ${quorate("certs")}, which shows the issuer and the names of each certificate`;
   if (isAboutTime) return byHand`compare the clock of this machine with the dates of that certificate`;
+  const target = access.hereFlags ?? (access.flags.startsWith(" --container ") ? access.flags : "");
   return isSilent(member) && member.api.code === "ERR_TLS_CERT_ALTNAME_INVALID"
     ? byHand`write the endpoint with a name or address that the certificate has`
-    : byHand`name the CA that has issued that certificate, with --cacert`;
+    : byHand`name the CA that has issued that certificate, with${target} --cacert`;
 }
