@@ -69,9 +69,13 @@ function checkedRoute(member: MachineMember, address: string | undefined, option
     if (isConfirmed) return address;
     const entry = await whoAnswers(clientUrl, { ...options, through: async () => address });
     if (entry !== undefined && isOther(entry, expected))
-      throw new QuorateError("E_CANNOT_ASK", `sshd on ${name} forwards nothing, and another etcd answers at ${address}`, {
-        next: "set `DisableForwarding no` and `AllowTcpForwarding local` there",
-      });
+      throw new QuorateError(
+        "E_CANNOT_ASK",
+        `sshd on ${name} forwards nothing, and another etcd answers at ${address}`,
+        {
+          next: "set `DisableForwarding no` and `AllowTcpForwarding local` there",
+        },
+      );
     isConfirmed = entry !== undefined;
     return address;
   };

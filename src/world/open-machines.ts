@@ -41,7 +41,8 @@ export async function openMachines(machines: Machines, { login, others = [] }: C
     ...machines.members.map((member) => open(member.place.machine, portsOf(member))),
   ].filter((tunnel) => tunnel !== undefined);
   await within(openingMs, Promise.allSettled(opened.map((tunnel) => tunnel.begin())), []);
-  const through: Through = async (port) => (tunnels.get(keyOf(port)) ?? open(first.machine, [port]))?.pathTo(onItsHost(port));
+  const through: Through = async (port) =>
+    (tunnels.get(keyOf(port)) ?? open(first.machine, [port]))?.pathTo(onItsHost(port));
   const close = async (): Promise<void> =>
     new Set([metrics, ...opened, ...tunnels.values()]).forEach((one) => one.close());
   const tunnelOf = ({ clientUrl }: MemberAddresses): Tunnel | undefined => tunnels.get(keyOf(addressIn(clientUrl)));

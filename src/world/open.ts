@@ -72,7 +72,16 @@ const tunnelTimeoutMs = 8_000;
 /** The part of the world that is needed to send requests to the members. */
 export type ClusterApi = Pick<
   World,
-  "cluster" | "authority" | "foundLogin" | "ledger" | "through" | "tryTunnel" | "clock" | "openNode" | "containers" | "close"
+  | "cluster"
+  | "authority"
+  | "foundLogin"
+  | "ledger"
+  | "through"
+  | "tryTunnel"
+  | "clock"
+  | "openNode"
+  | "containers"
+  | "close"
 >;
 
 /** What `ClusterApi` is for a connection without a cluster file. */

@@ -1,5 +1,6 @@
 /** A case of `npm run test:repairs` is one value for each trait, as plain JSON. */
 import { minorVersions } from "../support/etcd-binaries.js";
+import { circumstances, fitsCircumstances } from "./circumstances.js";
 import { fitsQuirk, quirks } from "./quirks.js";
 import { scripts } from "./start-scripts.js";
 
@@ -27,6 +28,7 @@ export const traitValues = {
   deadHost: ["named", "omitted"],
   quirk: quirks,
   script: scripts,
+  ...circumstances,
 } as const;
 
 export type TraitName = keyof typeof traitValues;
@@ -71,6 +73,7 @@ export const hostedOf = (traits: Traits): string[] =>
 /** Each rule is about etcd or its platform. What quorate cannot do is no reason to leave a case out. */
 const impossibilities: Readonly<Record<string, (traits: Traits) => boolean>> = {
   "the quirk does not fit the other traits": (traits) => !fitsQuirk(traits, traits.quirk),
+  "a circumstance does not fit the other traits": (traits) => !fitsCircumstances(traits),
   "the script takes its data directory from a variable": ({ script, definition, quirk }) =>
     script !== "none" && script !== "wrapper" && (definition !== "variables" || quirk === "default-directory"),
   "no host is left": ({ fault, victims }) => fault === "gone" && victims === "all",

@@ -2,6 +2,7 @@
 import { createHash } from "node:crypto";
 import { places, traitValues, whyImpossible } from "./case.js";
 import type { PlaceName, RepairCase, TraitName, Traits } from "./case.js";
+import { circumstanceNames, circumstances } from "./circumstances.js";
 import { fitsQuirk, quirks } from "./quirks.js";
 
 type Choices = { readonly [Name in TraitName]?: readonly Traits[Name][] };
@@ -14,7 +15,9 @@ const traitsBy = (valueOf: (name: TraitName) => unknown): Traits =>
 export const plainTraits: Traits = traitsBy((name) => traitValues[name][0]);
 
 /** The matrix varies these traits. A new one would change the case of every ID, and a new quirk does not. */
-export const matrixTraits: readonly TraitName[] = traitNames.filter((name) => name !== "quirk" && name !== "script");
+export const matrixTraits: readonly TraitName[] = traitNames.filter(
+  (name) => name !== "quirk" && name !== "script" && !(name in circumstances),
+);
 
 const viewsOf = { units: ["ssh", "host"], docker: ["container"], pods: ["kube"] } as const;
 const mostAttempts = 200;
@@ -41,6 +44,7 @@ const choicesIn = (place: PlaceName): Choices => ({
   members: [1, 2, 3, 3, 3, 5],
   quirk: ["none"],
   script: ["none"],
+  ...Object.fromEntries(circumstanceNames.map((name) => [name, [plainTraits[name]]])),
 });
 
 /** Of four seeds in a row, one is in pods and one in Docker. */
@@ -56,11 +60,23 @@ export function drawnCase(seed: number, place: PlaceName = placeOfSeed(seed)): R
   const fitting = quirks.filter((quirk) => quirk !== "none" && fitsQuirk(traits, quirk));
   // Half of the drawn cases have a quirk.
   const one: RepairCase = { id, ...traits, quirk: fitting[hashOf(`${id} quirk`) % (2 * fitting.length)] ?? "none" };
-  return seed < firstSeedWithScripts ? one : withDrawnScript(one);
+  const scripted = seed < firstSeedWithScripts ? one : withDrawnScript(one);
+  return seed < firstSeedWithCircumstances ? scripted : withDrawnCircumstances(scripted);
 }
 
 /** Earlier seeds keep the cases under which their evidence is recorded. */
 const firstSeedWithScripts = 400;
+const firstSeedWithCircumstances = 1000;
+
+/** Each circumstance is in half of the cases that it fits. */
+function withDrawnCircumstances(base: RepairCase): RepairCase {
+  let one = base;
+  for (const name of circumstanceNames) {
+    const candidate = { ...one, [name]: circumstances[name][hashOf(`${one.id} ${name}`) % 2] };
+    if (whyImpossible(candidate) === undefined) one = candidate;
+  }
+  return one;
+}
 
 /** Half of the cases have a script. */
 function withDrawnScript(one: RepairCase): RepairCase {

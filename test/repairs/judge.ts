@@ -82,6 +82,14 @@ async function judgeList(site: WithEtcdctl, member: string, hosted: readonly str
   return isDeepStrictEqual(listed, hosted) ? undefined : `${member} lists ${listed.join(", ")}`;
 }
 
+export async function judgePeerUrls(site: WithEtcdctl, one: RepairCase): Promise<Complaint> {
+  if (one.peerUrls !== 2) return undefined;
+  const answer = await insist(site, hostedOf(one)[0] ?? "", ["member", "list", "--write-out=json"]);
+  const { members } = JSON.parse(answer) as { members: { name: string; peerURLs: string[] }[] };
+  const changed = members.find(({ peerURLs }) => peerURLs.length !== 2);
+  return changed && `${changed.name} is listed at ${changed.peerURLs.join(", ")}, and had two peer URLs`;
+}
+
 async function judgeBallast(site: WithEtcdctl, member: string, { megabytes }: RepairCase): Promise<Complaint> {
   if (megabytes === undefined) return undefined;
   const answer = await insist(site, member, ["get", ballastPrefix, "--prefix", "--keys-only"]);

@@ -3,12 +3,13 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { buildCluster } from "./build-cluster.js";
 import type { RepairCase } from "./case.js";
-import { judgeMembers, judgeRepair, type Complaint } from "./judge.js";
+import { judgeMembers, judgePeerUrls, judgeRepair, type Complaint } from "./judge.js";
 import { judgeNotes } from "./notes.js";
 import { Operator } from "./operator.js";
 import type { Site } from "./site.js";
 import { stageFault } from "./stage-fault.js";
 import type { Transcript } from "./transcript.js";
+import { Writer } from "./writer.js";
 import { mustKeepLateWrites, writeAfterBackup, writeBeforeBackup } from "./writes.js";
 
 export interface Verdict {
@@ -29,10 +30,12 @@ export interface CaseReport extends Verdict {
 export async function runCase(site: Site, one: RepairCase, transcript: Transcript): Promise<CaseReport> {
   const operator = new Operator(site.shell, one, transcript);
   transcript.note(JSON.stringify(one));
-  const verdict = await tryRepair(site, one, operator, transcript).catch((error: unknown): Verdict => {
+  const writer = new Writer(site, one);
+  const verdict = await tryRepair(site, one, operator, writer, transcript).catch((error: unknown): Verdict => {
     transcript.note((error as Error).stack ?? String(error));
     return { outcome: "error", complaint: String(error).split("\n")[0] };
   });
+  await writer.stop();
   if (verdict.outcome === "failed") await operator.readText();
   transcript.note(`${verdict.outcome} ${verdict.complaint ?? ""}`);
   for (const member of site.members)
@@ -40,23 +43,34 @@ export async function runCase(site: Site, one: RepairCase, transcript: Transcrip
   return { ...verdict, rehearsal: operator.rehearsal, acts: operator.acts, isLabSpoiled: operator.hasKilledCommand };
 }
 
-async function tryRepair(site: Site, one: RepairCase, operator: Operator, transcript: Transcript): Promise<Verdict> {
+async function tryRepair(
+  site: Site,
+  one: RepairCase,
+  operator: Operator,
+  writer: Writer,
+  transcript: Transcript,
+): Promise<Verdict> {
   await buildCluster(site, one);
   const backedUp = await writeBeforeBackup(site, one);
   const ofBackup = await operator.backUp();
   if (one.skipsRehearsal !== true) await operator.rehearse();
   const latest = await writeAfterBackup(site, one, backedUp);
   transcript.note("The fault is staged.");
+  writer.start();
   await stageFault(site, one);
+  writer.noteFault();
   const expected = { keys: mustKeepLateWrites(one) ? [latest] : [backedUp, latest], files: await site.ownersFiles() };
   const isWhole = async (): Promise<boolean> => (await judgeMembers(site, one, expected.keys, 0)) === undefined;
   const mayHeal = one.fault === "emptied" || one.fault === "replaced";
   let ofRepair: Complaint;
   if (mayHeal && (await isWhole())) await operator.examine(site.shell.target());
   else ofRepair = await operator.repair(isWhole);
+  if (one.client === "writing") transcript.note(`${await writer.stop()} acknowledged writes must have been kept.`);
+  const judgeMore = async (): Promise<Complaint> =>
+    (await judgeNotes(site, one)) ?? (await writer.judge()) ?? (await judgePeerUrls(site, one));
   // The cluster may also have healed while doctor examined it.
   if (ofRepair === undefined || (mayHeal && !operator.hasRunRepair && (await isWhole())))
-    ofRepair = await judgeRepair(site, one, expected, () => judgeNotes(site, one));
+    ofRepair = await judgeRepair(site, one, expected, judgeMore);
   const isForeseen = operator.rehearsal === "not fully tried" && ofRepair?.includes("E_LIST_CHANGED") === true;
   if (isForeseen && ofBackup === undefined) return { outcome: "foreseen", complaint: ofRepair };
   const complaint = [ofBackup, ofRepair].filter(Boolean).join("; ");

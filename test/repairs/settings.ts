@@ -42,10 +42,14 @@ const schemeOf = (traits: Traits): string =>
 
 const clientPortOf = ({ quirk }: Traits): number => (quirk === "other-ports" ? 12379 : 2379);
 
-const clientUrlAt = (traits: Traits, host: string): string => `${schemeOf(traits)}://${host}:${clientPortOf(traits)}`;
+const clientUrlAt = (traits: Traits, host: string): string =>
+  `${schemeOf(traits)}://${traits.clientPort === "loopback" ? "127.0.0.1" : host}:${clientPortOf(traits)}`;
 
-const peerUrlAt = (traits: Traits, host: string): string =>
-  `${traits.quirk === "plain-peers" ? "http" : schemeOf(traits)}://${host}:${clientPortOf(traits) + 1}`;
+/** Two URLs are joined by a comma. */
+function peerUrlAt(traits: Traits, host: string): string {
+  const ports = [clientPortOf(traits) + 1, ...(traits.peerUrls === 2 ? [2390] : [])];
+  return ports.map((port) => `${traits.quirk === "plain-peers" ? "http" : schemeOf(traits)}://${host}:${port}`).join();
+}
 
 export const peerUrlOf = (traits: Traits, layout: Layout, member: string): string =>
   peerUrlAt(traits, layout.hostOf(member));
@@ -54,7 +58,13 @@ export const clientUrlOf = (traits: Traits, layout: Layout, member: string): str
   clientUrlAt(traits, layout.hostOf(member));
 
 export const initialClusterOf = (traits: Traits, layout: Layout, listed: readonly string[]): string =>
-  listed.map((member) => `${member}=${peerUrlOf(traits, layout, member)}`).join();
+  listed
+    .flatMap((member) =>
+      peerUrlOf(traits, layout, member)
+        .split(",")
+        .map((url) => `${member}=${url}`),
+    )
+    .join();
 
 /** @returns the members that bootstrap the cluster. The others come by `member add`. */
 export function foundersOf(traits: Traits): string[] {
@@ -130,9 +140,10 @@ function securitySettings(traits: Traits, { tlsDirectory }: Layout): Settings {
   if (security === "password") return { "bcrypt-cost": "4" };
   if (!hasAuthority(traits)) return {};
   const ofPeers = quirk === "peer-authority" ? `${tlsDirectory}/peer` : tlsDirectory;
+  const served = traits.certified === "service" ? "service" : "tls";
   return {
-    "cert-file": `${tlsDirectory}/tls.crt`,
-    "key-file": `${tlsDirectory}/tls.key`,
+    "cert-file": `${tlsDirectory}/${served}.crt`,
+    "key-file": `${tlsDirectory}/${served}.key`,
     ...(quirk !== "anonymous-clients" && { "trusted-ca-file": `${tlsDirectory}/ca.crt`, "client-cert-auth": "true" }),
     ...(quirk !== "plain-peers" &&
       quirk !== "standalone" && {
@@ -151,7 +162,7 @@ export function certificateNamesOf(traits: Traits, layout: Layout, members: read
     if (traits.names === "addresses") return `IP:${host}`;
     return `DNS:${traits.security === "wildcard" ? host.replace(/^[^.]+/, "*") : host}`;
   });
-  return [...new Set(names)];
+  return [...new Set(names), ...(traits.clientPort === "loopback" ? ["IP:127.0.0.1"] : [])];
 }
 
 /**
@@ -163,5 +174,10 @@ export function etcdctlFlags(traits: Traits, tlsDirectory: string): string[] {
   if (traits.security === "password") return [`--user=root:${rootPassword}`];
   if (traits.security === "auto-tls") return ["--insecure-transport=false", "--insecure-skip-tls-verify"];
   if (!hasAuthority(traits)) return [];
-  return [`--cacert=${tlsDirectory}/ca.crt`, `--cert=${tlsDirectory}/tls.crt`, `--key=${tlsDirectory}/tls.key`];
+  return [
+    `--cacert=${tlsDirectory}/ca.crt`,
+    `--cert=${tlsDirectory}/tls.crt`,
+    `--key=${tlsDirectory}/tls.key`,
+    ...(traits.certified === "service" ? ["--insecure-skip-tls-verify"] : []),
+  ];
 }

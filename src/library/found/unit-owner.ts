@@ -17,9 +17,13 @@ export async function demandNoUnit({ members }: Workload): Promise<void> {
     const { unit, isUnderstood } = (await unitOf(place)) ?? {};
     if (unit === undefined) return;
     if (isUnderstood === false)
-      throw new QuorateError("E_ADOPT_KEEPER", `the unit ${unit} starts or stops the container ${place.container} in a way that quorate cannot follow`, {
-        next: `let its ExecStart= run only that container, with \`${place.engine.program} run\` or \`start --attach\``,
-      });
+      throw new QuorateError(
+        "E_ADOPT_KEEPER",
+        `the unit ${unit} starts or stops the container ${place.container} in a way that quorate cannot follow`,
+        {
+          next: `let its ExecStart= run only that container, with \`${place.engine.program} run\` or \`start --attach\``,
+        },
+      );
     const way = place.engine.ssh === undefined ? `--here ${adviceWord(unit)}, as root` : "--ssh for each host";
     throw new QuorateError("E_ADOPT_KEEPER", `the unit ${unit} runs the container ${place.container}`, {
       next: `in place of --container, give ${way}; quorate then stops and starts the unit`,
@@ -28,7 +32,10 @@ export async function demandNoUnit({ members }: Workload): Promise<void> {
   await Promise.all(checks);
 }
 
-async function unitOf({ engine: { ssh }, container }: EnginePlace): Promise<{ unit: string; isUnderstood: boolean } | undefined> {
+async function unitOf({
+  engine: { ssh },
+  container,
+}: EnginePlace): Promise<{ unit: string; isUnderstood: boolean } | undefined> {
   const host = hostWithDeadline(openBareHost(ssh?.host ?? "this machine", ssh ?? { kind: "local" }));
   try {
     const runners = await findRunners(host);
@@ -38,8 +45,9 @@ async function unitOf({ engine: { ssh }, container }: EnginePlace): Promise<{ un
       if (isRunByUnit(found.member, container) && !isShelved(found)) return { unit, isUnderstood: true };
       const { service, texts } = found.observed;
       // A unit that is at rest does not react to the end of the container.
-      const isAtRest = service.state === "stopped" || service.state === "failed";
-      if (!isAtRest && controlsContainer(found.member.supervisor, { ...texts, ...runners.scripts }, container)) unknown = unit;
+      const isAtRest = service.state === "stopped" || (service.state === "failed" && service.restarts === 0);
+      if (!isAtRest && controlsContainer(found.member.supervisor, { ...texts, ...runners.scripts }, container))
+        unknown = unit;
     }
     return unknown === undefined ? undefined : { unit: unknown, isUnderstood: false };
   } finally {

@@ -54,7 +54,11 @@ export interface ContainersHere {
 export async function containersHere({ env }: SearchOptions): Promise<ContainersHere> {
   const { containers, passedOver, failures } = await searchEngines(undefined, env);
   const clusters = await clustersInEngines(await startsOf(containers), { env });
-  return { connections: await Promise.all(clusters.map((cluster) => connectionOf(cluster, {}, env))), passedOver, failures };
+  return {
+    connections: await Promise.all(clusters.map((cluster) => connectionOf(cluster, {}, env))),
+    passedOver,
+    failures,
+  };
 }
 
 /** @param names only the projects with one of these names are asked; by default all are */
@@ -93,7 +97,10 @@ async function findPods(text: string, request: WorkloadRequest, { env, warn }: S
   const all = clustersOf(pods.map(unread));
   const named = all.filter((cluster) => name === undefined || isCalled(cluster, name));
   const where = namespace === undefined ? "this Kubernetes cluster" : `the namespace ${namespace}`;
-  const chosen = onlyOne(named, all, name === undefined ? where : `${where} under the name ${name}`, {passedOver, flag: `--kube ${namespace ?? "NAMESPACE"}/NAME`});
+  const chosen = onlyOne(named, all, name === undefined ? where : `${where} under the name ${name}`, {
+    passedOver,
+    flag: `--kube ${namespace ?? "NAMESPACE"}/NAME`,
+  });
   const [cluster] = clustersOf(await startsOf(chosen.starts.map(({ found }) => found)));
   return connectionOf(cluster ?? chosen, request, env);
 }
@@ -134,7 +141,8 @@ async function findContainers(
   { env, login }: SearchOptions,
 ): Promise<Connection> {
   const targets = [...new Set(choices.map(({ host }) => host))].map((host) => ({ host, ssh: sshTo(host) }));
-  const namesOn = (host: string | undefined): string[] => choices.filter((one) => one.host === host).map(({ name }) => name);
+  const namesOn = (host: string | undefined): string[] =>
+    choices.filter((one) => one.host === host).map(({ name }) => name);
   const searching = targets.map(async ({ host, ssh }) => ({ host, ...(await searchEngines(ssh, env, namesOn(host))) }));
   try {
     const searches = await Promise.all(searching);
@@ -148,7 +156,10 @@ async function findContainers(
       const there = all.filter(({ starts }) => starts.some(({ found }) => containers.includes(found)));
       const called = there.filter((cluster) => isCalled(cluster, name));
       if (called.length === 0 && failures[0] !== undefined) throw failures[0];
-      return onlyOne(called, there, `the containers of ${host ?? "this machine"} under the name ${name}`, { passedOver, flag: "--container" });
+      return onlyOne(called, there, `the containers of ${host ?? "this machine"} under the name ${name}`, {
+        passedOver,
+        flag: "--container",
+      });
     });
     return await connectionOf(onlyOne([...new Set(named)], all, "the containers that are named"), request, env);
   } finally {

@@ -6,7 +6,8 @@ import { fingerprintsOf } from "../../adapters/pki/pem.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { canDial, obstacleText, type Dial, type Obstacle } from "../../base/tls/can-dial.js";
 import { clientSide, memberSide, type Settings } from "../../base/tls/side.js";
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
+import type { Connection } from "../../cluster-file/connection.js";
+import type { MemberSpec } from "../../cluster-file/spec.js";
 import type { ListenerFiles } from "../../cluster-file/workload.js";
 import type { ClientPem, World } from "../../world/world.js";
 import type { Trial } from "./trial.js";
@@ -21,7 +22,7 @@ export interface Handshake {
   readonly verifiesMember: boolean;
 }
 
-export function handshakeTrial({ name, client }: MemberSpec, spec: Spec, world: World): Trial[] {
+export function handshakeTrial({ name, client }: MemberSpec, spec: Connection, world: World): Trial[] {
   const { members = [], clientTrust } = spec.workload ?? spec.machines ?? {};
   const found = members.find((one) => one.name === name);
   if (found === undefined || !client.url.startsWith("https:")) return [];

@@ -47,7 +47,7 @@ export class PodsSite implements Site {
     private readonly namespace: string,
     private readonly one: RepairCase,
     build: string,
-    certificatesFor: CertificatesFor,
+    private readonly certificatesFor: CertificatesFor,
   ) {
     this.members = membersOf(one);
     this.layout = podsLayout(one, namespace);
@@ -66,9 +66,13 @@ export class PodsSite implements Site {
   async prepare(): Promise<void> {
     const read = (name: string): [string, string] => [name, readFileSync(join(this.#certificates, name), "utf8")];
     await this.#addDisks(this.members);
-    await this.#apply(
-      surroundingsOf(this.one, this.namespace, Object.fromEntries(readdirSync(this.#certificates).map(read))),
-    );
+    const files = Object.fromEntries(readdirSync(this.#certificates).map(read));
+    if (this.one.certified === "service") {
+      const directory = this.certificatesFor(["DNS:kv", "DNS:localhost", "IP:127.0.0.1"]);
+      for (const kind of ["crt", "key"])
+        files[`service.${kind}`] = readFileSync(join(directory, `tls.${kind}`), "utf8");
+    }
+    await this.#apply(surroundingsOf(this.one, this.namespace, files));
   }
 
   async define(members: readonly string[], bootstrap: Bootstrap): Promise<void> {

@@ -6,14 +6,32 @@ import { createLab, type Lab } from "../../lab/lab.js";
 import { etcdFolder, minorVersions } from "../../support/etcd-binaries.js";
 import { createCertificates } from "../certificates.js";
 import { packageParts } from "../copy-build.js";
-import type { CreateRepairLab } from "../site.js";
+import type { CreateRepairLab, RepairLab } from "../site.js";
 import { labHosts } from "./hosts.js";
 import { UnitsSite } from "./site.js";
 
+/** Hosts with Docker cost more, so they are a lab of their own, which is made when a case first needs it. */
 export const createUnitsRepairLab: CreateRepairLab = async (build) => {
+  const plain = await createHosts(build, false);
+  let withDocker: RepairLab | undefined;
+  return {
+    async open(one) {
+      if (one.runs !== "detached") return await plain.open(one);
+      withDocker ??= await createHosts(build, true);
+      return await withDocker.open(one);
+    },
+    async destroy() {
+      await withDocker?.destroy();
+      await plain.destroy();
+    },
+  };
+};
+
+async function createHosts(build: string, containers: boolean): Promise<RepairLab> {
   const programs = await layerOfPrograms(build);
   const lab = await createLab({
     hosts: labHosts,
+    containers,
     resolves: true,
     quickSsh: true,
     startsOff: true,
@@ -32,7 +50,7 @@ export const createUnitsRepairLab: CreateRepairLab = async (build) => {
       rmSync(programs, { recursive: true, force: true });
     },
   };
-};
+}
 
 /** All hosts share this layer of their disks. */
 async function layerOfPrograms(build: string): Promise<string> {

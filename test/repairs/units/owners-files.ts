@@ -1,5 +1,6 @@
 /** The unit of a member and the files that it reads, by their paths. Pure. */
 import type { Traits } from "../case.js";
+import { imageOf } from "../containers/image.js";
 import { asConfigFile, asFlags, asVariables } from "../definitions.js";
 import type { Quirk } from "../quirks.js";
 import type { Settings } from "../settings.js";
@@ -17,12 +18,29 @@ const directivesByQuirk: Partial<Record<Quirk, Settings>> = {
   "default-directory": inDataDirectory,
 };
 
-export const userOf = ({ quirk }: Traits): string => (quirk === "simple-unit" ? "root" : "etcd");
+export const userOf = ({ quirk, runs }: Traits): string =>
+  quirk === "simple-unit" || runs === "detached" ? "root" : "etcd";
 
 const linesOf = (values: Settings): string =>
   Object.entries(values)
     .map(([name, value]) => `${name}=${value}\n`)
     .join("");
+
+function detachedDirectives(traits: Traits, command: string): Settings {
+  const options = [
+    "-d --name etcd --network host",
+    ...(traits.definition === "variables" ? [`--env-file ${variablesFile}`] : []),
+    "--volume /etc/etcd:/etc/etcd:ro --volume /var/lib/etcd:/var/lib/etcd:rw",
+  ];
+  return {
+    Type: "simple",
+    ExecStartPre: `/usr/bin/docker run ${options.join(" ")} ${imageOf(traits).name} ${command}`,
+    ExecStart: "docker logs -f etcd",
+    ExecStop: "docker stop -t 1 etcd",
+    ExecStopPost: "docker rm -f etcd",
+    Restart: "always",
+  };
+}
 
 function unitOf(traits: Traits, settings: Settings): string {
   const { definition, quirk } = traits;
@@ -36,6 +54,7 @@ function unitOf(traits: Traits, settings: Settings): string {
     Restart: "on-failure",
     RestartSec: "5",
     ...directivesByQuirk[quirk],
+    ...(traits.runs === "detached" && detachedDirectives(traits, command)),
   });
   return `[Unit]\nDescription=etcd\n[Service]\n${service}[Install]\nWantedBy=multi-user.target\n`;
 }

@@ -7,6 +7,7 @@ import { etcdFolder } from "../../support/etcd-binaries.js";
 import { plainOutput } from "../../support/plain-output.js";
 import { hostedOf, membersOf, victimsOf, type Traits } from "../case.js";
 import type { Shell } from "../site.js";
+import { setLoginLimit } from "./host-circumstances.js";
 import type { Hosts } from "./hosts.js";
 
 export const homeOnHost = "/root/operator";
@@ -32,8 +33,12 @@ export function shellOverSsh(lab: Lab, hosts: Hosts, traits: Traits, build: stri
   return {
     directory,
     target: () => everyHost(hosts, traits),
-    quorate: (args, env, timeout) =>
-      lab.run(["env", "-i", ...assignments({ ...own, ...env }), ...program, ...args], { cwd: directory, timeout }),
+    async quorate(args, env, timeout) {
+      const limited = traits.logins === "limited" ? hosts.hostedMembers.map((member) => hosts.of(member)) : [];
+      await setLoginLimit(limited, true);
+      const argv = ["env", "-i", ...assignments({ ...own, ...env }), ...program, ...args];
+      return await lab.run(argv, { cwd: directory, timeout }).finally(() => setLoginLimit(limited, false));
+    },
   };
 }
 

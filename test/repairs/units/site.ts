@@ -18,6 +18,7 @@ import {
 } from "../settings.js";
 import type { Shell, Site } from "../site.js";
 import { scriptOf, scriptPath } from "../start-scripts.js";
+import { applyCircumstances, inNetworkOf } from "./host-circumstances.js";
 import { Hosts } from "./hosts.js";
 import { ownersFilesOf, userOf } from "./owners-files.js";
 import { describeShells, homeOnHost, seatOf, shellOnHost, shellOverSsh } from "./shells.js";
@@ -65,6 +66,7 @@ export class UnitsSite implements Site {
       mkdir -p -m 700 ${owned} ${homeOnHost}
       chown -R ${userOf(one)}: ${owned}`;
     await this.#onHosts(members, script);
+    for (const member of members) await applyCircumstances(layout.of(member), one);
   }
 
   async define(members: readonly string[], bootstrap: Bootstrap): Promise<void> {
@@ -76,13 +78,14 @@ export class UnitsSite implements Site {
         mode: 0o755,
       });
     }
-    await this.#onHosts(members, `systemctl daemon-reload; ${stop}; ${start}`);
+    await this.#onHosts(members, `systemctl daemon-reload; ${this.#stop}; ${start}`);
   }
 
   etcdctl(member: string, args: readonly string[], input = ""): Promise<Ended> {
     const { one, layout } = this;
     const flags = [`--endpoints=${clientUrlOf(one, layout, member)}`, ...etcdctlFlags(one, this.authorities.usual([]))];
-    return this.lab.run([join(etcdFolder(one.version), "etcdctl"), ...flags, ...args], { input });
+    const enter = one.clientPort === "loopback" ? inNetworkOf(layout.of(member)) : [];
+    return this.lab.run([...enter, join(etcdFolder(one.version), "etcdctl"), ...flags, ...args], { input });
   }
 
   dataOf(member: string): string {
@@ -91,7 +94,7 @@ export class UnitsSite implements Site {
   }
 
   async whileDown(members: readonly string[], work: () => void): Promise<void> {
-    await this.#onHosts(members, stop);
+    await this.#onHosts(members, this.#stop);
     work();
     await this.#onHosts(members, start);
   }
@@ -103,8 +106,9 @@ export class UnitsSite implements Site {
 
   /** A host without its cable looks like one without power, and needs no boot for the next case. */
   async loseHosts(members: readonly string[]): Promise<void> {
-    await this.#onHosts(members, "systemctl kill --signal=KILL etcd; systemctl stop etcd");
     for (const member of members) this.layout.lost.add(member);
+    if (this.one.loss === "network") await this.#setLostCables("down");
+    await this.#onHosts(members, "systemctl kill --signal=KILL etcd; systemctl stop etcd");
     await this.#setLostCables("down");
   }
 
@@ -161,6 +165,11 @@ export class UnitsSite implements Site {
       ...lab.hosts.filter(({ isUp }) => isUp).map(({ name }) => namespaceOf(lab.name, name)),
     ];
     for (const namespace of namespaces) await must(["ip", "-netns", namespace, "neighbour", "flush", "all"]);
+  }
+
+  /** A kill could hit the command that removes the unit's container. */
+  get #stop(): string {
+    return this.one.runs === "detached" ? "systemctl stop etcd" : stop;
   }
 
   #onHosts(members: readonly string[], script: string): Promise<string[]> {

@@ -41,7 +41,8 @@ export function dial(
         secureContext: contextOf(material),
         ...(material?.insecureSkipTlsVerify === true && { rejectUnauthorized: false }),
         ALPNProtocols: [protocol],
-        checkServerIdentity: (_dialled, certificate) => checkIdentity(name, certificate, material?.otherNames?.get(name)),
+        checkServerIdentity: (_dialled, certificate) =>
+          checkIdentity(name, certificate, material?.otherNames?.get(name)),
       })
     : connectTcp(target);
   return socket.setNoDelay(true);
@@ -67,7 +68,11 @@ function contextOf(material: TlsMaterial = {}): ReturnType<typeof createSecureCo
  * Accepts what etcdctl accepts, where Node's check refuses it: a short wildcard, and with some releases of Node 22 any
  * IPv6 address.
  */
-function checkIdentity(host: string, certificate: PeerCertificate, otherNames: readonly string[] = []): Error | undefined {
+function checkIdentity(
+  host: string,
+  certificate: PeerCertificate,
+  otherNames: readonly string[] = [],
+): Error | undefined {
   const refusal = checkServerIdentity(host, certificate);
   if (refusal === undefined) return undefined;
   const leaf = new X509Certificate(certificate.raw);

@@ -51,7 +51,12 @@ export function containerInUnit(
     command.verb === "create" && starts.some(({ operands }) => operands[0] === optionOf(command, "name"));
   const making = [...before.filter(isStarted), ...launches].filter((one) => one.verb === "run" || isStarted(one));
   const existing = starts.flatMap((command) => startedBy(command, runners, observed) ?? []);
-  const isBelieved = found.namedUnit === supervisor.name && making.length === 1 && existing.length === 0;
+  // A script may run a container for a chore, and then etcd outside of it.
+  const isBelieved =
+    found.namedUnit === supervisor.name &&
+    making.length === 1 &&
+    making[0]?.script === undefined &&
+    existing.length === 0;
   const makers = making
     .filter((command) => showsEtcd(command, texts) || (isBelieved && !isProxy(wordsOf(command))))
     .map((command) => madeBy(command, texts, runners, observed));
@@ -72,7 +77,9 @@ export function containerInUnit(
 function isFollowed(command: UnitCommand, own: readonly UnitCommand[]): boolean {
   if (command.verb !== "run" && command.verb !== "start") return false;
   const name = command.verb === "run" ? optionOf(command, "name") : command.operands[0];
-  return name !== undefined && own.some(({ verb, operands }) => /^(?:logs|wait|attach)$/.test(verb) && operands[0] === name);
+  return (
+    name !== undefined && own.some(({ verb, operands }) => /^(?:logs|wait|attach)$/.test(verb) && operands[0] === name)
+  );
 }
 
 function printsLog(command: UnitCommand): boolean {

@@ -93,7 +93,13 @@ export async function findInContainerUnit(
 }
 
 /** Reads a unit as a member's, whatever it runs. */
-export function readUnit(host: Host, target: Target, name: string, runners: EtcdRunners, mayLackRoot: boolean): Promise<FoundMember> {
+export function readUnit(
+  host: Host,
+  target: Target,
+  name: string,
+  runners: EtcdRunners,
+  mayLackRoot: boolean,
+): Promise<FoundMember> {
   return searchHost(host, target, {
     unit: name,
     mayLackRoot,

@@ -30,7 +30,11 @@ function withoutBecome(error: unknown): never {
 }
 
 /** @param names what the operator has named @throws QuorateError E_SSH_* */
-export async function searchEngines(ssh: EngineAccess["ssh"], env: NodeJS.ProcessEnv, names: readonly string[] = []): Promise<EngineSearch> {
+export async function searchEngines(
+  ssh: EngineAccess["ssh"],
+  env: NodeJS.ProcessEnv,
+  names: readonly string[] = [],
+): Promise<EngineSearch> {
   const passedOver: PassedOver[] = [];
   const opened: Engine[] = [];
   const failures: QuorateError[] = [];

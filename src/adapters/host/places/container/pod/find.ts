@@ -72,7 +72,9 @@ async function podsIn(kubectl: Kubectl, server: string, search: PodSearch): Prom
   const exists = ({ metadata }: Pod): boolean => pods.some((pod) => pod.metadata.name === metadata.name);
   const all = [...pods, ...sets.flatMap(podsOfSet).filter((pod) => !exists(pod))];
   const store = new KeyStore(kubectl, search.warn);
-  const called = all.filter((pod) => search.name !== undefined && [pod.metadata.name, groupOf(pod)].includes(search.name));
+  const called = all.filter(
+    (pod) => search.name !== undefined && [pod.metadata.name, groupOf(pod)].includes(search.name),
+  );
   const believed = called.some(etcdIn) ? [] : called.map(groupOf);
   const found = all.flatMap((pod) => {
     const container = etcdIn(pod) ?? (believed.includes(groupOf(pod)) ? likeliestIn(pod) : undefined);

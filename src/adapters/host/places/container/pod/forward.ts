@@ -51,7 +51,10 @@ export class Forward {
 export async function demandForwarding({ argv, env, namespace }: Kubectl, pod: string): Promise<void> {
   // Either verb is enough for one of kubectl's two protocols.
   for (const verb of ["create", "get"]) {
-    const { stdout } = await runProgram([...argv, "auth", "can-i", verb, `pods/${pod}`, "--subresource=portforward"], env);
+    const { stdout } = await runProgram(
+      [...argv, "auth", "can-i", verb, `pods/${pod}`, "--subresource=portforward"],
+      env,
+    );
     if (!/^no\b/.test(stdout.toString("utf8"))) return;
   }
   throw new QuorateError("E_CONTAINER_DENIED", "Kubernetes does not let this user create pods/portforward", {
