@@ -20,6 +20,8 @@ export interface Platform {
   readonly restartsWithoutData?: true;
   /** Each member's host has an API server of Kubernetes that depends on that member. */
   readonly hasControlPlane?: true;
+  /** Some of its versions serve the metrics at this port, and only gRPC at the client port. */
+  readonly httpPort?: number;
   /** Its clients compact the history, so etcd's own retention is no remedy. */
   readonly isCompactedByClients?: true;
   /** Where it keeps the certificates on a member's host. quorate then logs in with a copy of one of them. */

@@ -5,6 +5,7 @@ import type { Clock } from "../base/time/clock.js";
 import type { Connection } from "../cluster-file/connection.js";
 import { metricsUrlAt } from "../cluster-file/metrics-urls.js";
 import { clusterTargetOf } from "../cluster-file/target.js";
+import { platformOfCluster } from "../platforms/of-cluster.js";
 import type { OpenedMachines } from "./open-machines.js";
 import type { ConnectionWorld, World } from "./world.js";
 
@@ -31,9 +32,17 @@ export async function openEndpoints(
     ...clusterOptionsOf(login, authority),
     timeouts: transportTimeouts(connection),
     mayBeBalanced: true,
-    metricsRoutesOf: (clientUrl) => [{ url: metricsUrlAt(connection, clientUrl) }],
+    metricsRoutesOf: (clientUrl) => metricsUrlsOf(connection, clientUrl).map((url) => ({ url })),
   });
   return { cluster, authority, clock, close: () => cluster.close() };
+}
+
+function metricsUrlsOf(connection: Connection, clientUrl: string): string[] {
+  const url = metricsUrlAt(connection, clientUrl);
+  const { httpPort } = platformOfCluster(connection);
+  // Behind a forwarded port, the platform's port could be that of another member.
+  if (httpPort === undefined || url !== clientUrl || new URL(url).port !== "2379") return [url];
+  return [url, Object.assign(new URL(url), { port: String(httpPort) }).origin];
 }
 
 /** @param opened has the ways to the members that were found */

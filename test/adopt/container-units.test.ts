@@ -100,6 +100,15 @@ const inShell: SetUp = {
   ],
 };
 
+const detached: SetUp = {
+  unit: "etcd-member",
+  lines: [
+    `ExecStartPre=/usr/bin/docker run -d --name kv --network host ${volumes} ${image} etcd ${flags.join(" ")}`,
+    "ExecStart=docker logs -f kv",
+    "ExecStopPost=docker rm kv",
+  ],
+};
+
 const up = (setUp: SetUp): SetUp => ({
   ...setUp,
   containers: [{ ...existing, pid: 811, logsToJournal: true }],
@@ -110,6 +119,7 @@ const shapes = [
   ["a script that runs docker", wrapper, { program: "docker", isRemovedAtStop: false }],
   ["a unit that podman has written", generated, { program: "podman", isRemovedAtStop: true }],
   ["a unit that starts an existing container", started, { program: "docker", isRemovedAtStop: false }],
+  ["a unit that follows a detached container", detached, { program: "docker", isRemovedAtStop: true }],
   ["a shell in a unit", inShell, { program: "docker", isRemovedAtStop: false }],
 ] as const;
 
@@ -218,4 +228,13 @@ test("an entry script in an image of another name is found while it is down", as
 test("adoption takes a script with etcd's name for a container, also while it is down", async () => {
   expect((await readHost(hostWith(up(wrapper)), target, undefined)).supervisor.kind).toBe("container");
   await expect(readHost(hostWith(wrapper), target, undefined)).rejects.toMatchObject({ code: "E_ADOPT_KEEPER" });
+});
+
+test("a unit's container of an unknown image counts only when the unit is named", async () => {
+  const host = hostWith({
+    unit: "store",
+    lines: [`ExecStart=docker run --name kv ${volumes} -e ETCD_DATA_DIR=/data corp/kv:1`],
+  });
+  expect(await findAllHere(host, target)).toEqual([]);
+  expect((await findMember(host, target, "store")).member.container?.name).toBe("kv");
 });

@@ -29,6 +29,8 @@ export const traitValues = {
   quirk: quirks,
   script: scripts,
   ...circumstances,
+  /** The operator runs the first advised command, or `doctor --fix`. The latter is never drawn. */
+  command: ["advised", "fix"],
 } as const;
 
 export type TraitName = keyof typeof traitValues;

@@ -16,7 +16,7 @@ export const plainTraits: Traits = traitsBy((name) => traitValues[name][0]);
 
 /** The matrix varies these traits. A new one would change the case of every ID, and a new quirk does not. */
 export const matrixTraits: readonly TraitName[] = traitNames.filter(
-  (name) => name !== "quirk" && name !== "script" && !(name in circumstances),
+  (name) => !["quirk", "script", "command", ...circumstanceNames].includes(name),
 );
 
 const viewsOf = { units: ["ssh", "host"], docker: ["container"], pods: ["kube"] } as const;
@@ -44,6 +44,7 @@ const choicesIn = (place: PlaceName): Choices => ({
   members: [1, 2, 3, 3, 3, 5],
   quirk: ["none"],
   script: ["none"],
+  command: ["advised"],
   ...Object.fromEntries(circumstanceNames.map((name) => [name, [plainTraits[name]]])),
 });
 

@@ -74,7 +74,7 @@ export class Operator {
     const { answer, ended: examined } = await this.examine(target);
     const steps = answer === undefined ? [] : stepsToFirstCommand(answer, this.one);
     const offer = (answer?.repair.kind ?? "none") === "none" ? [] : ["quorate", "doctor", "--fix", ...target];
-    const command = steps.at(-1)?.commands[0] ?? offer;
+    const command = this.one.command === "fix" ? offer : (steps.at(-1)?.commands[0] ?? offer);
     const [program, ...printed] = command[0] === "sudo" ? command.slice(1) : command;
     const isRunnable = program === "quorate";
     const asked = isRunnable

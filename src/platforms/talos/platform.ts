@@ -12,6 +12,8 @@ export const talos: Platform = {
   keeps: ["versions", "settings", "certificates"],
   repairsItself: true,
   isCompactedByClients: true,
+  // `EtcdClientHTTPPort` in its pkg/machinery/constants, from 1.14 on.
+  httpPort: 2383,
   recognizes: ({ members }) =>
     members.some(
       (one) => isWrappedBy(one, "talos") || pathsOf(one).some((path) => path.startsWith("/system/secrets/etcd/")),
