@@ -10,7 +10,7 @@ import type { NoteRecovery } from "../steps/note-recovery.js";
 import { putText } from "../steps/put-text.js";
 import type { HostStageContext } from "./perform-stage.js";
 import { stateOwnerOf } from "../plan/desired.js";
-import { changedHosts, type ChangedHost } from "../observe/restore-kept.js";
+import { changedHosts, hadData, type ChangedHost } from "../observe/restore-kept.js";
 import { restoreRecordPath } from "../observe/restore-record.js";
 import { shortGraceSeconds } from "../plan/rules/restore-exchange.js";
 import { putRecord, type RecordFile } from "../steps/note-restore.js";
@@ -62,7 +62,10 @@ export async function oldDataOfRestore({ plan }: FailedRun, context: HostStageCo
     await Promise.all(changed.map(stop));
     await Promise.all(
       changed.map((one) =>
-        returnOnHost({ ...fileOf(one, "done"), member: one.member.name, starts: one.kept.ran }, context),
+        returnOnHost(
+          { ...fileOf(one, "done"), member: one.member.name, starts: one.kept.ran && hadData(one.kept) },
+          context,
+        ),
       ),
     );
   }
@@ -116,15 +119,18 @@ export function oldDataOfRecovery(run: FailedRun, context: HostStageContext): Ol
   return { mayHaveServed, putBack };
 }
 
-/** One that crash-looped is started too: its supervisor kept trying, and may succeed once the others are back. */
+/**
+ * One that crash-looped is started too: its supervisor kept trying, and may succeed once the others are back. One
+ * without data is not, since it could bootstrap an empty cluster.
+ */
 function startOf(name: string, steps: readonly Step[], { before }: Plan, { spec }: HostStageContext): HostAction[] {
   const had = (kind: Step["kind"]): boolean => steps.some((step) => step.kind === kind && step.member === name);
   if (!had("disable-member") && !had("stop-control-plane")) return [];
-  const { enabled, process } = before.members[name] ?? {};
+  const { enabled, process, data } = before.members[name] ?? {};
   const { unit } = memberNamed(spec, name);
   const actions: (HostAction | false)[] = [
     had("disable-member") && enabled === "yes" && { do: "enable", unit },
-    had("disable-member") && process !== "stopped" && { do: "start", unit },
+    had("disable-member") && process !== "stopped" && data !== "absent" && { do: "start", unit },
     had("stop-control-plane") && { do: "start-control-plane" },
   ];
   return actions.filter((action) => action !== false);

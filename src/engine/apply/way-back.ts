@@ -37,7 +37,7 @@ export async function goBack(run: FailedRun, error: QuorateError, context: HostS
     await old.putBack();
     await untilServing(run.plan, context);
     const data = old.mayHaveServed ? "The old data is back, with the new beside it" : "No data was changed";
-    return { error: withOutcome(error, `${data}, and what ran was started again`), undone: true };
+    return { error: withOutcome(error, `${data}, and what ran on it was started again`), undone: true };
   } catch (failure) {
     if (!(failure instanceof QuorateError)) throw failure;
     return { error: withOutcome(error, `The way back to the old data has failed too: ${failure.message}`) };

@@ -3,7 +3,7 @@ import { byHand, quorate } from "../../base/errors/advice.js";
 import type { Remedy } from "../../base/errors/remedy.js";
 import { hasClusterFile } from "../../cluster-file/connection.js";
 import { QuorateError } from "../../base/errors/errors.js";
-import { changedHosts, type ChangedHost } from "../../engine/observe/restore-kept.js";
+import { changedHosts, hadData, type ChangedHost } from "../../engine/observe/restore-kept.js";
 import { latestRestore } from "../../engine/observe/restore-record.js";
 import type { Undoing } from "../../engine/plan/restoration.js";
 import type { World } from "../../world/world.js";
@@ -48,11 +48,10 @@ export async function withWayBack(surveyed: Survey, world: World): Promise<Surve
 }
 
 function undoingOf({ isInPlace, keepsRunning, kept }: ChangedHost): Undoing {
-  const hadData = kept.data !== "absent" && kept.data !== "empty";
   return {
-    from: isInPlace || !hadData ? [] : kept.folders.map(({ aside }) => aside),
+    from: isInPlace || !hadData(kept) ? [] : kept.folders.map(({ aside }) => aside),
     keepsRunning,
-    starts: kept.ran,
+    starts: kept.ran && hadData(kept),
     served: kept.served,
   };
 }
