@@ -22,6 +22,7 @@ import { listing } from "./cases/listing.js";
 import { page } from "./cases/page.js";
 import { planning } from "./cases/planning.js";
 import { pods } from "./cases/pods.js";
+import { podsQuorum } from "./cases/pods-quorum.js";
 import { recover } from "./cases/recover.js";
 import { renew } from "./cases/renew.js";
 import { replace } from "./cases/replace.js";
@@ -71,6 +72,7 @@ export const cases: readonly Case[] = [
   hosts,
   kubeadm,
   pods,
+  podsQuorum,
   scaling,
   serve,
 ];

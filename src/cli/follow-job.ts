@@ -3,7 +3,7 @@ import { milliseconds } from "../base/time/monotonic.js";
 import type { JobEvent } from "../library/events.js";
 import type { JobOptions } from "../library/job.js";
 import { movedText, transferLine } from "../render/progress.js";
-import { onInterrupt, type Interrupt } from "./interrupt.js";
+import { leavingSignal, onInterrupt, type Interrupt } from "./interrupt.js";
 import type { Session } from "./session.js";
 
 export type OnEvent = NonNullable<JobOptions["onEvent"]>;
@@ -14,7 +14,7 @@ export function followJob(session: Session, onEvent?: OnEvent): JobOptions {
   const showProgress = progressView(session);
   let interrupt: Interrupt | undefined;
   return {
-    signal: stop.signal,
+    signal: AbortSignal.any([stop.signal, leavingSignal]),
     onEvent(event) {
       if (event.type === "progress") showProgress(event);
       if (event.type === "phase-started" && (event.phase === "transfer" || event.phase === "apply")) {

@@ -2,6 +2,7 @@
 import { CommanderError } from "commander";
 import { accessFlagsOf, type AccessFlags } from "./connection/flags.js";
 import { withEtcdctlHabits } from "./connection/words.js";
+import { withCommandAccess } from "./interrupt.js";
 import { withoutWriteOut } from "./parser/etcdctl.js";
 import { sortOptions } from "./parser/ignored-options.js";
 import { withKube, withoutNamespace } from "./parser/kubectl.js";
@@ -28,7 +29,7 @@ export async function run(argv: readonly string[], terminal: Terminal): Promise<
       const { own, ignored } = sortOptions(command);
       session.warn(...ignored.map((flag) => `! ${flag} has no effect on \`${callOf(command)}\``));
       try {
-        code = await verb.run(session, command.args, own);
+        code = await withCommandAccess(session, () => verb.run(session, command.args, own));
         if (code !== exit.done) quiet?.release();
       } catch (error) {
         quiet?.release();

@@ -1,5 +1,6 @@
 /** The calls that are going on with one cluster, so that closing can end them. */
 import { QuorateError } from "../base/errors/errors.js";
+import { withAccess } from "../world/access.js";
 import type { Context } from "./context.js";
 
 export class Calls {
@@ -17,7 +18,8 @@ export class Calls {
   ): Promise<T> {
     if (this.#closed) throw new QuorateError("E_USAGE", `${call}: the cluster is closed`, { next: "open it again" });
     const stop = new AbortController();
-    const result = job(this.contextFor(call), signal ? AbortSignal.any([signal, stop.signal]) : stop.signal);
+    const ending = signal ? AbortSignal.any([signal, stop.signal]) : stop.signal;
+    const result = withAccess(() => job(this.contextFor(call), ending));
     this.#running.set(stop, result);
     return result.finally(() => this.#running.delete(stop));
   }

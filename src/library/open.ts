@@ -4,6 +4,7 @@ import { connectionTo, loginOf, wordsFor, type ConnectionRequest } from "../clus
 import type { Connection } from "../cluster-file/connection.js";
 import type { HostsRequest } from "../cluster-file/machines.js";
 import type { WorkloadRequest } from "../cluster-file/workload.js";
+import { withAccess } from "../world/access.js";
 import { archive } from "./backups/archive.js";
 import { archiveStatus } from "./backups/archive-status.js";
 import { backup } from "./backups/backup.js";
@@ -75,7 +76,7 @@ import { migrate } from "./workloads/migrate.js";
 export async function open(file = "cluster.yaml", options: ClusterOptions = {}): Promise<Cluster> {
   const contextFor = contextsOf(file, options);
   // A restore may bring the file, or the files that it names, from these vaults.
-  if (options.vaults?.from === undefined) await contextFor("open").readConnection();
+  if (options.vaults?.from === undefined) await withAccess(() => contextFor("open").readConnection());
   return clusterOf(new Calls(contextFor));
 }
 
@@ -101,7 +102,7 @@ export function connect(options: WorkloadOptions): Promise<Cluster>;
  */
 export function connect(options: OnHostsOptions): Promise<Cluster>;
 export async function connect(options: ConnectOptions | WorkloadOptions | OnHostsOptions): Promise<Cluster> {
-  const connection = await connectionFor(options);
+  const connection = await withAccess(() => connectionFor(options));
   return clusterOf(new Calls(contextsOf("cluster.yaml", { ...options, connect: async () => connection })));
 }
 

@@ -105,6 +105,7 @@ export const gateFiles: readonly string[] = [
 
 /** Files with a control plane, and files whose faults are delays. Nothing else runs beside one of these. */
 export const aloneFiles: readonly string[] = [
+  lab("access-pods"),
   lab("anywhere-pods"),
   lab("contract-pod"),
   lab("contract-static-pod"),

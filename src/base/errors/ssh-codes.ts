@@ -9,7 +9,10 @@ export const sshCodes = {
     title: "a host name does not resolve",
     next: "correct `ssh.host` in the cluster file, or the name in your ssh config",
   },
-  E_SSH_REFUSED: { title: "a host refuses SSH connections", next: "start sshd there, or correct `ssh.port`" },
+  E_SSH_REFUSED: {
+    title: "a host refuses SSH connections",
+    next: "if logins have just worked, wait a minute for a rate limit to end; otherwise start sshd there, or correct `ssh.port`",
+  },
   E_SSH_TIMEOUT: {
     title: "a host does not answer SSH connections",
     next: "check that the host is up and that no firewall drops the connection",

@@ -4,6 +4,7 @@ import { Option } from "commander";
 import { QuorateError } from "../../base/errors/errors.js";
 import { readAudit } from "../../serve/web/audit.js";
 import { auditFileOf } from "../../serve/web/serve.js";
+import { withoutAccess } from "../../world/access.js";
 import { declareConnection } from "../connection/flags.js";
 import { declareSecrets } from "../secrets.js";
 import { runInForeground } from "../serve/foreground.js";
@@ -59,7 +60,8 @@ export const verb: Verb = {
     if (options.install === true) return install(session, configured, options);
     if (options.pause === true || options.resume === true) return pauseOrResume(session, configured, options);
     if (options.audit === true) return checkAudit(session, auditFileOf(configured.config));
-    return runInForeground(session, configured, options);
+    // Each of its runs has an access of its own.
+    return withoutAccess(() => runInForeground(session, configured, options));
   },
 };
 

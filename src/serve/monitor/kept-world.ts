@@ -1,6 +1,7 @@
 /** The world that stays open for observing one cluster. Its connections reconnect by themselves. */
 import type { Connection } from "../../cluster-file/connection.js";
 import { QuorateError } from "../../base/errors/errors.js";
+import { withoutAccess } from "../../world/access.js";
 import type { OpenCluster } from "./open-cluster.js";
 
 interface Opened {
@@ -16,8 +17,12 @@ export class KeptWorld {
 
   constructor(private readonly open: (connection: Connection) => Promise<OpenCluster>) {}
 
-  /** Opens a world first if there is none for this connection. */
-  async use<T>(connection: Connection, work: (cluster: OpenCluster) => Promise<T>): Promise<T> {
+  /** Opens a world first if there is none for this connection. It shares nothing with a run that calls this. */
+  use<T>(connection: Connection, work: (cluster: OpenCluster) => Promise<T>): Promise<T> {
+    return withoutAccess(() => this.#use(connection, work));
+  }
+
+  async #use<T>(connection: Connection, work: (cluster: OpenCluster) => Promise<T>): Promise<T> {
     this.#demandOpen();
     if (this.#current?.connection !== connection)
       this.#all.add((this.#current = { connection, world: this.open(connection), users: 0 }));

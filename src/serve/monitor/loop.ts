@@ -1,4 +1,5 @@
 /** Work that is repeated at a pace, and a limit for work that is done at once. */
+import { withoutAccess } from "../../world/access.js";
 
 export interface Loop {
   /** Start the next turn now, or right after the current one. */
@@ -21,8 +22,9 @@ export function repeat(turn: () => Promise<void>, pauseMs: () => number, firstAf
   }
   function begin(): void {
     again = false;
+    // A run may have woken the loop, and may end before this turn.
     current = Promise.resolve()
-      .then(turn)
+      .then(() => withoutAccess(turn))
       .finally(() => {
         current = undefined;
         after(again ? 0 : pauseMs());

@@ -1,10 +1,9 @@
 /** How quorate itself reaches fenced members: directly on this machine, and through ssh on a host. */
-import { execFile } from "node:child_process";
 import { fenceAddress } from "../../../cluster-file/fence.js";
 import type { HostSpec, MemberSpec } from "../../../cluster-file/spec.js";
 import { QuorateError } from "../../../base/errors/errors.js";
-import { sshLimits } from "./ssh-config.js";
-import { sshDestination, type SshTarget } from "./ssh-target.js";
+import { isProhibited } from "./prohibition.js";
+import type { SshTarget } from "./ssh-target.js";
 import { openTunnel, type Tunnels } from "./tunnel.js";
 import { isThisMachine } from "./without-ssh.js";
 
@@ -25,17 +24,13 @@ export function openFenceTunnels(members: readonly MemberSpec[]): Pick<Tunnels, 
   };
 }
 
-/** @throws QuorateError E_FENCE when the host's sshd refuses to forward a connection to the fenced port */
+/** @throws QuorateError E_FENCE when the host's sshd refuses to forward a connection to the fenced port; E_SSH_* */
 export async function checkFence({ name, host, client }: MemberSpec): Promise<void> {
   if (!isRemote(host)) return;
   const target = `${fenceAddress}:${client.port}`;
-  const options = ["-o", "LogLevel=INFO", "-o", "ControlPath=none", ...sshLimits(10)];
-  const argv = [...options, "-W", target, ...sshDestination(host, process.env)];
-  const printed = await new Promise<string>((resolve) => {
-    execFile("ssh", argv, { timeout: 30_000 }, (_error, _out, stderr) => resolve(stderr)).stdin?.end();
-  });
-  // ssh exits with 255 for a closed port too; only this name of the reason (RFC 4254, 5.1) differs.
-  if (!printed.includes("administratively prohibited")) return;
+  const inside = { host: fenceAddress, port: client.port };
+  const tunnel = openTunnel(name, host, [inside]);
+  if (!(await isProhibited(tunnel, inside).finally(() => tunnel.close()))) return;
   const message = `sshd on ${name} does not forward connections to ${target}, where quorate checks a fenced member`;
   throw new QuorateError("E_FENCE", message, { where: name });
 }

@@ -54,7 +54,7 @@ export const sshLimits = (connectSeconds: number): string[] =>
     "ClearAllForwardings=yes",
     "PermitLocalCommand=no",
     "RemoteCommand=none",
-    // An existing master connection is used, but none is started: it would leave a process with root's rights behind.
+    // An existing master connection is used, but the operator's is not started: it would leave a process behind.
     "ControlMaster=no",
     // A lower level would hide why a negotiation failed or a connection was closed.
     "LogLevel=INFO",

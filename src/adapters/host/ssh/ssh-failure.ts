@@ -6,6 +6,7 @@ import { commandText } from "../../../base/errors/instructions.js";
 import { QuorateError, type ErrorCode } from "../../../base/errors/errors.js";
 import { lostShell } from "../commands/command-failure.js";
 import type { Ending } from "../shell.js";
+import { hasRecentLogin } from "./recent-logins.js";
 import { sshDestination, type SshOptions, type SshTarget } from "./ssh-target.js";
 import { deniedDetails, hostKeyDetails } from "./ssh-diagnosis.js";
 
@@ -47,7 +48,7 @@ const sshWords: readonly (readonly [RegExp, ErrorCode, string])[] = [
     "the host accepts none of the keys that ssh offers",
   ],
   [/Could not resolve hostname|Name or service not known/, "E_SSH_NAME", "the host's name does not resolve"],
-  [/Connection refused/, "E_SSH_REFUSED", "nothing listens at the host's SSH port"],
+  [/Connection refused/, "E_SSH_REFUSED", "the host's SSH port refuses the connection"],
   [
     /Connection timed out|Operation timed out|timed out during banner|Timeout, server/,
     "E_SSH_TIMEOUT",
@@ -138,6 +139,10 @@ export async function explainSsh(
   const [, code, message] = ssh;
   if (code === "E_SSH_HOST_KEY_UNKNOWN" || code === "E_SSH_HOST_KEY_CHANGED")
     return fail(code, message, await hostKeyDetails(code, target, options, words));
+  if (code === "E_SSH_REFUSED" && hasRecentLogin(target, options))
+    return fail(code, "the host refuses a connection, right after it has accepted a login", {
+      next: "wait a minute, and run the same command again: a firewall may limit the rate of logins, as `ufw limit` does",
+    });
   if (code === "E_SSH_DENIED") {
     const { encrypted, ...details } = await deniedDetails(target, options, words);
     return encrypted === undefined

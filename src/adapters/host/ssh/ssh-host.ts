@@ -5,8 +5,10 @@ import type { Host } from "../host.js";
 import { ShellHost, type ShellHostOptions } from "../shell-host.js";
 import { remoteCommand } from "../shell-loop.js";
 import { Shell } from "../shell.js";
+import { noteLogin } from "./recent-logins.js";
+import { sharedLogin, type Session } from "./shared-login.js";
 import { cipherOptions, effectiveConfig, sessionOptions, sshLimits } from "./ssh-config.js";
-import { sshDestination, type SshOptions, type SshTarget } from "./ssh-target.js";
+import { loginTimeoutMs, sshDestination, type SshOptions, type SshTarget } from "./ssh-target.js";
 import { isThisMachine, shellWithoutSsh } from "./without-ssh.js";
 
 /**
@@ -28,7 +30,8 @@ export function openSshShell(name: string, target: SshTarget, options: SshOption
   const nonce = randomBytes(12).toString("hex");
   const seconds = options.connectSeconds ?? 10;
   const environment = { ...(options.environment ?? process.env), LC_ALL: "C" };
-  const config = effectiveConfig(target, { ...options, environment });
+  const running = { ...options, environment };
+  const config = effectiveConfig(target, running);
   const argv = [
     "-T",
     "-e",
@@ -37,15 +40,23 @@ export function openSshShell(name: string, target: SshTarget, options: SshOption
     ...sessionOptions(config),
     ...cipherOptions(config),
     ...sshDestination(target, environment),
-    remoteCommand(nonce, target.become, enter),
   ];
-  const child = spawn(options.program ?? "ssh", argv, { detached: true, stdio: "pipe", env: environment });
+  const command = remoteCommand(nonce, target.become, enter);
+  const { child, completeEnding } =
+    sharedLogin(target, running, config)?.openSession(target, running, argv, command) ??
+    sessionWithOwnLogin(target, running, [...argv, command]);
   return new Shell(child, {
     nonce,
     password: options.sudoPassword,
     waitForReady: target.become === "sudo-password",
-    connectPatience: options.connectPatience ?? (seconds * 2 + 25) * 1_000,
+    connectPatience: loginTimeoutMs(options),
     explain: async (ending) =>
-      (await import("./ssh-failure.js")).explainSsh(name, target, { ...options, environment }, ending),
+      (await import("./ssh-failure.js")).explainSsh(name, target, running, completeEnding?.(ending) ?? ending),
   });
+}
+
+function sessionWithOwnLogin(target: SshTarget, options: SshOptions, argv: readonly string[]): Session {
+  const child = spawn(options.program ?? "ssh", argv, { detached: true, stdio: "pipe", env: options.environment });
+  child.stdout.once("data", () => noteLogin(target, options));
+  return { child };
 }

@@ -33,6 +33,14 @@ export function sshDestination(target: SshTarget, environment: NodeJS.ProcessEnv
   ];
 }
 
+/** Targets with the same key log in alike. */
+export function loginKey(target: SshTarget, { program = "ssh", environment = process.env }: SshOptions): string {
+  return JSON.stringify([program, environment["PATH"], sshDestination(target, environment)]);
+}
+
+export const loginTimeoutMs = ({ connectPatience, connectSeconds = 10 }: SshOptions): number =>
+  connectPatience ?? (connectSeconds * 2 + 25) * 1_000;
+
 function plain(what: string, value: string): string {
   if (/^[A-Za-z0-9_[][A-Za-z0-9_.:@%[\],/+-]*$/.test(value)) return value;
   throw new QuorateError("E_HOST_VALUE", `not a ${what} for ssh: ${JSON.stringify(value)}`, {

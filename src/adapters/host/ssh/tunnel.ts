@@ -1,19 +1,20 @@
 /**
  * Forwards ports that only a host itself, or its jump host, can reach. The operator's ssh forwards each port to a
  * socket in a private folder. There is one connection per host, opened on first use and again after it was lost.
+ * The tunnels of an access share it. Its shells have another one, so that no request waits behind a transfer.
  * Certificates are still checked against the name in the member's URL.
  */
-import { spawn, type ChildProcessByStdio } from "node:child_process";
-import { existsSync, lstatSync, mkdtempSync, readdirSync, readlinkSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { execFile, spawn } from "node:child_process";
+import { mkdtempSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import type { Readable, Writable } from "node:stream";
-import { QuorateError } from "../../../base/errors/errors.js";
-import { processRuns } from "../../../base/files/process-runs.js";
 import type { MemberSpec } from "../../../cluster-file/spec.js";
 import { within } from "../../../base/time/within.js";
+import { PerAccess } from "../access.js";
+import type { Ending } from "../shell.js";
+import { Login } from "./login.js";
+import { canHaveControlSocket, masterOptions, privateFolder, refuseLongPath } from "./sockets.js";
 import { effectiveConfig, sessionOptions, sshLimits } from "./ssh-config.js";
-import { sshDestination, type SshOptions, type SshTarget } from "./ssh-target.js";
+import { loginKey, sshDestination, type SshOptions, type SshTarget } from "./ssh-target.js";
 import { isThisMachine } from "./without-ssh.js";
 import { isProhibited, prohibitionError } from "./prohibition.js";
 
@@ -31,111 +32,122 @@ export interface Tunnel {
   close(): void;
 }
 
-/** Milliseconds between checks for the sockets, which ssh creates after its login. */
-const pause = 15;
-/** Maximum length of the messages from ssh that are kept. */
-const wordsLimit = 16_384;
+const forwarders = new PerAccess<Forwarder>();
 
 /** Connects on first use. */
 export function openTunnel(name: string, target: SshTarget, ports: readonly Port[], options: SshOptions = {}): Tunnel {
-  const folder = privateFolder();
-  let current: { readonly child: Connected; readonly open: Promise<void> } | undefined;
-  let prohibitions = 0;
-  const nameOf = ({ host, port }: Port): string =>
-    `${ports.findIndex((one) => one.host === host && one.port === port)}`;
-
-  /** @throws QuorateError E_SOCKET_PATH */
-  function connect(): { readonly child: Connected; readonly open: Promise<void> } {
-    const generation = mkdtempSync(join(folder, "s"));
-    const forwards = ports.map((port) => [join(generation, nameOf(port)), port] as const);
-    for (const [path] of forwards) refuseLongPath(name, path);
-    const env = { ...(options.environment ?? process.env), LC_ALL: "C" };
-    const session = sessionOptions(effectiveConfig(target, { ...options, environment: env }));
-    const argv = tunnelArguments(target, forwards, options, session);
-    const child = spawn(options.program ?? "ssh", argv, { detached: true, stdio: ["pipe", "ignore", "pipe"], env });
-    child.unref();
-    // Only this name of the reason (RFC 4254, 5.1) tells it from a closed port.
-    child.stderr.on("data", (chunk: Buffer) => (prohibitions += Number(chunk.includes("administratively prohibited"))));
-    const made = {
-      child: Object.assign(child, { generation }),
-      open: sockets(child, generation),
-    };
-    const forget = (): void => {
-      if (current === made) current = undefined;
-    };
-    child.once("exit", forget);
-    child.once("error", forget);
-    return made;
+  const shared = canHaveControlSocket()
+    ? forwarders.get(loginKey(target, options), (access) => access.ownConnection(new Forwarder(target, options, true)))
+    : undefined;
+  const forwarder = shared ?? new Forwarder(target, options, false);
+  const earlierProhibitions = forwarder.prohibitions;
+  async function pathTo(port: Port): Promise<string> {
+    const { path, failure } = forwarder.forward(name, port, ports);
+    const ending = await failure;
+    if (ending === undefined) return path;
+    throw await (await import("./ssh-failure.js")).explainSsh(name, target, options, ending);
   }
-
-  /** Resolves when all sockets exist. @throws QuorateError with the reason why ssh could not connect */
-  async function sockets(child: Child, generation: string): Promise<void> {
-    let stderr = "";
-    let ended: { status: number | undefined; cause?: unknown } | undefined;
-    child.stderr.on("data", (chunk: Buffer) => (stderr = (stderr + chunk.toString("utf8")).slice(-wordsLimit)));
-    child.stdin.on("error", () => undefined);
-    child.once("error", (cause) => (ended = { status: undefined, cause }));
-    child.once("exit", (status) => (ended ??= { status: status ?? undefined }));
-    const timeoutMs = options.connectPatience ?? ((options.connectSeconds ?? 10) * 2 + 25) * 1_000;
-    for (const end = performance.now() + timeoutMs; ended === undefined && performance.now() < end;) {
-      if (ports.every((port) => existsSync(join(generation, nameOf(port))))) return;
-      await new Promise((resolve) => setTimeout(resolve, pause));
-    }
-    child.kill();
-    const { explainSsh } = await import("./ssh-failure.js");
-    const reason = ended === undefined ? "silence" : ended.cause === undefined ? "exit" : "spawn";
-    const { status, cause } = ended ?? {};
-    throw await explainSsh(name, target, options, { status, ready: false, chatter: "", stderr, reason, cause });
-  }
-
-  const begun = (): NonNullable<typeof current> => (current ??= connect());
   return {
-    async pathTo(port) {
-      const { child, open } = begun();
-      await open;
-      return join(child.generation, nameOf(port));
-    },
+    pathTo,
+    prohibitions: () => forwarder.prohibitions - earlierProhibitions,
     async begin() {
-      await begun().open;
+      await Promise.all(ports.map(pathTo));
     },
-    prohibitions: () => prohibitions,
     close() {
-      current?.child.stdin.end();
-      current?.child.kill();
-      rmSync(folder, { recursive: true, force: true });
+      if (shared === undefined) void forwarder.close();
     },
   };
 }
 
-/** Create a folder for the sockets, and remove those that killed runs of the same user left. */
-function privateFolder(): string {
-  const link = "/proc/self/ns/pid";
-  const space = (existsSync(link) ? /\d+/.exec(readlinkSync(link))?.[0] : undefined) ?? "";
-  const prefix = `quorate-tunnel-${space}-`;
-  for (const entry of readdirSync(tmpdir())) {
-    const pid = entry.startsWith(prefix) ? /^\d+(?=-)/.exec(entry.slice(prefix.length))?.[0] : undefined;
-    if (pid === undefined || processRuns(Number(pid))) continue;
-    const path = join(tmpdir(), entry);
-    if (lstatSync(path, { throwIfNoEntry: false })?.uid === process.geteuid?.())
-      rmSync(path, { recursive: true, force: true });
+const requestMs = 10_000;
+
+interface Forwarded {
+  readonly path: string;
+  /** Resolves with undefined when the socket exists. */
+  readonly failure: Promise<Ending | undefined>;
+}
+
+/** The connection behind the tunnels to one host. */
+class Forwarder {
+  prohibitions = 0;
+  readonly #folder = privateFolder();
+  readonly #target: SshTarget;
+  readonly #options: SshOptions;
+  /** Only a shared connection has a control socket, through which it gets further ports. */
+  readonly #control: string | undefined;
+  readonly #forwarded = new Map<string, Forwarded>();
+  #login: Login | undefined;
+  #addedPorts = 0;
+
+  constructor(target: SshTarget, options: SshOptions, isShared: boolean) {
+    this.#target = target;
+    this.#options = { ...options, environment: { ...(options.environment ?? process.env), LC_ALL: "C" } };
+    this.#control = isShared ? join(this.#folder, "c") : undefined;
   }
-  return mkdtempSync(join(tmpdir(), `${prefix}${process.pid}-`));
+
+  /** @param firstPorts those with which a new connection begins @throws QuorateError E_SOCKET_PATH */
+  forward(name: string, port: Port, firstPorts: readonly Port[]): Forwarded {
+    if (this.#login === undefined || this.#login.hasEnded) this.#login = this.#logIn(name, firstPorts);
+    const forwarded = this.#forwarded.get(keyOf(port)) ?? this.#add(this.#login, port);
+    this.#forwarded.set(keyOf(port), forwarded);
+    return forwarded;
+  }
+
+  async close(): Promise<void> {
+    const closing = this.#login?.close();
+    rmSync(this.#folder, { recursive: true, force: true });
+    await closing;
+  }
+
+  #logIn(name: string, ports: readonly Port[]): Login {
+    const { program = "ssh", environment: env } = this.#options;
+    const generation = mkdtempSync(join(this.#folder, "s"));
+    const forwards = ports.map((port, index) => [join(generation, String(index)), port] as const);
+    const sockets = forwards.map(([path]) => path);
+    for (const path of sockets) refuseLongPath(name, path);
+    const session = sessionOptions(effectiveConfig(this.#target, this.#options));
+    const argv = tunnelArguments(this.#target, forwards, this.#options, session);
+    if (this.#control !== undefined) {
+      rmSync(this.#control, { force: true });
+      argv.unshift(...masterOptions(this.#control));
+      sockets.push(this.#control);
+    }
+    const child = spawn(program, argv, { detached: true, env });
+    child.unref();
+    child.stderr.on("data", (chunk: Buffer) => {
+      // Only this name of the reason (RFC 4254, 5.1) tells it from a closed port.
+      if (chunk.includes("administratively prohibited")) this.prohibitions += 1;
+    });
+    const login = new Login(child, sockets, this.#target, this.#options);
+    this.#forwarded.clear();
+    for (const [path, port] of forwards) this.#forwarded.set(keyOf(port), { path, failure: login.failure });
+    return login;
+  }
+
+  #add(login: Login, port: Port): Forwarded {
+    this.#addedPorts += 1;
+    const path = join(this.#folder, String(this.#addedPorts));
+    return { path, failure: login.failure.then((ending) => ending ?? this.#request(path, port)) };
+  }
+
+  /** The request goes only to the control socket. The operator's configuration would add its own forwards. */
+  #request(path: string, port: Port): Promise<Ending | undefined> {
+    const { program = "ssh", environment: env } = this.#options;
+    const control = ["-F", "/dev/null", "-S", this.#control ?? "none", "-O", "forward"];
+    const argv = [...control, ...forwardOption(path, port), "--", this.#target.host];
+    return new Promise((resolve) => {
+      execFile(program, argv, { env, timeout: requestMs }, (cause, _stdout, stderr) => {
+        if (cause === null) return resolve(undefined);
+        this.#forwarded.delete(keyOf(port));
+        resolve({ reason: "exit", status: 255, ready: false, chatter: "", stderr, cause });
+      });
+    });
+  }
 }
 
-/** The kernel accepts only a short path for a socket. @throws QuorateError E_SOCKET_PATH */
-function refuseLongPath(name: string, path: string): void {
-  const mostBytes = process.platform === "linux" ? 107 : 103;
-  if (Buffer.byteLength(path) <= mostBytes) return;
-  throw new QuorateError("E_SOCKET_PATH", `${name}: the path of a socket for a tunnel is too long`, {
-    where: name,
-    expected: `at most ${mostBytes} bytes`,
-    found: `${Buffer.byteLength(path)} bytes: ${path}`,
-    next: "set TMPDIR to a directory with a shorter path",
-  });
+function forwardOption(path: string, { host, port }: Port): string[] {
+  return ["-L", `${path}:${host.includes(":") ? `[${host}]` : host}:${port}`];
 }
-
-type Child = ChildProcessByStdio<Writable, null, Readable>;
-type Connected = Child & { readonly generation: string };
 
 /**
  * The remote command waits for the end of its input, so it ends with quorate, even when quorate is killed. An existing
@@ -150,10 +162,9 @@ export function tunnelArguments(
   const limits = sshLimits(connectSeconds).map((word) =>
     word === "ClearAllForwardings=yes" ? "ClearAllForwardings=no" : word,
   );
-  const inBrackets = (host: string): string => (host.includes(":") ? `[${host}]` : host);
   return [
     ...["-T", "-e", "none", ...limits, ...session, "-o", "ControlPath=none", "-o", "StreamLocalBindMask=0177"],
-    ...forwards.flatMap(([path, { host, port }]) => ["-L", `${path}:${inBrackets(host)}:${port}`]),
+    ...forwards.flatMap(([path, port]) => forwardOption(path, port)),
     ...sshDestination(target, environment),
     "exec cat >/dev/null",
   ];

@@ -1,4 +1,5 @@
 /** What an operator starts from the page. */
+import { withAccess } from "../../../world/access.js";
 import { setTimeout as pause } from "node:timers/promises";
 import { QuorateError } from "../../../base/errors/errors.js";
 import { messageOf } from "../problems.js";
@@ -30,7 +31,7 @@ function kindOf(watched: Watched, action: RunKind, acceptsLoss = false): Kind {
 export async function prepare(watched: Watched, action: RunKind): Promise<Prepared> {
   const { connection } = watched.demandFile();
   const { task } = kindOf(watched, action);
-  return { action, ...(await inOwnWorld(watched, connection, (cluster) => task.plan(cluster))) };
+  return { action, ...(await withAccess(() => inOwnWorld(watched, connection, (cluster) => task.plan(cluster)))) };
 }
 
 export async function perform(

@@ -3,6 +3,7 @@ import type { Report } from "../../../engine/apply/apply.js";
 import type { Listener } from "../../../engine/apply/events.js";
 import type { Connection } from "../../../cluster-file/connection.js";
 import { invariant, QuorateError } from "../../../base/errors/errors.js";
+import { withAccess } from "../../../world/access.js";
 import { openCluster, type OpenCluster } from "../open-cluster.js";
 import type { JobResult, Prepared } from "../state.js";
 import type { Watched } from "../watched.js";
@@ -76,7 +77,7 @@ export async function alone<T>(
     watched.log("info", `run ${run} started: ${command}`);
     hooks.started?.(run);
   };
-  const ended = work(connection, { command, file, listen, signal }).finally(() => {
+  const ended = withAccess(() => work(connection, { command, file, listen, signal })).finally(() => {
     watched.busy = undefined;
     runs.own.clear();
     watched.wake("runs");

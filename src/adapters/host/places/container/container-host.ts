@@ -125,6 +125,7 @@ export class ContainerHost implements Host {
 
   async lock(holder: LockHolder, steal?: boolean): Promise<LockHolder | undefined> {
     await this.#helper.ready();
+    this.#helper.noteLock();
     return this.#files.lock(holder, steal);
   }
 

@@ -20,5 +20,5 @@ export function guardedHelper(member: string, container: OpenedContainer, reques
       throw new QuorateError("E_STOP_EFFECT", refusal.message, { where: member, next: refusal.next });
     await helper.start(user);
   }
-  return { ...helper, start, lastEffects: () => effects };
+  return { ...helper, start, mayStay: () => effects.length === 0, lastEffects: () => effects };
 }

@@ -5,6 +5,10 @@ import type { Container } from "./container.js";
 
 /** A container with a shell, on the volumes of a member. Runs share it, so that they see each other's lock. */
 export interface HelperContainer {
+  /** Tells it from the helpers of other members, namespaces and engines. */
+  readonly id: string;
+  /** false: it must not serve a later phase of the command, since what its start sets off has to be asked again. */
+  mayStay?(): boolean;
   /** `guardedHelper` asks before each start what that would set off. An engine's helper sets off nothing. */
   effects?(): Promise<readonly StopEffect[]>;
   /** Start it, unless it runs. @param user UID:GID; by default that of the member, where its runtime tells */

@@ -10,6 +10,7 @@ export class Engine {
   readonly access: EngineAccess;
   readonly #env: NodeJS.ProcessEnv;
   #shell: Shell | undefined;
+  #isClosed = false;
 
   constructor(access: EngineAccess, env: NodeJS.ProcessEnv) {
     this.access = access;
@@ -20,10 +21,15 @@ export class Engine {
   async attempt(...args: readonly string[]): Promise<Ended> {
     const { program, ssh } = this.access;
     if (ssh === undefined) return runProgram([program, ...args], this.#env);
-    if (this.#shell === undefined || this.#shell.ended !== undefined)
-      this.#shell = openSshShell(ssh.host, ssh, { environment: this.#env });
-    const script = [program, ...args].map(quote).join(" ");
-    return this.#shell.run({ script, timeoutMs: programTimeoutMs });
+    const open = (): Shell => openSshShell(ssh.host, ssh, { environment: this.#env });
+    const request = { script: [program, ...args].map(quote).join(" "), timeoutMs: programTimeoutMs };
+    // An access removes its helpers after their engines were closed.
+    if (this.#isClosed) {
+      const shell = open();
+      return shell.run(request).finally(() => shell.close());
+    }
+    if (this.#shell === undefined || this.#shell.ended !== undefined) this.#shell = open();
+    return this.#shell.run(request);
   }
 
   /** @throws QuorateError E_CONTAINER, E_CONTAINER_DENIED, E_SSH_* */
@@ -53,6 +59,7 @@ export class Engine {
   }
 
   async close(): Promise<void> {
+    this.#isClosed = true;
     await this.#shell?.close();
   }
 }

@@ -144,6 +144,7 @@ class EngineContainer implements OpenedContainer {
   helper(request: HelperRequest): HelperContainer {
     const name = helperName(this.#name, request);
     return {
+      id: JSON.stringify([this.#engine.access, name]),
       start: (user) => this.#startHelper(name, request, user),
       openShell: () => this.#engine.openShellIn(name),
       openRootShell: () => this.#engine.openShellIn(name, "0:0"),

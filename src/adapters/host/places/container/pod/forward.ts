@@ -1,19 +1,54 @@
 /** `kubectl port-forward` to one port of one pod. It ends when a connection fails there, and is then opened again. */
-import { spawn, type ChildProcessWithoutNullStreams } from "node:child_process";
+import type { ChildProcessWithoutNullStreams } from "node:child_process";
 import { within } from "../../../../../base/time/within.js";
+import { PerAccess } from "../../../access.js";
+import { spawnTied } from "../../../spawn-tied.js";
 import { kubectlFailure, type Kubectl } from "./kubectl.js";
 import { QuorateError } from "../../../../../base/errors/errors.js";
 import { runProgram } from "../program.js";
 
 const openingMs = 30_000;
 
-/** Runs its arguments until its input ends, so that they end with quorate, even when that is killed. */
-const untilInputEnds = 'exec 3<&0; { cat <&3; kill $$; } >/dev/null 2>&1 & exec "$@" </dev/null 3<&-';
+interface Running {
+  readonly child: ChildProcessWithoutNullStreams;
+  readonly address: Promise<string>;
+}
+
+const isAlive = ({ child }: Running): boolean => !child.stdin.destroyed;
+
+function end({ child }: Running): void {
+  child.stdin.destroy();
+  child.kill();
+}
+
+/** A failed connection ends all others, so a forward has one user at a time. It waits here for the next one. */
+class IdleForwards {
+  readonly #idle: Running[] = [];
+  #isClosed = false;
+
+  take(): Running | undefined {
+    const running = this.#idle.shift();
+    return running === undefined || isAlive(running) ? running : this.take();
+  }
+
+  put(running: Running): void {
+    if (this.#isClosed) end(running);
+    else this.#idle.push(running);
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#idle.splice(0).forEach(end);
+  }
+}
+
+const idleForwards = new PerAccess<IdleForwards>();
 
 export class Forward {
   readonly #kubectl: Kubectl;
   readonly #args: readonly string[];
-  #current: { readonly child: ChildProcessWithoutNullStreams; readonly address: Promise<string> } | undefined;
+  #current: Running | undefined;
+  #idle: IdleForwards | undefined;
 
   constructor(kubectl: Kubectl, pod: string, port: number) {
     this.#kubectl = kubectl;
@@ -21,28 +56,25 @@ export class Forward {
   }
 
   get isOpen(): boolean {
-    return this.#current !== undefined;
+    return this.#current !== undefined && isAlive(this.#current);
   }
 
-  /** @returns 127.0.0.1:PORT @throws QuorateError E_CONTAINER, E_CONTAINER_DENIED */
-  address(): Promise<string> {
-    if (this.#current !== undefined) return this.#current.address;
-    const { argv, env } = this.#kubectl;
-    const child = spawn("sh", ["-c", untilInputEnds, "sh", ...argv, ...this.#args], { env, detached: true });
-    const current = { child, address: addressOf(child) };
-    const forget = (): void => {
-      child.stdin.destroy();
-      if (this.#current === current) this.#current = undefined;
-    };
-    child.once("exit", forget).once("error", forget);
-    current.address.catch(forget);
-    this.#current = current;
-    return current.address;
+  /**
+   * @param key a forward that the access has left is used only if this is the same
+   * @returns 127.0.0.1:PORT @throws QuorateError E_CONTAINER, E_CONTAINER_DENIED
+   */
+  address(key?: unknown): Promise<string> {
+    if (this.#current !== undefined && this.isOpen) return this.#current.address;
+    const argv = [...this.#kubectl.argv, ...this.#args];
+    this.#idle = idleForwards.get([argv, key], (access) => access.ownConnection(new IdleForwards()));
+    this.#current = this.#idle?.take() ?? start(argv, this.#kubectl.env);
+    return this.#current.address;
   }
 
   close(): void {
-    this.#current?.child.stdin.destroy();
-    this.#current?.child.kill();
+    if (this.#current === undefined) return;
+    if (this.#idle === undefined) end(this.#current);
+    else this.#idle.put(this.#current);
     this.#current = undefined;
   }
 }
@@ -60,6 +92,15 @@ export async function demandForwarding({ argv, env, namespace }: Kubectl, pod: s
   throw new QuorateError("E_CONTAINER_DENIED", "Kubernetes does not let this user create pods/portforward", {
     next: `ask for a Role in ${namespace} with the rule {apiGroups: [""], resources: [pods/portforward], verbs: [get, create]}`,
   });
+}
+
+function start(argv: readonly string[], env: NodeJS.ProcessEnv): Running {
+  const child = spawnTied(argv, env);
+  const address = addressOf(child);
+  const forget = (): void => void child.stdin.destroy();
+  child.once("exit", forget).once("error", forget);
+  address.catch(forget);
+  return { child, address };
 }
 
 async function addressOf(child: ChildProcessWithoutNullStreams): Promise<string> {

@@ -207,7 +207,9 @@ class PodContainer implements OpenedContainer {
     if (this.#isClosed || found === undefined || statusOf(found.pod, found.container)?.state?.running === undefined)
       throw notRunning(`the pod ${this.#place.pod}`);
     const address = found.pod.status?.podIP;
-    return route === "relay" && relay && address !== undefined ? relay.routeTo(address, port) : forward.address();
+    if (route === "relay" && relay && address !== undefined) return relay.routeTo(address, port);
+    // A forward from before the container's last start may lead into a sandbox that is gone.
+    return forward.address([isLasting, found.pod.metadata.uid, statusOf(found.pod, found.container)?.restartCount]);
   }
 
   helper(request: HelperRequest): HelperContainer {

@@ -5,6 +5,7 @@
  */
 import { QuorateError } from "../../../../../base/errors/errors.js";
 import { sha256Of } from "../../../../../base/files/digest.js";
+import { PerAccess } from "../../../access.js";
 import type { HelperRequest } from "../runtime.js";
 import { isPrivate, labelIn, unconfinedType } from "../selinux.js";
 import { helperName } from "../volume-shell.js";
@@ -23,13 +24,17 @@ export type HelperLabel =
 /** The file cannot be read on a kernel without a security module. */
 const printLabel = "command -v cat >/dev/null && { cat /proc/self/attr/current 2>/dev/null || :; }";
 
+/** Each answer takes a pod, so a command asks a node once. */
+const askedNodes = new PerAccess<Map<string, Promise<boolean>>>();
+
 export class PodLabels {
   readonly #kubectl: Kubectl;
   /** Whether a node gives each pod its own level, by the node's name. */
-  readonly #nodes = new Map<string, Promise<boolean>>();
+  readonly #nodes: Map<string, Promise<boolean>>;
 
   constructor(kubectl: Kubectl) {
     this.#kubectl = kubectl;
+    this.#nodes = askedNodes.get(kubectl.argv, () => new Map()) ?? new Map();
   }
 
   /** No volume is mounted for this. @throws QuorateError E_CONTAINER, E_CONTAINER_DENIED */

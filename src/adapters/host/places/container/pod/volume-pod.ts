@@ -2,6 +2,7 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { QuorateError } from "../../../../../base/errors/errors.js";
 import { jsonIn } from "../../../../../base/files/json.js";
+import { currentAccess, demandNotClosing } from "../../../access.js";
 import { helperCommand, helperName } from "../volume-shell.js";
 import { openShellBy, programTimeoutMs } from "../program.js";
 import type { HelperContainer, HelperRequest } from "../runtime.js";
@@ -63,28 +64,38 @@ export function helperPod(
   const name = helperName(pod, request);
   const remove = async (): Promise<void> =>
     void (await kubectl.run(["delete", `pod/${name}`, "--ignore-not-found", "--now"]));
+  let isCreated = false;
+  async function start(user: string | undefined): Promise<void> {
+    const member = await read();
+    let choices = sizes;
+    for (const begun = performance.now(); performance.now() - begun < programTimeoutMs; await pauseSince(begun)) {
+      demandNotClosing();
+      const [helper] = await kubectl.get<Pod>(`pod/${name}`);
+      const manifests = choices.map((resources) => manifestOf(name, member, request, user, resources));
+      isCreated ||= helper === undefined;
+      if (helper === undefined) await createFitting(kubectl, name, manifests);
+      else if (isNodeFull(helper) && choices === sizes && !isOver(helper, request)) {
+        choices = withoutRequests;
+        await remove();
+      } else if (isOver(helper, request)) await remove();
+      else if (isRunning(helper, "helper")) return;
+      else if (performance.now() - begun > unscheduledMs && whyUnscheduled(helper) !== undefined)
+        await refuseUnscheduled(helper, remove);
+      else await demandProgress(helper, request, remove);
+    }
+    await remove();
+    throw new QuorateError("E_CONTAINER", `the helper pod ${name} did not start`, {
+      next: "check that its node is ready, and that a second pod there may mount the member's claim",
+    });
+  }
   return {
-    async start(user) {
-      const member = await read();
-      let choices = sizes;
-      for (const begun = performance.now(); performance.now() - begun < programTimeoutMs; await pauseSince(begun)) {
-        const [helper] = await kubectl.get<Pod>(`pod/${name}`);
-        const manifests = choices.map((resources) => manifestOf(name, member, request, user, resources));
-        if (helper === undefined) await createFitting(kubectl, name, manifests);
-        else if (isNodeFull(helper) && choices === sizes && !isOver(helper, request)) {
-          choices = withoutRequests;
-          await remove();
-        } else if (isOver(helper, request)) await remove();
-        else if (isRunning(helper, "helper")) return;
-        else if (performance.now() - begun > unscheduledMs && whyUnscheduled(helper) !== undefined)
-          await refuseUnscheduled(helper, remove);
-        else await demandProgress(helper, request, remove);
-      }
-      await remove();
-      throw new QuorateError("E_CONTAINER", `the helper pod ${name} did not start`, {
-        next: "check that its node is ready, and that a second pod there may mount the member's claim",
-      });
-    },
+    id: JSON.stringify([kubectl.argv, name]),
+    start: (user) =>
+      start(user).catch(async (error: unknown) => {
+        // Ctrl-C also ends the kubectl that creates the pod or waits for it.
+        if (isCreated && currentAccess()?.state === "closing") await remove();
+        throw error;
+      }),
     openShell() {
       const exec = [...kubectl.argv, "exec", "--stdin", name, "--container=helper", "--"];
       const failure = (stderr: string): QuorateError => kubectlFailure("exec", stderr);

@@ -1,0 +1,76 @@
+/** `doctor --fix --kube` on a lost quorum, against a release in which each phase started its own helpers. */
+import { join } from "node:path";
+import { setTimeout as pause } from "node:timers/promises";
+import { isDeepStrictEqual } from "node:util";
+import { createPodsLab, type PodPlace } from "../../test/lab/by-pods.js";
+import { execute, must } from "../../test/lab/execute.js";
+import { project } from "../../test/lab/folders.js";
+import { inside, namespaceOf } from "../../test/lab/network.js";
+import { said } from "../../test/lab/operator.js";
+import { releaseFolder } from "../../test/releases/build-release.js";
+import { bundleRelease, quickMain } from "../../test/releases/bundle-release.js";
+import { buildReleases } from "../../test/releases/releases.js";
+import type { Case } from "../cases.js";
+import { takeTurns } from "../measure.js";
+
+const anchorCommit = "dccb3b4527232956e0a3a360bf712205e6f283c9";
+
+/** The survivor's pod keeps its address. Its node dials it, since a `kubectl exec` for each try would slow the repair. */
+async function writerTo(place: PodPlace): Promise<() => Promise<boolean>> {
+  const address = (await place.kubectl(["get", "pod/etcd-0", "--output=jsonpath={.status.podIP}"])).trim();
+  const body = JSON.stringify({ key: btoa("/first"), value: btoa("write") });
+  const curl = ["curl", "--silent", "--fail", "--noproxy", "*", "--max-time", "0.5", "--data", body];
+  const put = inside(namespaceOf(place.host.lab, place.host.name), [...curl, `http://${address}:2379/v3/kv/put`]);
+  await must([...put, "--retry", "10"]);
+  return async () => (await execute(put)).code === 0;
+}
+
+/** @returns milliseconds from the start of the command */
+async function timeToFirstWrite(place: PodPlace, main: string): Promise<number> {
+  const write = await writerTo(place);
+  const keys = await place.keysOf("etcd-0");
+  await place.loseQuorum();
+  const argv = [process.execPath, main, "doctor", "--fix", "--yes", "--name", "etcd", ...place.words];
+  const begun = performance.now();
+  const fixing = place.lab.run(argv, { cwd: place.folder, env: place.env, timeout: 600_000 });
+  while (!(await write())) {
+    const early = await Promise.race([fixing, pause(200)]);
+    if (early !== undefined) throw new Error(`no write was accepted during the repair\n${said(early)}`);
+  }
+  const took = performance.now() - begun;
+  const ended = await fixing;
+  if (ended.code !== 0) throw new Error(said(ended));
+  if (!isDeepStrictEqual(await place.keysOfAll(), [keys, keys, keys])) throw new Error("a member has other keys");
+  return took;
+}
+
+export const podsQuorum: Case = {
+  name: "pods-quorum",
+  title: "a StatefulSet that has lost its quorum is repaired",
+  needsLab: true,
+  runs: 5,
+  async measure(runs) {
+    await buildReleases([anchorCommit]);
+    await bundleRelease(releaseFolder(anchorCommit));
+    const site = await createPodsLab();
+    let count = 0;
+    /** Each run has new pods, since kubelet holds back one that has crashed before. */
+    async function runWith(main: string): Promise<number> {
+      count += 1;
+      const place = await site.statefulSet(`shop-${count}`);
+      await place.putKeys();
+      return timeToFirstWrite(place, main).finally(() => place.remove());
+    }
+    try {
+      const compared = await takeTurns(
+        runs,
+        () => runWith(join(project, "dist/cli/main.js")),
+        () => runWith(quickMain(releaseFolder(anchorCommit))),
+      );
+      const what = "`quorate doctor --fix --kube` on a lost quorum, to the first write ÷ the release dccb3b4";
+      return [{ name: "pods-quorum", kind: "ratio", limit: 0.5, ...compared, what }];
+    } finally {
+      await site.destroy();
+    }
+  },
+};

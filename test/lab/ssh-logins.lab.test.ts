@@ -1,0 +1,108 @@
+/** Hosts whose firewall rejects the sixth SSH connection, as `ufw limit ssh` does. The tests build on each other. */
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, expect, test } from "vitest";
+import { withAccess } from "../../src/adapters/host/access.js";
+import { isProhibited } from "../../src/adapters/host/ssh/prohibition.js";
+import { openSshShell } from "../../src/adapters/host/ssh/ssh-host.js";
+import type { SshTarget } from "../../src/adapters/host/ssh/ssh-target.js";
+import { openTunnel } from "../../src/adapters/host/ssh/tunnel.js";
+import { faults } from "../truth/catalogue/faults.js";
+import { Scene } from "../truth/catalogue/proof.js";
+import { must } from "./execute.js";
+import { inside, namespaceOf } from "./network.js";
+import { said } from "./operator.js";
+import { SetUpCluster } from "./set-ups/cluster.js";
+import { kubespray } from "./set-ups/on-hosts.js";
+import { Shell } from "./set-ups/shell.js";
+
+const cluster = await SetUpCluster.of(kubespray);
+afterAll(() => cluster.destroy());
+const { hosts } = cluster.lab;
+const shell = Shell.ofOperator(cluster);
+
+/** The allowance does not return during a test, so a slow machine makes none easier. */
+async function allowLogins(count: number): Promise<void> {
+  const input = `add table ip logins
+    flush table ip logins
+    add chain ip logins input { type filter hook input priority 0; }
+    add rule ip logins input tcp dport 22 tcp flags == syn limit rate over 1/hour burst ${count} packets reject\n`;
+  for (const host of hosts) await must(inside(namespaceOf(host.lab, host.name), ["nft", "-f", "-"]), { input });
+}
+
+const acceptedLogins = (): Promise<number[]> =>
+  Promise.all(hosts.map(async (host) => (await host.must("journalctl -o cat")).split("Accepted publickey").length - 1));
+
+test("`doctor --fix` repairs two damaged members with two logins on each host, and leaves no session", async () => {
+  await new Scene(cluster).expectRepaired(async () => {
+    await faults["a lost quorum"].stage(cluster, cluster.members.slice(1));
+    const status = async (): Promise<string> => said(await cluster.etcdctl("etcd1", ["endpoint", "status"]));
+    await expect.poll(status, { timeout: 60_000, interval: 500 }).toContain("no leader");
+    await allowLogins(5);
+    const before = await acceptedLogins();
+    const ended = await shell.quorate("doctor", "--sample", "0.5", "--fix", "--yes", "--name", "etcd");
+    expect(ended.code, said(ended)).toBe(0);
+    expect(await acceptedLogins()).toEqual(before.map((count) => count + 2));
+    return ended.code;
+  }, false);
+  for (const host of hosts)
+    await expect.poll(() => host.must("ss -Htn state established sport = :22"), { timeout: 30_000 }).toBe("");
+});
+
+test("an sshd that allows one session for each login is reached too", async () => {
+  await allowLogins(100);
+  for (const host of hosts) await host.must("sed -i '1i MaxSessions 1' /etc/ssh/sshd_config && systemctl restart ssh");
+  const ended = await shell.quorate("backup", "--vault", "v");
+  expect(ended.code, said(ended)).toBe(0);
+});
+
+const first = cluster.hostOf("etcd1");
+const target: SshTarget = {
+  kind: "ssh",
+  host: first.address,
+  user: "root",
+  port: undefined,
+  identity: undefined,
+  jump: undefined,
+  ports: "tunnel",
+  become: "none",
+};
+const options = {
+  program: join(cluster.lab.folder, "ssh-in-lab"),
+  environment: { ...process.env, ...cluster.lab.env },
+};
+writeFileSync(options.program, `#!/bin/sh\nexec ${inside(cluster.lab.name, ["ssh"]).join(" ")} "$@"\n`, {
+  mode: 0o700,
+});
+
+test("a second shell beyond that limit works, and so does one after the connection was lost", async () => {
+  await withAccess(async () => {
+    for (const round of ["before", "after"]) {
+      const shells = [openSshShell("a", target, options), openSshShell("b", target, options)];
+      for (const one of shells) expect(String((await one.run({ script: `printf ${round}` })).stdout)).toBe(round);
+      // The parent of a shell is the sshd of its connection.
+      for (const one of shells)
+        await expect(one.run({ script: "kill -KILL $PPID; sleep 5" })).rejects.toMatchObject({ code: "E_HOST_LOST" });
+    }
+  });
+});
+
+test("a later tunnel adds its port to the same login", async () => {
+  await first.must("sed -i '1i PermitOpen 127.0.0.1:2379' /etc/ssh/sshd_config && systemctl restart ssh");
+  await allowLogins(1);
+  await withAccess(async () => {
+    for (const port of [2380, 2379, 2381]) {
+      const address = { host: "127.0.0.1", port };
+      const tunnel = openTunnel("a", target, [address], options);
+      expect(await isProhibited(tunnel, address)).toBe(port !== 2379);
+      tunnel.close();
+    }
+  });
+});
+
+test("a refusal right after a login is not blamed on a stopped sshd", async () => {
+  await allowLogins(1);
+  const printed = said(await shell.quorate("doctor", "--sample", "0.5")).replace(/\s+/g, " ");
+  expect(printed).toContain("right after it has accepted a login");
+  expect(printed).not.toContain("start sshd");
+});
