@@ -7,6 +7,7 @@ import type { Reader } from "../library/files/reader.js";
 import { ask } from "./ask.js";
 import type { Session } from "./session.js";
 import { collect, headings, underHeading } from "./verb.js";
+import { storeWords } from "../data/backup/store-words.js";
 
 export interface VaultOptions {
   readonly vault?: readonly string[] | undefined;
@@ -49,27 +50,12 @@ export function declareVault(command: Command, { vault = true } = {}): void {
 }
 
 /** The options that name keys, with absolute paths, for a command that runs later. */
-export function keyArguments(session: Session, options: VaultOptions): string[] {
-  const { signingKey, identities = [], passphraseFile } = storeOptionsOf(session, options);
-  return [
-    ...(signingKey === undefined ? [] : ["--signing-key", signingKey]),
-    ...identities.flatMap((path) => ["--identity", path]),
-    ...(passphraseFile === undefined ? [] : ["--backup-passphrase-file", passphraseFile]),
-  ];
-}
+export const keyArguments = (session: Session, options: VaultOptions): string[] =>
+  storeWords({ ...storeOptionsOf(session, options), from: [] });
 
 /** The locations and keys as they were typed, for an advised command on backups. */
-export const vaultWordsOf = ({
-  vault = [],
-  signingKey,
-  identity = [],
-  backupPassphraseFile,
-}: VaultOptions): string[] => [
-  ...vault.flatMap((url) => ["--vault", url]),
-  ...(signingKey === undefined ? [] : ["--signing-key", signingKey]),
-  ...identity.flatMap((path) => ["--identity", path]),
-  ...(backupPassphraseFile === undefined ? [] : ["--backup-passphrase-file", backupPassphraseFile]),
-];
+export const vaultWordsOf = ({ vault, signingKey, identity, backupPassphraseFile }: VaultOptions): string[] =>
+  storeWords({ from: vault, signingKey, identities: identity, passphraseFile: backupPassphraseFile });
 
 export function storeOptionsOf(session: Session, options: VaultOptions): StoreOptions {
   const { cwd, env, interactive } = session.terminal;

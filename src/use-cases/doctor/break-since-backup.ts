@@ -4,7 +4,7 @@ import { liveIdentity } from "../../data/backup/live-lineage.js";
 import type { Manifest } from "../../data/backup/manifest.js";
 import { deadline } from "../../data/backup/source.js";
 import { identityInManifest } from "../../data/backup/succession.js";
-import { compareLineage, reasonText, wasBroughtIn, type Reason } from "../../data/lineage/compare.js";
+import { compareLineage, compareRestored, reasonText, wasBroughtIn, type Reason } from "../../data/lineage/compare.js";
 import type { DataIdentity } from "../../data/lineage/identity.js";
 import type { MemberEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
 
@@ -41,7 +41,6 @@ export function unintendedBreak(backup: DataIdentity, present: DataIdentity): Re
   const { reason } = compareLineage(backup, present);
   if (reason?.kind === "recovered") return undefined;
   if (present.clusterId === backup.clusterId) return reason;
-  const keys = { ...present, clusterId: undefined, raftTerm: undefined, raftIndex: undefined };
-  const isRestored = wasBroughtIn(present, undefined) || compareLineage(backup, keys).relation === "continues";
+  const isRestored = wasBroughtIn(present, undefined) || compareRestored(backup, present).relation === "continues";
   return isRestored ? undefined : reason;
 }

@@ -7,6 +7,7 @@ import type { StoreOptions } from "../../../data/backup/store.js";
 import { releasedKeysOf } from "../../../platforms/kubeadm/released.js";
 import { issuerOf, kubectlWordsOfFile } from "../../../platforms/of-cluster.js";
 import type { Access } from "./cluster-evidence.js";
+import { storeWords } from "../../../data/backup/store-words.js";
 
 export const accessToFiles: Access = { kind: "files", flags: "" };
 
@@ -44,13 +45,7 @@ export function accessTo(connection: Connection, files?: Pick<Login, "ca" | "cer
 
 /** Without these flags, an advised backup would go to another location, or be signed with a new key. */
 export function withVaults(access: Access, options: StoreOptions = {}): Access {
-  const { from = [], signingKey, identities = [], passphraseFile } = options;
-  const words = [
-    ...from.flatMap((url) => ["--vault", url]),
-    ...(signingKey === undefined ? [] : ["--signing-key", signingKey]),
-    ...identities.flatMap((path) => ["--identity", path]),
-    ...(passphraseFile === undefined ? [] : ["--backup-passphrase-file", passphraseFile]),
-  ];
+  const words = storeWords(options);
   return words.length === 0 ? access : { ...access, vaultFlags: connectionFlags({ words }) };
 }
 
