@@ -20,6 +20,8 @@ export interface MemberAnswers {
   readonly atEndpoints: readonly UrlAnswer[];
   readonly atAdvertised: readonly UrlAnswer[];
   readonly metrics: readonly MemberMetrics[];
+  /** The IDs of the members from which the leader gets no bytes. */
+  readonly unheard?: readonly string[];
   /** Counts when no answer has a member list. */
   readonly earlier: MemberListing | undefined;
 }
@@ -110,7 +112,8 @@ function identify(
   const why = whyNotReached(entry, all);
   const leads = all.some(({ endpoint }) => endpoint.state === "serving" && endpoint.status.leaderId === entry.id);
   const connected = isConnectedPeer(entry.id, answers.metrics) ?? (leads ? true : undefined);
-  if (connected === false) return { member: at(), endpoint: silence(`its peers have no connection to it; ${why}`) };
+  if (connected === false || answers.unheard?.includes(entry.id) === true)
+    return { member: at(), endpoint: silence(`its peers have no connection to it; ${why}`) };
   const isDirect = all.some((one) =>
     entries.some(({ id, clientUrls }) => isFrom(one, id) && clientUrls.includes(one.url)),
   );

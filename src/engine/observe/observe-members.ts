@@ -23,6 +23,7 @@ import {
 import { reporterOf, withMetrics } from "./member-metrics.js";
 import { observeEndpoint, observeEndpoints } from "./observe.js";
 import { findTwins } from "./twins.js";
+import { findUnheard } from "./unheard-peers.js";
 
 /** Milliseconds to connect to an advertised URL. It is short, since packets to another network are often dropped. */
 const dialDeadline = 2_000;
@@ -70,8 +71,22 @@ export async function observeMembers(
     Promise.all(endpoints.map(complete)),
     Promise.all(advertised.flat().map(complete)),
   ]);
-  return identifyMembers(connection, { at, atEndpoints, atAdvertised, metrics, earlier });
+  const answers = [...atEndpoints, ...atAdvertised];
+  const unasked = others.filter(
+    ({ id, clientUrls }) =>
+      !answers.some((answer) => isFrom(answer, id)) && !endpoints.some(({ url }) => clientUrls.includes(url)),
+  );
+  const leaders = answers.filter(isOfLeader).map(({ url }) => url);
+  const unheard = await findUnheard(
+    world,
+    leaders,
+    unasked.map(({ id }) => id),
+  );
+  return identifyMembers(connection, { at, atEndpoints, atAdvertised, metrics, unheard, earlier });
 }
+
+const isOfLeader = ({ endpoint }: UrlAnswer): boolean =>
+  endpoint.state === "serving" && endpoint.status.leaderId === endpoint.status.memberId;
 
 async function withTwins({ cluster, deadline }: Asking, answers: readonly UrlAnswer[]): Promise<UrlAnswer[]> {
   const direct = answers.flatMap(({ url, endpoint }) =>

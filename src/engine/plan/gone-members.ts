@@ -19,6 +19,8 @@ export interface GoneMember {
   readonly name: string;
   readonly id: string;
   readonly peerPortAnswers: boolean;
+  /** No bytes arrive from it, whatever etcd says of its connections. */
+  readonly isUnheard?: boolean;
 }
 
 export interface Removal {
@@ -26,7 +28,7 @@ export interface Removal {
   readonly members: readonly GoneMember[];
 }
 
-/** @param word an ID in hex, a name, or either of them followed by @HOST or @HOST:PORT of the peer URL */
+/** @param word an ID in hex, a name, either of them with @HOST or @HOST:PORT of the peer URL, or that HOST:PORT alone */
 export function matchGone(word: string, list: readonly ListedMember[], found: readonly FoundAddress[]): GoneMatch {
   const withId = list.find(({ id }) => id === word.toLowerCase().replace(/^(0x)?0*/, ""));
   if (withId !== undefined) return { kind: "listed", word, entry: withId };
@@ -41,5 +43,9 @@ function namesOf({ id, name, peerUrls }: ListedMember): string[] {
   const base = name === "" ? id : name;
   const urls = peerUrls.filter((url) => URL.canParse(url)).map((url) => new URL(url));
   const hosts = urls.flatMap(({ host, hostname }) => [host, hostname, hostname.replace(/^\[|\]$/g, "")]);
-  return [base, ...hosts.map((host) => replacedName(base, host))];
+  return [base, ...peerAddressesOf(peerUrls), ...hosts.map((host) => replacedName(base, host))];
 }
+
+/** doctor calls a member by its HOST:PORT where no source has its name. */
+export const peerAddressesOf = (peerUrls: readonly string[]): string[] =>
+  peerUrls.map((url) => url.replace(/^\w+:\/\//, ""));

@@ -21,6 +21,7 @@ import { isSalvageable, type Survivor } from "./survivor.js";
 import { nameOfEntry, type Voter } from "./voters.js";
 import { withQuorum } from "./with-quorum.js";
 import { withoutQuorum } from "./without-quorum.js";
+import { findUnheard } from "../observe/unheard-peers.js";
 
 /** @throws QuorateError E_HOST_* when a host fails while its files are read, E_SNAPSHOT */
 export async function diagnose(situation: Situation, world: World): Promise<Diagnosed> {
@@ -48,14 +49,19 @@ export async function diagnose(situation: Situation, world: World): Promise<Diag
   return { survivors, diagnosis: withoutQuorum({ ...situation, saved }, survivors, await Promise.all(voters), split) };
 }
 
-async function dialVoter({ spec }: Situation, { cluster }: World, entry: ListedMember): Promise<Voter> {
+async function dialVoter({ spec, facts, observation }: Situation, world: World, entry: ListedMember): Promise<Voter> {
+  const { cluster } = world;
+  const urls = servingIn(observation.etcd).flatMap(
+    ({ name, url }) => url ?? spec.members.find((member) => member.name === name)?.client.url ?? [],
+  );
   const own = spec.members.find(({ name }) => name === entry.name)?.peer.url;
   const hasOtherUrl = wasFound(spec) && own !== undefined && !entry.peerUrls.includes(own);
-  const [answers, answersElsewhere] = await Promise.all([
+  const [answers, answersElsewhere, unheard] = await Promise.all([
     cluster.peerServes(entry.peerUrls[0] ?? "", healthDeadline),
     hasOtherUrl && cluster.peerServes(own, healthDeadline),
+    facts.members[entry.name]?.reachable === "yes" ? [] : findUnheard(world, urls, [entry.id]),
   ]);
-  return { ...entry, answers, ...(answersElsewhere && { answersElsewhere }) };
+  return { ...entry, answers, ...(answersElsewhere && { answersElsewhere }), isUnheard: unheard.length > 0 };
 }
 
 /** A database that has lost pages may lack old keys, which even a stale one has. So it is the last resort. */

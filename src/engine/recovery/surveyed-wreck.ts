@@ -113,7 +113,7 @@ export function wreckWithoutQuorum(
     if (sound.some((one) => one === survivor))
       return { name, seat, state: isRunning(situation, name) || voter?.answers === true ? "waiting" : "stopped" };
     if (survivor === undefined || situation.facts.members[name]?.reachable !== "yes")
-      return { name, seat, state: isSaidGone(situation, name, voter?.id) ? "gone" : "unreached" };
+      return { name, seat, state: isSaidGone(situation, name, voter) ? "gone" : "unreached" };
     return { name, seat, state: survivor.damage === undefined ? "other-history" : stateOf(survivor.damage) };
   });
   const [best] = candidates;

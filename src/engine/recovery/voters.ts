@@ -10,12 +10,15 @@ import { servingIn } from "../observe/observation.js";
 import type { Objection } from "./diagnosis.js";
 import { isRunning, stopAll, type Situation } from "./situation.js";
 import type { Survivor } from "./survivor.js";
+import { peerAddressesOf } from "../plan/gone-members.js";
 
 export interface Voter extends ListedMember {
   /** Its peer port answers this machine. */
   readonly answers: boolean;
   /** It answers at the peer URL of its settings, which the member list does not have. */
   readonly answersElsewhere?: boolean;
+  /** No bytes arrive from it, whatever etcd says of its connections. */
+  readonly isUnheard?: boolean;
 }
 
 /** quorate's name for an entry of the member list; its ID when its host is unknown. */
@@ -43,8 +46,9 @@ export function doubtsAbout(
   // A stale survivor does not know the members that have joined since.
   const later = spec.members
     .filter(({ name }) => facts.members[name]?.reachable !== "yes" && !voters.some((one) => one.name === name))
-    .map(({ name }) => ({ id: "", name, answers: false, answersElsewhere: false }));
-  return [...voters, ...later].flatMap(({ id, name, answers, answersElsewhere = false }): Objection[] => {
+    .map(({ name }): Voter => ({ id: "", name, peerUrls: [], clientUrls: [], isLearner: false, answers: false }));
+  return [...voters, ...later].flatMap((voter): Objection[] => {
+    const { id, name, answers, answersElsewhere = false, isUnheard = false } = voter;
     const { reachable, serving } = facts.members[name] ?? {};
     const hasAnswered = answers || answersElsewhere || serving === "yes" || saysNoLeader(observation.etcd[name]);
     const doubt = { code: "E_MAY_SERVE", member: name } as const;
@@ -56,19 +60,21 @@ export function doubtsAbout(
       return [{ ...doubt, message, ...advice, passing: true }];
     }
     const witness = servingIn(observation.etcd).find(({ links }) =>
-      links?.some(({ to, active }) => to === id && active),
+      links?.some(({ to, active }) => to === id && active && !isUnheard),
     );
     if (hasAnswered || witness !== undefined) {
       const sign = witness === undefined ? "it answers" : `${witness.name} is connected to it`;
       const message = `the host of ${name} cannot be reached, but its etcd still runs: ${sign}`;
       return [{ ...doubt, message, next: "make its host reachable, or switch it off", passing: true }];
     }
-    if (isSaidGone(situation, name, id)) return [];
+    if (isSaidGone(situation, name, voter)) return [];
     const next = `bring its host back; or make sure that it is switched off or destroyed, and add --gone ${adviceWord(name)}`;
     return [{ ...doubt, message: `${name} cannot be observed, and may still serve clients elsewhere`, next }];
   });
 }
 
-/** `--gone` takes a member's name or its ID. */
-export const isSaidGone = ({ options }: Situation, name: string, id?: string): boolean =>
-  options.gone?.some((word) => word === name || word === id || isSuccessorOf(word, name)) === true;
+/** `--gone` takes a member's name, its ID, or the address of its peer port. */
+export function isSaidGone({ options }: Situation, name: string, entry?: ListedMember): boolean {
+  const words = [name, entry?.id, ...peerAddressesOf(entry?.peerUrls ?? [])];
+  return options.gone?.some((word) => words.includes(word) || isSuccessorOf(word, name)) === true;
+}

@@ -12,6 +12,7 @@ import { observeApi } from "../../use-cases/watch/api.js";
 import type { HostSite } from "../../world/upkeep-world.js";
 import type { Context } from "../context.js";
 import { doctor } from "../inspect/doctor.js";
+import { heardLinks } from "../../engine/observe/unheard-peers.js";
 
 export interface Asking {
   readonly member: string;
@@ -61,7 +62,11 @@ function withoutOwnStop(diagnosis: Diagnosis, { member }: Asking): Diagnosis {
 async function look({ spec, world }: HostSite, { member, isHostLost }: Asking): Promise<Sight> {
   const api = await observeApi(spec, world, () => undefined);
   const serving = api.members.filter(isServingVoter);
-  const links = await Promise.all(serving.map(({ url }) => world.cluster.peerLinks(url, deadlineOf(spec))));
+  const links = await heardLinks(
+    world,
+    serving.map(({ url }) => url),
+    deadlineOf(spec),
+  );
   const sight = sightOf({ api, links, hosts: {}, spec, isHeld: false });
   const host = isHostLost ? "down" : "up";
   return { ...sight, members: sight.members.map((one) => (one.name === member ? { ...one, host } : one)) };

@@ -84,7 +84,7 @@ async function searchOf(context: Context, words: readonly string[]): Promise<Sea
 
 const jobOf = (request: GoneRequest): Maintenance => ({
   planning: { goal: "removed" },
-  closer: (surveyed, { cluster }) => surveyGone(surveyed, cluster, request),
+  closer: (surveyed, world) => surveyGone(surveyed, world, request),
   question: (cluster) => `Apply this plan to ${cluster}? It removes no voter.`,
   warning(plan) {
     const names = removalsIn(plan).map(({ member }) => member);

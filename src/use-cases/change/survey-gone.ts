@@ -3,10 +3,12 @@ import { ifEtcdFails, type Cluster, type MemberListing } from "../../adapters/et
 import type { Connection, MemberEndpoint } from "../../cluster-file/connection.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { placeOf } from "../../cluster-file/target.js";
-import type { ListedObservation } from "../../engine/observe/observation.js";
+import { servingIn, type ListedObservation } from "../../engine/observe/observation.js";
 import { matchGone, type FoundAddress, type GoneMember } from "../../engine/plan/gone-members.js";
 import { noUpkeep } from "../../engine/plan/upkeep.js";
 import type { Survey } from "./survey.js";
+import { findUnheard } from "../../engine/observe/unheard-peers.js";
+import type { ConnectionWorld } from "../../world/world.js";
 
 export interface GoneRequest {
   /** The values of `--gone`. */
@@ -32,16 +34,21 @@ export async function foundAddresses(spec: Spec, cluster: Cluster): Promise<Foun
 
 export async function surveyGone<C extends Connection>(
   surveyed: Survey<C>,
-  cluster: Cluster,
+  world: Pick<ConnectionWorld, "cluster" | "clock">,
   { words, found }: GoneRequest,
 ): Promise<Survey<C>> {
   const { listed }: ListedObservation = surveyed.observation;
   const matches = words.map((word) => matchGone(word, listed?.listing?.members ?? [], found));
+  const urls = servingIn(surveyed.observation.etcd).flatMap(({ url }) => url ?? []);
   const asking = Object.entries(listed?.entries ?? {})
     .filter(([, { id }]) => matches.some((match) => match.kind === "listed" && match.entry.id === id))
     .map(async ([name, { id, peerUrls }]): Promise<GoneMember> => {
       const url = peerUrls.find((one) => /^https?:/.test(one));
-      return { name, id, peerPortAnswers: url !== undefined && (await cluster.peerServes(url, deadlineMs)) };
+      const [peerPortAnswers, unheard] = await Promise.all([
+        url !== undefined && world.cluster.peerServes(url, deadlineMs),
+        findUnheard(world, urls, [id]),
+      ]);
+      return { name, id, peerPortAnswers, isUnheard: unheard.includes(id) };
     });
   return { ...surveyed, upkeep: { ...noUpkeep, removal: { matches, members: await Promise.all(asking) } } };
 }

@@ -16,6 +16,7 @@ import { readHashes } from "./read-hashes.js";
 import { readRewrites } from "./read-rewrites.js";
 import { readUsage } from "./read-usage.js";
 import { metricsMs, type Sample, type SampleOptions, type Sampler } from "./sample.js";
+import { activePeersIn, unheardIn, type Traffic } from "../../engine/observe/unheard-peers.js";
 
 export interface ExamineOptions extends SampleOptions {
   /** Also a large database is hashed, however long that takes. */
@@ -42,7 +43,7 @@ export async function examineMembers(
   options: ExamineOptions & { readonly sampler: Sampler },
 ): Promise<Details> {
   const samples = await Promise.all(evidence.members.map((member) => sampleFor(member, options.sampler)));
-  const members = evidence.members.map((member, index) => withSample(member, samples[index]));
+  const members = withoutUnheard(evidence.members.map((member, index) => withSample(member, samples[index])));
   const sampled = { ...evidence, members };
   const sources = members.flatMap((member, index) => reportsOn(member, samples[index]));
   if (options.signal?.aborted === true) return { members, sources };
@@ -106,11 +107,25 @@ function withSample(member: MemberEvidence, { id, metrics, timings, hasRestarted
   if (id !== undefined && id !== (member.id ?? id)) return member;
   if (metrics === undefined) return withStatus(member, { timings });
   const quotaBytes = latestValue(metrics, "etcd_server_quota_backend_bytes") ?? 0;
-  const connectedTo = Object.entries((metrics.second ?? metrics.first).values).flatMap(([series, value]) =>
-    value >= 1 ? (/^etcd_network_active_peers\{.*Remote="(\w+)"/.exec(series)?.[1] ?? []) : [],
-  );
+  const connectedTo = activePeersIn(Object.entries((metrics.second ?? metrics.first).values));
   const lost = hasRestarted === true ? "its process was restarted during the examination" : undefined;
   return withStatus({ ...member, metrics, lost }, { timings, connectedTo, ...(quotaBytes > 0 && { quotaBytes }) });
+}
+
+function withoutUnheard(members: readonly MemberEvidence[]): MemberEvidence[] {
+  const unanswered = members.flatMap(({ id, api }) => (api?.state === "serving" ? [] : (id ?? [])));
+  const unheard = unheardIn(members.flatMap(trafficOf), unanswered);
+  return members.map((member) => {
+    const peers = member.api?.state === "serving" ? member.api.connectedTo : undefined;
+    return withStatus(member, { connectedTo: peers?.filter((id) => !unheard.includes(id)) });
+  });
+}
+
+function trafficOf({ metrics }: MemberEvidence): Traffic[] {
+  if (metrics?.second === undefined) return [];
+  const before = new Map(Object.entries(metrics.first.values));
+  const after = new Map(Object.entries(metrics.second.values));
+  return [{ before, after, intervalMs: metrics.second.at - metrics.first.at }];
 }
 
 /** Behind a forwarded port, the peer URL of a member may lead to something else. */

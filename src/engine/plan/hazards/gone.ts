@@ -68,15 +68,18 @@ export function matchProblems(match: GoneMatch, list: readonly ListedMember[]): 
 const showsConnections = ({ etcd }: Observation): boolean =>
   servingIn(etcd).some(({ links, status }) => links !== undefined && status.leaderId !== "0");
 
-function signOfLife({ name, id, peerPortAnswers }: GoneMember, observation: Observation): Problem | undefined {
+function signOfLife(
+  { name, id, peerPortAnswers, isUnheard }: GoneMember,
+  observation: Observation,
+): Problem | undefined {
   const alive = (sign: string): Problem => refuse("E_NOT_GONE", name, `${name} is not gone: ${sign}`);
   const { etcd, unseen } = observation;
   if (etcd[name]?.state === "serving" || etcd[name]?.state === "denied") return alive("it answers");
   const witness = servingIn(etcd).find(
     ({ links = [], status }) => status.leaderId === id || links.some(({ to, active }) => to === id && active),
   );
-  // Members notice within seconds that a peer has died.
-  if (witness !== undefined || unseen?.[name]?.connected === true)
+  // Members notice within seconds that a process has died, but not that its host has vanished.
+  if (isUnheard !== true && (witness !== undefined || unseen?.[name]?.connected === true))
     return { ...alive(`${witness?.name ?? "a peer"} is connected to it`), passing: true };
   // Another etcd may have its address by now, so the peers' reports win over this sign.
   return peerPortAnswers && !showsConnections(observation) ? alive("its peer port answers") : undefined;

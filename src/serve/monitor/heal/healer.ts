@@ -22,6 +22,7 @@ import {
   type HealingMemory,
   type StoredIncident,
 } from "../../../use-cases/heal/stored.js";
+import { heardLinks } from "../../../engine/observe/unheard-peers.js";
 
 interface Setback {
   readonly hold: Hold;
@@ -97,8 +98,10 @@ export class Healer {
 
   #links({ members }: ApiState): Promise<Seen["links"]> {
     return this.watched.asking(({ connection, world }) =>
-      Promise.all(
-        members.filter(isServingVoter).map(({ url }) => world.cluster.peerLinks(url, deadlineOf(connection))),
+      heardLinks(
+        world,
+        members.filter(isServingVoter).map(({ url }) => url),
+        deadlineOf(connection),
       ),
     );
   }

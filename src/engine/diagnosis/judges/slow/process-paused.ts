@@ -1,4 +1,4 @@
-import { byHand, command, namesText, withBlank } from "../../../../base/errors/advice.js";
+import { byHand, command, namesText, onlyIf, withBlank } from "../../../../base/errors/advice.js";
 import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
 import type { Finding, Found, Judge } from "../../finding.js";
 import { someWaiting } from "./consequences.js";
@@ -7,6 +7,7 @@ import { strayEndpoints } from "../stray-endpoints.js";
 import { latestEpisode, type Episode } from "./episodes.js";
 import { msText } from "./figures.js";
 import { hostOf, othersOf, statusOf } from "./roles.js";
+import type { Remedy } from "../../../../base/errors/remedy.js";
 
 export const processPaused: Judge = {
   id: "process-paused",
@@ -18,12 +19,11 @@ export const processPaused: Judge = {
       const signs = onHost(member) ?? inLogs(evidence, member) ?? atEndpoint(evidence, member) ?? inHeartbeats(member);
       if (signs === undefined) return [];
       const { name } = member;
-      const resume = withBlank(command("kill", "-CONT", "PID"));
       return {
         members: [name],
         symptom: `${name} ${signs.isPast === true ? "did" : "does"} not answer`,
         impact: "member",
-        remedies: [byHand`let ${name} continue: run ${resume} on its host, or resume its container or virtual machine`],
+        remedies: [resuming(name)],
         prevent: "do not pause etcd for snapshots or backups",
         restoreIsUseless: true,
         explains: someWaiting,
@@ -31,6 +31,11 @@ export const processPaused: Judge = {
       };
     }),
 };
+
+function resuming(name: string): Remedy {
+  const resume = withBlank(command("kill", "-CONT", "PID"));
+  return byHand`let ${name} continue: run ${resume} on its host, or resume its container or virtual machine`;
+}
 
 type Signs = Pick<Finding, "what" | "certainty" | "evidence"> & Partial<Found>;
 
@@ -115,7 +120,15 @@ function atEndpoint(evidence: ClusterEvidence, member: MemberEvidence): Signs | 
   // An endpoint that has never answered may lead to any member.
   const behind = member.id === undefined ? evidence.members : [member];
   if (isHostKnown || serving.length === 0 || behind.some(isStarting)) return undefined;
+  const isMissed = serving.every(
+    ({ leaderId, connectedTo }) => leaderId !== undefined && connectedTo?.includes(member.id ?? "") === false,
+  );
+  // Neither its peers nor SSH get an answer, so the finding about its host says more.
+  if (isMissed && member.host !== undefined && hostOf(member) === undefined) return undefined;
+  const isRemovable = isMissed && member.id !== undefined && evidence.access.kind === "connection";
+  const removal: Remedy = onlyIf("its host is gone for good", { kind: "remove-member", member: name });
   return {
+    ...(isRemovable && { remedies: [onlyIf("it is paused", resuming(name)), removal] }),
     what: `${name} may be paused, still starting, or cut off`,
     certainty: "possible",
     evidence: [api.why],
