@@ -115,11 +115,21 @@ export function signsOfUnrest(evidence: ClusterEvidence, member: MemberEvidence,
   // The first lines of a log say nothing about a start that has had no time yet.
   const hasHadTime = (start: LogEvent): boolean => (log.to ?? 0) - (start.first ?? -Infinity) >= leastStartMs;
   const isStarting = version !== undefined && eventsOfLastRun(member, "start").some(hasHadTime) && !hasServed;
+  const missed = recent("peer-inactive").findLast((event) => staysInactive(member, event));
   const isBreaking = secondsIn(breaks) >= 10 || (linesIn(breaks) >= 3 && isExcerptOf(member, breaks));
   return [
     changes >= 3 && `its leader has changed ${changes} times within 15 minutes`,
     isBreaking && goesOn(evidence, member, breaks) && `${linesIn(breaks)}× ${breaks.at(-1)?.text}`,
     linesIn(syncs) >= 2 && goesOn(evidence, member, syncs) && `${linesIn(syncs)}× ${syncs.at(-1)?.text}`,
+    missed !== undefined && `a peer has not returned after: ${missed.text}`,
     isStarting && "it ends before the member is ready",
   ].filter((sign) => sign !== false);
+}
+
+/** etcd logs this only once for a peer. A member that stops loses all its peers. */
+function staysInactive(member: MemberEvidence, inactive: LogEvent): boolean {
+  const ofPeer = (...kinds: readonly string[]): LogEvent[] =>
+    eventsOfLastRun(member, ...kinds).filter(({ fields }) => fields["peer"] === inactive.fields["peer"]);
+  if (eventsOfLastRun(member, "stop").length > 0 || ofPeer("peer-removed").length > 0) return false;
+  return ofPeer("peer-active", "peer-inactive").at(-1) === inactive;
 }

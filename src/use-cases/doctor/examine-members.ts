@@ -1,7 +1,12 @@
 /** What the members' ports show beyond their status. Every request is bounded, and none changes anything. */
 import { specBehind, type Connection } from "../../cluster-file/connection.js";
 import { latestValue } from "../../engine/diagnosis/judges/metrics.js";
-import type { HttpAnswer, StatusEvidence, UsageEvidence } from "../../engine/diagnosis/evidence/api-evidence.js";
+import type {
+  HttpAnswer,
+  ListedEvidence,
+  StatusEvidence,
+  UsageEvidence,
+} from "../../engine/diagnosis/evidence/api-evidence.js";
 import type {
   ClusterEvidence,
   MemberEvidence,
@@ -52,7 +57,13 @@ export async function examineMembers(
     options.hashes === false ? undefined : readHashes(sampled, world, deadlineMs, options.hashesAnySize),
     options.usage === false ? undefined : readUsage(sampled, world, deadlineMs),
     options.usage === false ? undefined : readRewrites(sampled, world, deadlineMs),
-    Promise.all(members.map((member) => withPorts(member, peerToDial(connection, evidence, member), world))),
+    Promise.all(
+      members.map((member) =>
+        member.api?.state === "unseen"
+          ? withAdvertisedCertificate(evidence, member, world)
+          : withPorts(member, peerToDial(connection, evidence, member), world),
+      ),
+    ),
     Promise.all(members.map((member) => runsWithoutJoining(evidence, member, world))),
   ]);
   const asked = await Promise.all(
@@ -135,6 +146,22 @@ function peerToDial(connection: Connection, { listed }: ClusterEvidence, member:
   return connection.members.find(({ name }) => name === member.name)?.peer?.url;
 }
 
+const areDialledDirectly = (members: readonly MemberEvidence[], listed: readonly ListedEvidence[]): boolean =>
+  members.some((one) => listed.some((entry) => entry.id === one.id && entry.clientUrls.includes(urlOf(one) ?? "")));
+
+/** Its certificate may be the reason why it gave no answer at the URL that it advertises. */
+async function withAdvertisedCertificate(
+  { listed = [], members }: ClusterEvidence,
+  member: MemberEvidence,
+  world: ConnectionWorld,
+): Promise<MemberEvidence> {
+  const isOwn = (url: string): boolean =>
+    listed.every(({ id, clientUrls }) => clientUrls.includes(url) === (id === member.id));
+  const url = listed.flatMap(({ clientUrls }) => clientUrls).find((one) => one.startsWith("https:") && isOwn(one));
+  if (url === undefined || !areDialledDirectly(members, listed)) return member;
+  return { ...member, served: await presentedCertificates({ name: member.name, client: { url } }, world, portMs) };
+}
+
 /** A member that has never joined has no client URL, so only its peer port can show that it runs. */
 async function runsWithoutJoining(
   { listed = [], members }: ClusterEvidence,
@@ -142,10 +169,7 @@ async function runsWithoutJoining(
   { cluster }: ConnectionWorld,
 ): Promise<true | undefined> {
   const [url = ""] = listed.find((entry) => entry.id === id && entry.clientUrls.length === 0)?.peerUrls ?? [];
-  const isDirect = members.some((one) =>
-    listed.some((entry) => entry.id === one.id && entry.clientUrls.includes(urlOf(one) ?? "")),
-  );
-  if (!isDirect || !/^https?:/.test(url)) return undefined;
+  if (!areDialledDirectly(members, listed) || !/^https?:/.test(url)) return undefined;
   // A listener that refuses this machine's certificate runs too.
   return (await cluster.peerServes(url, portMs)) || cluster.peerTlsError?.(url) !== undefined || undefined;
 }

@@ -54,6 +54,7 @@ import { unitBroken } from "./unit-broken.js";
 import { v2Content } from "./v2-content.js";
 import { variableUnset } from "./variable-unset.js";
 import { waitsForQuorum } from "./waits-for-quorum.js";
+import { memberUnknown } from "./member-unknown.js";
 
 /** Those that need no judge of their own. */
 const plainEndings: readonly Ending[] = [
@@ -67,6 +68,7 @@ const plainEndings: readonly Ending[] = [
   portTaken,
   addressNotLocal,
   binaryTooOld,
+  memberUnknown,
   memberRemoved,
   memberCountUnequal,
   peerUrlMismatch,

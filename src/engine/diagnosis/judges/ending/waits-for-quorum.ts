@@ -1,7 +1,7 @@
 import { byHand, namesText } from "../../../../base/errors/advice.js";
 import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
 import type { LogEvent } from "../../evidence/log-evidence.js";
-import type { Judge } from "../../finding.js";
+import type { Found, Judge } from "../../finding.js";
 import {
   ageMs,
   eventsOf,
@@ -16,6 +16,7 @@ import {
 import { runs, sinceLastLeader } from "../peers/member-state.js";
 import { rosterOf } from "../peers/roster.js";
 import { isAbsent, isServing, lastingEnd } from "./runs.js";
+import { isLed, namesIn } from "../of-observed.js";
 
 /** Such a member is a victim, so nobody is blamed. */
 export const waitsForQuorum: Judge = {
@@ -45,10 +46,29 @@ export const waitsForQuorum: Judge = {
         evidence: waiting.map(({ name, events, sign }) => `log of ${name}: ${sign} (${linesIn(events)}×)`),
         remedies: [byHand`leave ${names} running, and bring the other members back; give doctor their logs too`],
         restoreIsUseless: true,
+        ...whileOthersRun(evidence, namesIn(waiting)),
       },
     ];
   },
 };
+
+/** @returns undefined unless the others are seen to run, so that there is nobody to bring back */
+function whileOthersRun(
+  evidence: ClusterEvidence,
+  waiting: readonly string[],
+): Pick<Found, "what" | "test" | "remedies"> | undefined {
+  const voters = rosterOf(evidence).filter(({ isLearner }) => !isLearner);
+  const hasQuorum = voters.some(({ seen }) => isLed(seen));
+  if (!hasQuorum && (voters.length < 2 || voters.some(({ seen }) => runs(seen) !== true))) return undefined;
+  const names = namesText(waiting);
+  return {
+    what: hasQuorum
+      ? `the others have a quorum, and messages between them and ${names} do not arrive`
+      : "all members run, and their messages do not arrive at each other",
+    test: "dial the peer ports in both directions; if that works and `ping -M do -s 1472 HOST` gets no answer, large packets are dropped",
+    remedies: [byHand`leave ${names} running, and check the firewalls, routes and MTU between the members`],
+  };
+}
 
 interface Waiting {
   readonly name: string;

@@ -16,7 +16,7 @@ import {
 } from "../log-events.js";
 import { isLinked, lastingLinks, linkLine } from "./failed-links.js";
 import { lackOfQuorum, outageOf } from "./outage.js";
-import { namesOf, placeOf, rosterOf } from "./roster.js";
+import { namesOf, placeOf, rosterOf, type Peer } from "./roster.js";
 
 interface Rejections {
   readonly member: MemberEvidence;
@@ -39,9 +39,11 @@ function rejections(evidence: ClusterEvidence, reason: Reason): Rejections[] {
       .filter(({ fields }) => fields["reason"] === reason)
       // A client with the wrong scheme says nothing about the members.
       .filter(({ fields }) => reason !== "plaintext" || fields["port"] !== "client");
+  // The log of one member must count no less because the others were asked too.
   const stopsAll =
     evidence.members.length > 1 &&
-    evidence.members.every((member) => member.api?.state === "silent" && linesIn(eventsOf(member)) >= leastLines);
+    evidence.members.every(({ api }) => api?.state === "silent") &&
+    evidence.members.some((member) => linesIn(eventsOf(member)) >= leastLines);
   return evidence.members.flatMap((member) => {
     const events = eventsOf(member);
     const last = events.at(-1);
@@ -85,13 +87,38 @@ function eitherSide(evidence: ClusterEvidence, reason: Reason): Omit<Found, "wha
   ];
 }
 
+function listensWithOtherScheme({ url = "", seen }: Peer): boolean {
+  const listeners = seen.settings?.["listen-peer-urls"]?.split(",") ?? [];
+  const atPort = listeners.filter((listener) => placeOf(listener)?.port === placeOf(url)?.port);
+  return atPort.length > 0 && atPort.every((listener) => listener.startsWith("https:") !== url.startsWith("https:"));
+}
+
+/** The side that dials without TLS logs only that its connections are closed, and the other side may log nothing. */
+function listedWithOtherScheme(evidence: ClusterEvidence): Omit<Found, "what" | "remedies">[] | undefined {
+  const links = lastingLinks(evidence, "closed").filter(({ to }) => listensWithOtherScheme(to));
+  const [first] = links;
+  if (first === undefined) return undefined;
+  const { name, url, seen } = first.to;
+  const members = namesOf(links.map(({ to }) => to));
+  const sign = `${name} listens at ${seen.settings?.["listen-peer-urls"]}, and the member list has ${url}`;
+  return [
+    {
+      ...outageOf(evidence, members, links),
+      members,
+      certainty: "likely",
+      evidence: [sign, linkLine(first)],
+      explains: lackOfQuorum,
+    },
+  ];
+}
+
 export const schemeMismatch: Judge = {
   id: "scheme-mismatch",
   texts: ["first record does not look like a TLS handshake", "server gave HTTP response to HTTPS client"],
   cause: "one side speaks TLS and the other plain HTTP; a peer URL stays in the member list when the flags change",
   remedy: "use one scheme in the listeners, the member list and the clients",
   judge: (evidence) =>
-    eitherSide(evidence, "plaintext").map((found) => ({
+    (listedWithOtherScheme(evidence) ?? eitherSide(evidence, "plaintext")).map((found) => ({
       ...found,
       what: "one side speaks TLS, and the other plain HTTP",
       explains: [...(found.explains ?? []), { id: "certificate-refused" }],

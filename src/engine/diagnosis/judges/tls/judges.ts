@@ -10,6 +10,7 @@ import {
 } from "./refused.js";
 import { handshakeRuledOut } from "./ruled-out.js";
 import { sourceAddress } from "./source-address.js";
+import { serverCertificateMisplaced } from "./server-address.js";
 
 export const tlsJudges: readonly Judge[] = [
   certificateExpired,
@@ -18,6 +19,7 @@ export const tlsJudges: readonly Judge[] = [
   unknownAuthority,
   certificateLacksAddress,
   sourceAddress,
+  serverCertificateMisplaced,
   handshakeRuledOut,
   refusedByPeer,
   clientRejected,

@@ -86,7 +86,7 @@ function dialsIn({ members }: ClusterEvidence): Dial[] {
   return [...betweenPeers, ...ofClients];
 }
 
-function sideOf({ name, settings = {}, served }: MemberEvidence, port: Port): Side {
+export function sideOf({ name, settings = {}, served }: MemberEvidence, port: Port): Side {
   const { commonName, names = [], usages, keyType } = served?.[port] ?? {};
   const certificate = commonName === undefined ? undefined : { commonName, names, usages, keyType };
   return memberSide(name, port, settings, { certificate });

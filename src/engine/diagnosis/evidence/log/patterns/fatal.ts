@@ -91,6 +91,12 @@ const ofData: readonly LogPattern[] = [
     read: ifFatal(),
   },
   {
+    kind: "member-unknown",
+    texts: ["failed to update; member unknown"],
+    label: "exited: its database does not list a member",
+    read: ifFatal(),
+  },
+  {
     kind: "binary-too-old",
     texts: ["invalid downgrade", "cannot be downgraded", '" is not supported'],
     label: "exited: its etcd is too old",
@@ -154,7 +160,7 @@ const ofJoining: readonly LogPattern[] = [
     label: "exited: a name does not resolve",
     read: ifFatal(
       unless(
-        /SRV|cluster info|cluster response|health check|dial tcp|reach the peer/,
+        /SRV|cluster info|cluster response|health check|rejected connection|dial tcp|reach the peer/,
         groups(/lookup (?<host>[\w.-]+)/, failedLookup),
       ),
     ),

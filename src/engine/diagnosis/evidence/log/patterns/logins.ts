@@ -1,6 +1,7 @@
 /** What etcd logs about its clients' tokens. */
 import type { LineFacts, LogLine, LogPattern } from "../pattern.js";
 import { fieldOf } from "./reading.js";
+import { unless } from "./reading.js";
 
 /** A simple token ends with the Raft index of its login. The part before that is secret, and is not kept. */
 function readToken(line: LogLine): LineFacts {
@@ -10,4 +11,11 @@ function readToken(line: LogLine): LineFacts {
 
 export const loginPatterns: readonly LogPattern[] = [
   { kind: "token-refused", texts: ["invalid auth token"], isGeneral: true, read: readToken },
+  {
+    kind: "token-of-other-key",
+    texts: ["verification error", "signature is invalid"],
+    isGeneral: true,
+    // Go says the same of a certificate whose CA has the name of a trusted one.
+    read: unless(/\b(?:x509|tls): /),
+  },
 ];

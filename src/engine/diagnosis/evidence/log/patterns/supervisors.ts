@@ -23,6 +23,15 @@ function failedStepIn(message: string): string {
   return /Failed at step ([A-Z_]+)/.exec(message)?.[1] ?? "";
 }
 
+/** With these, systemd's child ends before it has run the program (`systemd-analyze exit-status`). */
+const setUpStatuses = `200/CHDIR 201/NICE 202/FDS 203/EXEC 204/MEMORY 205/LIMITS 206/OOM_ADJUST 207/SIGNAL_MASK
+  208/STDIN 209/STDOUT 210/CHROOT 211/IOPRIO 212/TIMERSLACK 213/SECUREBITS 214/SETSCHEDULER
+  215/CPUAFFINITY 216/GROUP 217/USER 218/CAPABILITIES 219/CGROUP 220/SETSID 221/CONFIRM
+  222/STDERR 224/PAM 225/NETWORK 226/NAMESPACE 227/NO_NEW_PRIVILEGES 228/SECCOMP
+  229/SELINUX_CONTEXT 230/PERSONALITY 231/APPARMOR 232/ADDRESS_FAMILIES 233/RUNTIME_DIRECTORY
+  235/CHOWN 236/SMACK_PROCESS_LABEL 237/KEYRING 238/STATE_DIRECTORY 239/CACHE_DIRECTORY
+  240/LOGS_DIRECTORY 241/CONFIGURATION_DIRECTORY 242/NUMA_POLICY 243/CREDENTIALS 244/BPF`.split(/\s+/);
+
 /** After each of these, no process runs. */
 export const supervisorEndings: readonly LogPattern[] = [
   {
@@ -55,9 +64,9 @@ export const supervisorEndings: readonly LogPattern[] = [
   },
   {
     kind: "not-executed",
-    texts: ["status=203/EXEC", "status=200/CHDIR", "status=217/USER", "status=216/GROUP"],
+    texts: setUpStatuses.map((status) => `status=${status}`),
     isHint: true,
-    read: ifOfEtcd((message) => ({ fields: { step: /status=\d+\/([A-Z]+)/.exec(message)?.[1] ?? "" } })),
+    read: ifOfEtcd((message) => ({ fields: { step: /status=\d+\/([A-Z_]+)/.exec(message)?.[1] ?? "" } })),
   },
   {
     kind: "k3s-refuses",

@@ -115,6 +115,5 @@ export const namedWarnings: Readonly<Record<string, readonly string[]>> = {
   "storage-version-unknown": ["missing confstate information"],
   "peer-backlog": ["buffer is full"],
   "revision-compacted": ["required revision has been compacted"],
-  "token-of-other-key": ["verification error", "signature is invalid"],
   "request-too-large": ["request is too large", "message larger than max"],
 };
