@@ -67,6 +67,8 @@ export interface SettingSource {
   readonly source: "environment" | "configuration file";
   /** etcd cannot read the value as it is written there. */
   readonly isMistyped?: true;
+  /** The configuration file has an empty text, which only etcd before 3.6 accepts. */
+  readonly isBlank?: true;
 }
 
 export interface ContainerListener {

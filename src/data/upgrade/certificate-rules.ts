@@ -5,7 +5,7 @@ import { leafIn, readableCertificates } from "../../adapters/pki/leaf-certificat
 import { fingerprintsOf } from "../../adapters/pki/pem.js";
 import { canDial } from "../../base/tls/can-dial.js";
 import { unreadCrlForm } from "../../base/tls/crl-form.js";
-import { memberSide } from "../../base/tls/side.js";
+import { clientSide, memberSide } from "../../base/tls/side.js";
 import type { Range } from "../../base/versions/known-hazards.js";
 import { within } from "../../base/versions/versions.js";
 import { addressIn } from "../../cluster-file/any-address.js";
@@ -21,14 +21,23 @@ const withGo124: readonly Range[] = [
   { from: "3.6.5" },
 ];
 
-/** @param now milliseconds since the epoch */
-export function certificateFaults(members: readonly MemberTls[], to: string, now: number): CertificateFault[] {
+/**
+ * @param now milliseconds since the epoch
+ * @param client the PEM text of a certificate that the running members accept
+ */
+export function certificateFaults(
+  members: readonly MemberTls[],
+  to: string,
+  now: number,
+  client?: string,
+): CertificateFault[] {
   return members.flatMap((member) => {
     const peers = members.filter((other) => other !== member);
     return Object.entries(member.files).flatMap(([flag, text]) => {
       const isPresented = peers.length > 0 && /^peer-(client-)?cert-file$/.test(flag);
       const [flaw] = [
         ...flawsAtLoad(flag, text, to),
+        ...(flag === "trusted-ca-file" ? flawsForClient(member, client, now) : []),
         ...(isPresented ? flawsForPeers(member, flag, peers, to, now) : []),
       ];
       return flaw === undefined ? [] : { member: member.name, flag, path: member.settings[flag] ?? "", ...flaw };
@@ -56,6 +65,16 @@ function flawsAtLoad(flag: string, text: string, to: string): Flaw[] {
 
 const hasShortKey = ({ publicKey }: X509Certificate): boolean =>
   (publicKey.asymmetricKeyDetails?.modulusLength ?? Infinity) < 1024;
+
+/** A running member keeps the CAs of its start, so a file that was replaced since takes effect with the upgrade. */
+function flawsForClient({ name, settings, files }: MemberTls, client: string | undefined, now: number): Flaw[] {
+  const cas = readableCertificates(files["trusted-ca-file"]);
+  const dialler = clientSide("quorate", { certificate: leafIn(client, cas, now) });
+  const listener = memberSide(name, "client", settings, { trustedCas: fingerprintsOf(cas) });
+  const { obstacles } = canDial({ dialler, listener, host: undefined }, now);
+  const reason = "lacks the CA of quorate's client certificate, so clients of that CA are refused after the restart";
+  return obstacles.some(({ kind }) => kind === "issuer") ? [{ reason, mend: "trust" }] : [];
+}
 
 function flawsForPeers(member: MemberTls, flag: string, peers: readonly MemberTls[], to: string, now: number): Flaw[] {
   const [leaf, ...between] = readableCertificates(member.files[flag]);

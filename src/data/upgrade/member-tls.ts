@@ -22,8 +22,11 @@ export interface CertificateFault {
   readonly path: string;
   /** It follows the file's name in a sentence, such as "has a negative serial number". */
   readonly reason: string;
-  /** renew: a new signature is enough. replace: it needs other content. convert: the CRL must be in DER. */
-  readonly mend: "renew" | "replace" | "convert";
+  /**
+   * renew: a new signature is enough. replace: it needs other content. convert: the CRL must be in DER. trust: a CA is
+   * missing from the file.
+   */
+  readonly mend: "renew" | "replace" | "convert" | "trust";
 }
 
 export type PeerTrial =

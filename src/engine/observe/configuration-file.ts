@@ -23,6 +23,9 @@ export function configurationFlags(text: string): Record<string, Flag> | undefin
   const flags: Record<string, Flag> = {};
   const put = (name: string, written: unknown): void => {
     const plain = textOf(name, written);
+    // YAML's null, as after a bare key, leaves the default in force.
+    if (name === "auto-compaction-mode" && plain === "" && hasEmptyText(text, name))
+      flags[name] = { value: "periodic", source: "configuration file", isBlank: true };
     if (plain === undefined || plain === "") return;
     const isMistyped = settingKind(name) === "duration" && typeof written === "string" && !/^-?\d+$/.test(written);
     flags[name] = { value: plain, source: "configuration file", ...(isMistyped && { isMistyped }) };
@@ -36,6 +39,11 @@ export function configurationFlags(text: string): Record<string, Flag> | undefin
         else if (visitorKeys[inner] !== undefined) put(`${prefix || "client-"}${visitorKeys[inner]}`, each);
   }
   return flags;
+}
+
+function hasEmptyText(text: string, key: string): boolean {
+  const typed = yamlIn(withLineFeeds(text), { schema: "core" });
+  return isMapping(typed) && typed[key] === "";
 }
 
 export interface ConfigurationFault {

@@ -11,6 +11,8 @@ export interface Flag {
   readonly source: Source;
   /** A duration with a unit in a configuration file, where etcd takes only nanoseconds. */
   readonly isMistyped?: true;
+  /** The configuration file has an empty text, which only etcd before 3.6 accepts. */
+  readonly isBlank?: true;
 }
 
 export type Flags = Readonly<Record<string, Flag>>;

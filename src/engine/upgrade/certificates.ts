@@ -30,7 +30,7 @@ export const unreadFinding = ({ member, paths }: { member: string; paths: readon
   kind: "unseen",
   id: "certificates",
   members: [member],
-  what: `its certificates: ${namesText(paths)} could not be read`,
+  what: `its certificates and keys: ${namesText(paths)} could not be read`,
   remedies: [
     byHand`see that these files exist, since etcd reads them at its start, and that this user may read them; of a pod, only the files of Secrets and ConfigMaps can be checked`,
   ],
@@ -40,7 +40,8 @@ export const unreadFinding = ({ member, paths }: { member: string; paths: readon
 export function faultFindings(faults: readonly CertificateFault[], to: string, site: Site): Draft[] {
   const byText = new Map<string, Draft>();
   for (const fault of faults) {
-    const what = `etcd ${to} rejects ${fault.path}: it ${fault.reason}`;
+    const what =
+      fault.mend === "trust" ? `${fault.path} ${fault.reason}` : `etcd ${to} rejects ${fault.path}: it ${fault.reason}`;
     const members = [...new Set([...(byText.get(what)?.members ?? []), fault.member])];
     byText.set(what, { kind: "obstacle", id, members, what, remedies: [remedyFor(fault, members, site)] });
   }
@@ -49,6 +50,7 @@ export function faultFindings(faults: readonly CertificateFault[], to: string, s
 
 function remedyFor({ mend, path, member }: CertificateFault, members: readonly string[], site: Site): Remedy {
   if (mend === "renew") return { kind: "renew-certificates", members };
+  if (mend === "trust") return byHand`append the earlier CA to that file, until every client has a new certificate`;
   if (mend === "replace") return byHand`correct that with the tool that has issued the certificates`;
   const file = known(memberAt(site, member).origin?.isFromRuntime === true ? undefined : path, "CRL_FILE");
   const convert = line("openssl", "crl", "-in", file, "-outform", "DER", "-out", file);

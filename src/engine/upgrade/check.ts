@@ -6,7 +6,7 @@ import type { SeenCertificates } from "../../data/upgrade/member-tls.js";
 import type { Diagnosis } from "../diagnosis/diagnosis.js";
 import type { Flag, Source } from "../observe/flags.js";
 
-export interface Setting extends Pick<Flag, "isMistyped"> {
+export interface Setting extends Pick<Flag, "isMistyped" | "isBlank"> {
   readonly value: string;
   /** quorate translates the settings of its cluster file for each version. */
   readonly source: Source | "cluster file";

@@ -21,7 +21,8 @@ const ofSecurity = /(^|-)(tls|cert|san|ca|crl|cipher|auth|bcrypt|cors|whitelist)
 /** Flags of etcd 2 that every version accepts and ignores (server/etcdmain/config.go). */
 const leftovers = /^(cluster-[a-z-]+|config|force|max-(result-buffer|retry-attempts)|retry-interval|snapshot|vv?)$/;
 
-function fateOf(name: string, { value, source, isMistyped }: Setting, to: string): Fate {
+function fateOf(name: string, { value, source, isMistyped, isBlank }: Setting, to: string): Fate {
+  if (isBlank === true && compareVersions(to, "3.6.0") >= 0) return "refused";
   if (!everyFlag.includes(name)) return source === "command line" && !leftovers.test(name) ? "unknown" : "idle";
   const { flags, problems } = settingsFor(to, { [name]: value });
   if (source === "cluster file") return problems.length > 0 ? "refused" : "translated";
@@ -94,8 +95,10 @@ function findingsOf({ members, to }: SeenUpgrade, fate: keyof typeof reports): D
   }));
 }
 
-const writtenText = (name: string, setting: Setting): string =>
-  setting.isMistyped === true ? `"${name}: ${setting.value}"` : settingText(name, setting.value, setting);
+function writtenText(name: string, setting: Setting): string {
+  if (setting.isBlank === true) return `an empty ${name}`;
+  return setting.isMistyped === true ? `"${name}: ${setting.value}"` : settingText(name, setting.value, setting);
+}
 
 /** The change is made before the upgrade, so it sets only what both versions take. */
 function changeFor(member: SeenMember, settings: readonly [string, Setting][], to: string): Change {

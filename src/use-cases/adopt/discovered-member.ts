@@ -44,6 +44,8 @@ export interface Reading {
   readonly flags: Flags;
   /** Flags that the files on disk would set at the next start; undefined when the files could not be read. */
   readonly written: Flags | undefined;
+  /** Where relative paths in the flags begin; absent in a container. */
+  readonly workingDirectory?: string | undefined;
   /** Why the configuration or environment file, from which `flags` should come, does not give them. */
   readonly configurationFault?: ConfigurationFault | undefined;
   /** Variables that the unit's command line refers to and that are not set anywhere. */

@@ -43,6 +43,7 @@ export function readingOf({ supervisor, process }: Chosen, texts: Texts, inUnit?
     configurationFault: path === undefined ? unread : configurationFault(path, texts[path]),
     flags: withDataDir(running ?? written?.flags ?? {}, folder),
     written: written?.flags && withDataDir(written.flags, folder),
+    workingDirectory: folder,
     unset: written?.unset ?? [],
     variables: written?.variables ?? {},
     sources: [...new Set([...(written?.sources ?? []), ...configuration.map(inside)])],

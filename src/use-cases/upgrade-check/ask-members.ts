@@ -23,6 +23,8 @@ import type { MemberPlace, Subject } from "./subject.js";
 export interface AskedCluster extends Pick<SeenUpgrade, "listed" | "silence" | "here" | "v2Access"> {
   readonly subjects: readonly Subject[];
   readonly site: Site;
+  /** The PEM text of the certificate with which the members have answered. */
+  readonly clientCertificate?: string | undefined;
 }
 
 const deadlineMs = 5_000;
@@ -56,6 +58,7 @@ export async function askMembers(
     listed,
     silence,
     here: given.here,
+    clientCertificate: members.some(answersOverTls) ? client?.cert : undefined,
     site,
     v2Access: v2AccessAt(site),
     subjects: listed === undefined ? places.map(stopped) : subjects,
@@ -71,6 +74,8 @@ async function observeCluster(
   const etcd = await observeEndpoints(connection, world);
   return { connection, observation: { at: world.clock.now(), hosts: {}, trust: {}, etcd } };
 }
+
+const answersOverTls = ({ api }: MemberEvidence): boolean => api?.state === "serving" && api.url.startsWith("https:");
 
 const isStarted = ({ id }: MemberEvidence, listed: readonly ListedMember[]): boolean =>
   listed.some((entry) => entry.id === id && entry.name !== "");

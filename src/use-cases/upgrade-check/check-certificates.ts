@@ -13,7 +13,10 @@ interface Trying {
 }
 
 /** @throws the reason of an aborted signal */
-export async function checkCertificates({ subjects, listed }: AskedCluster, trying: Trying): Promise<SeenCertificates> {
+export async function checkCertificates(
+  { subjects, listed, clientCertificate }: AskedCluster,
+  trying: Trying,
+): Promise<SeenCertificates> {
   const sources = subjects.flatMap(({ seen: { name, id }, tls }) =>
     tls === undefined
       ? []
@@ -27,7 +30,7 @@ export async function checkCertificates({ subjects, listed }: AskedCluster, tryi
   const canTry = peers.length > 1 && sources.every(({ tls }) => tls.withKeys);
   const programs = canTry ? await trying.findPrograms() : undefined;
   return {
-    faults: certificateFaults(members, trying.to, Date.now()),
+    faults: certificateFaults(members, trying.to, Date.now(), clientCertificate),
     unread: members
       .filter(({ unread }) => unread.length > 0)
       .map(({ name, unread }) => ({ member: name, paths: unread })),

@@ -76,7 +76,7 @@ export function placeOnMachine(found: FoundMember, host: Host, { kind }: Pick<Ho
     name,
     settings: Object.keys(flags).length === 0 ? undefined : { ...settings, hasNewerFile: member.process?.hasNewerFile },
     origin: originOnMachine(found),
-    tls: tlsOnHost(host, flags, { withKeys: true }),
+    tls: tlsOnHost(host, flags, { withKeys: true, workingDirectory: member.workingDirectory }),
     ...(place === undefined || !hasKnownWal
       ? { data: withoutPaths(observed) }
       : dataAt(host, { ...place, host: { kind } }, observed)),

@@ -1,4 +1,5 @@
 /** Reads the certificate files with which a member will start. Private keys stay in memory. */
+import { posix } from "node:path";
 import type { Host } from "../../adapters/host/host.js";
 import { Secret } from "../../adapters/pki/secret.js";
 import { ifQuorateError } from "../../base/errors/errors.js";
@@ -11,22 +12,32 @@ import type { TlsSource } from "./subject.js";
 const clientFlags = ["cert-file", "trusted-ca-file", "client-crl-file"];
 const peerFlags = ["peer-cert-file", "peer-client-cert-file", "peer-trusted-ca-file", "peer-crl-file"];
 
+interface OnHost extends Pick<TlsSource, "withKeys"> {
+  /** Without it, no file with a relative path is read. */
+  readonly workingDirectory?: string | undefined;
+}
+
 /** @param flags with the host's paths */
-export const tlsOnHost = (host: Host, flags: Flags, { withKeys }: Pick<TlsSource, "withKeys">): TlsSource => ({
-  settings: settingsOf(flags),
-  withKeys,
-  async readFile(path) {
+export function tlsOnHost(host: Host, flags: Flags, { withKeys, workingDirectory }: OnHost): TlsSource {
+  async function read(written: string, limit?: { firstBytes: number }): Promise<string | undefined> {
+    const path = written.startsWith("/") ? written : workingDirectory && posix.join(workingDirectory, written);
     let text: string | undefined;
-    if (path.startsWith("/")) await host.act([{ do: "read-file", path, answer: (found) => (text = found) }]);
+    if (path) await host.act([{ do: "read-file", path, ...limit, answer: (found) => (text = found) }]);
     return text;
-  },
-  async canRead(path) {
-    let length = 0;
-    if (path.startsWith("/"))
-      await host.act([{ do: "read-file", path, firstBytes: 1, answer: (text) => ({ length } = text) }]);
-    return length > 0;
-  },
-});
+  }
+  return {
+    settings: settingsOf(flags),
+    withKeys,
+    readFile: (path) => read(path),
+    canRead: async (path) => Boolean(await read(path, { firstBytes: 1 })),
+  };
+}
+
+/** etcd reads the keys for JWTs only at its start, and exits without them. */
+const tokenKeysIn = (authToken = ""): string[] =>
+  authToken.startsWith("jwt,")
+    ? authToken.split(",").flatMap((option) => /^(?:pub|priv)-key=(.+)/.exec(option)?.[1] ?? [])
+    : [];
 
 /** etcd opens no file for a listener without TLS, so those are left out. */
 export async function readTls(name: string, peerUrl: string | undefined, source: TlsSource): Promise<MemberTls> {
@@ -38,7 +49,8 @@ export async function readTls(name: string, peerUrl: string | undefined, source:
   const keys = await readFiles(withKeys && hasPeerTls ? peerKeyFlags : [], source);
   const unread = flags.flatMap((flag) => (flag in files ? [] : settings[flag] || []));
   const keyFlags = [...(hasClientTls ? ["key-file"] : []), ...(hasPeerTls ? peerKeyFlags : [])];
-  for (const path of new Set(keyFlags.flatMap((flag) => settings[flag] || [])))
+  const keyPaths = [...keyFlags.flatMap((flag) => settings[flag] || []), ...tokenKeysIn(settings["auth-token"])];
+  for (const path of new Set(keyPaths))
     if (!(await (source.canRead?.(path) ?? source.readFile(path)).catch(ifQuorateError))) unread.push(path);
   return {
     name,

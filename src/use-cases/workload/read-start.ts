@@ -101,8 +101,10 @@ async function readClientFiles(found: FoundContainer, settings: Settings): Promi
 
 const sourcesOf = (flags: Flags): WorkloadMember["settingSources"] =>
   Object.fromEntries(
-    Object.entries(flags).flatMap(([name, { source, isMistyped }]) =>
-      source === "command line" ? [] : [[name, { source, ...(isMistyped && { isMistyped }) }]],
+    Object.entries(flags).flatMap(([name, { source, isMistyped, isBlank }]) =>
+      source === "command line"
+        ? []
+        : [[name, { source, ...(isMistyped && { isMistyped }), ...(isBlank && { isBlank }) }]],
     ),
   );
 
