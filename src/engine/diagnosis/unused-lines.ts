@@ -121,7 +121,7 @@ export function signsOfUnrest(evidence: ClusterEvidence, member: MemberEvidence,
     changes >= 3 && `its leader has changed ${changes} times within 15 minutes`,
     isBreaking && goesOn(evidence, member, breaks) && `${linesIn(breaks)}× ${breaks.at(-1)?.text}`,
     linesIn(syncs) >= 2 && goesOn(evidence, member, syncs) && `${linesIn(syncs)}× ${syncs.at(-1)?.text}`,
-    missed !== undefined && `a peer has not returned after: ${missed.text}`,
+    missed !== undefined && faults.length === 0 && `a peer has not returned after: ${missed.text}`,
     isStarting && "it ends before the member is ready",
   ].filter((sign) => sign !== false);
 }

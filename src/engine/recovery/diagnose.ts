@@ -22,6 +22,7 @@ import { nameOfEntry, type Voter } from "./voters.js";
 import { withQuorum } from "./with-quorum.js";
 import { withoutQuorum } from "./without-quorum.js";
 import { findUnheard } from "../observe/unheard-peers.js";
+import { neverFormed } from "./never-formed.js";
 
 /** @throws QuorateError E_HOST_* when a host fails while its files are read, E_SNAPSHOT */
 export async function diagnose(situation: Situation, world: World): Promise<Diagnosed> {
@@ -31,7 +32,7 @@ export async function diagnose(situation: Situation, world: World): Promise<Diag
   const plain =
     blocked.length > 0
       ? unclear("The members were not surveyed.", ...blocked)
-      : (behindFence(situation, world) ?? oldMembers(situation) ?? unfinished(situation));
+      : (behindFence(situation, world) ?? oldMembers(situation) ?? unfinished(situation) ?? neverFormed(situation));
   if (plain !== undefined) return { diagnosis: plain, survivors: [] };
   const [{ survivors, split, fork }, saved] = await Promise.all([
     surveyAll(situation, world),

@@ -104,20 +104,21 @@ async function collect(context: Context, options: DoctorOptions): Promise<Asked>
   const asking = context.readConnection();
   const target = await asking.then(clusterTargetOf, () => undefined);
   const mayGoOn = target?.kind === "this-machine" || hasOtherSources(options);
+  const places = askPlaces(context, target, since);
+  const onHosts = Promise.all([places.then(collectedIn), askHosts(context, options, since).then(collectedIn)]).then(
+    (all) => all.flat(),
+  );
   const [{ evidence: ofCluster, healing }, ofHosts, ofPlaces] = await Promise.all([
     asking
-      .then((connection) => askCluster(context, connection, options, since))
+      .then((connection) => askCluster(context, connection, { ...options, onHosts }, since))
       .catch((error: unknown) => (mayGoOn ? withoutCluster(error) : Promise.reject(error))),
-    askHosts(context, options, since),
-    askPlaces(context, target, since),
+    onHosts,
+    places,
   ]);
   const known = { ...ofCluster, ...(ofPlaces?.unfinished && { unfinished: ofPlaces.unfinished }), at: Date.now() };
   // Reading a large file would delay the timed requests.
   const ofFiles = await examineFiles(options, context.cwd, since);
-  const collected = [...(await collectedIn(ofPlaces)), ...(await collectedIn(ofHosts)), ...ofFiles].reduce(
-    withCollected,
-    known,
-  );
+  const collected = [...ofHosts, ...ofFiles].reduce(withCollected, known);
   return { evidence: { ...collected, access: withVaults(collected.access, context.options.vaults) }, healing };
 }
 
@@ -174,7 +175,7 @@ const reachMs = (since = Infinity): number => Math.max(hourMs, Date.now() - sinc
 async function askCluster(
   context: Context,
   connection: Connection,
-  { sampleMs, hashesAnySize, signal }: DoctorOptions,
+  { sampleMs, hashesAnySize, signal, onHosts }: DoctorOptions & { readonly onHosts: Promise<Collected[]> },
   since: number | undefined,
 ): Promise<Asked> {
   if (specBehind(connection) === undefined) {
@@ -183,6 +184,7 @@ async function askCluster(
       sampleMs,
       hashesAnySize,
       signal,
+      onHosts,
       sinceMs: reachMs(since),
     });
     return { evidence, healing: await idleHealing(connection, context.file) };

@@ -3,8 +3,8 @@ import { needsRecordedClient, type Connection } from "../../cluster-file/connect
 import type { Spec } from "../../cluster-file/spec.js";
 import { observeLogs } from "../../engine/diagnosis/evidence/gather.js";
 import { accessTo } from "../../engine/diagnosis/evidence/access.js";
-import type { Access, ClusterEvidence, MemberEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
-import { withCollected } from "../../engine/diagnosis/evidence/merge.js";
+import type { ClusterEvidence, MemberEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
+import { withCollected, type Collected } from "../../engine/diagnosis/evidence/merge.js";
 import { evidenceOf, type Answers } from "../../engine/diagnosis/evidence/of-observation.js";
 import { withLineage } from "../../engine/observe/founded-anew.js";
 import { reachableHost, type Observation } from "../../engine/observe/observation.js";
@@ -13,53 +13,58 @@ import { observeEndpoints, withLinks, withPublished } from "../../engine/observe
 import { judgeCluster } from "../../engine/diagnosis/verdict/judge-cluster.js";
 import { observeAnswers } from "../../engine/diagnosis/verdict/observe-answers.js";
 import type { ConnectionWorld, World } from "../../world/world.js";
-import { examineMembers, withDetails, type Details, type ExamineOptions } from "./examine-members.js";
+import { examineMembers, withDetails, type ExamineOptions } from "./examine-members.js";
 import { collectedOnHosts } from "./host-members.js";
 import { withHostDeadline } from "./hosts/deadline.js";
 import { examineHosts } from "./hosts/examine-hosts.js";
 import { withInstalled } from "./read-certificates.js";
-import { samplerOf, type Sampler } from "./sample.js";
+import { samplerOf } from "./sample.js";
+import { isOutageExplained } from "./explained-outage.js";
 
 export async function examineConnection(
   given: Connection,
   world: ConnectionWorld,
   options: Omit<ClusterExamineOptions, "fileFlag"> = {},
 ): Promise<ClusterEvidence> {
-  const { workload } = given;
-  const { containers, clock } = world;
-  const { volumes } = options;
-  if (workload === undefined || containers === undefined) return examineEndpoints(given, world, options);
-  const { examineContainers } = await import("./examine-containers.js");
-  const asking = examineEndpoints(given, world, options);
-  const [evidence, collected] = await Promise.all([
-    asking,
-    examineContainers(workload, {
-      containers,
-      sinceMs: options.sinceMs ?? 3_600_000,
-      now: clock.now(),
-      volumes,
-      asking,
-    }),
-  ]);
-  const { unfinished, statefulSet } = collected;
-  return withCollected({ ...evidence, unfinished, statefulSet, at: clock.now() }, collected);
-}
-
-async function examineEndpoints(
-  given: Connection,
-  world: ConnectionWorld,
-  options: ExamineOptions,
-): Promise<ClusterEvidence> {
   const sampler = samplerOf(world, options);
   for (const { client } of given.members) void sampler(client.url);
-  const { connection, observation } = await observeMembers(given, world);
   const access = accessTo(given);
-  const known = { ...evidenceOf({ spec: connection, observation }), access };
-  const [answers, details] = await Promise.all([
-    observeAnswers(connection, world, observation),
-    examineMembers(connection, known, world, { ...options, sampler }),
-  ]);
-  return { ...withDetails(evidenceOf(answers, judgeCluster(answers)), details), access, at: world.clock.now() };
+  const observing = observeMembers(given, world);
+  const asking = observing.then(async ({ connection, observation }) => {
+    const answers = await observeAnswers(connection, world, observation);
+    return { ...evidenceOf(answers, judgeCluster(answers)), access };
+  });
+  const sampling = observing.then(({ connection, observation }) => {
+    const known = { ...evidenceOf({ spec: connection, observation }), access };
+    return examineMembers(connection, known, world, { ...options, sampler });
+  });
+  const collecting = Promise.all([asking, containersOf(given, world, { ...options, asking })]);
+  const withContainers = (known: ClusterEvidence, collected: InContainers | undefined): ClusterEvidence => {
+    const at = world.clock.now();
+    if (collected === undefined) return { ...known, at };
+    return withCollected(
+      { ...known, unfinished: collected.unfinished, statefulSet: collected.statefulSet, at },
+      collected,
+    );
+  };
+  async function endIfExplained(): Promise<void> {
+    const [[asked, collected], onHosts = []] = await Promise.all([collecting, options.onHosts]);
+    if (isOutageExplained(onHosts.reduce(withCollected, withContainers(asked, collected)))) sampler.end();
+  }
+  const [[asked, collected], details] = await Promise.all([collecting, sampling, endIfExplained()]);
+  return withContainers(withDetails(asked, details), collected);
+}
+
+type InContainers = Collected & Pick<ClusterEvidence, "unfinished" | "statefulSet">;
+
+async function containersOf(
+  { workload }: Connection,
+  { containers, clock }: ConnectionWorld,
+  { sinceMs = 3_600_000, volumes, asking }: ClusterExamineOptions & { readonly asking: Promise<ClusterEvidence> },
+): Promise<InContainers | undefined> {
+  if (workload === undefined || containers === undefined) return undefined;
+  const { examineContainers } = await import("./examine-containers.js");
+  return examineContainers(workload, { containers, sinceMs, now: clock.now(), volumes, asking });
 }
 
 export interface ClusterExamineOptions extends ExamineOptions {
@@ -69,6 +74,8 @@ export interface ClusterExamineOptions extends ExamineOptions {
   readonly sinceMs?: number | undefined;
   /** false: the volumes of members in containers are not read, since that needs a helper. */
   readonly volumes?: boolean | undefined;
+  /** What the caller reads on the hosts meanwhile. It only decides whether the sampling ends early. */
+  readonly onHosts?: Promise<readonly Collected[]> | undefined;
 }
 
 export async function examineCluster(
@@ -82,43 +89,52 @@ export async function examineCluster(
   const access = { ...ofSpec, flags: `${options.fileFlag ?? ""}${ofSpec.flags}` };
   const sampler = samplerOf(world, options);
   if (client !== undefined || !needsRecordedClient(spec)) for (const one of spec.members) void sampler(one.client.url);
-  const [{ asked, answered, details }, hosts, examined] = await Promise.all([
-    askMembers(spec, world, access, { ...options, sampler }),
+  const observing = observeApis(spec, world);
+  const sampling = observing.then(({ observation }) =>
+    examineMembers(spec, { ...evidenceOf({ spec, observation }), access }, world, { ...options, sampler }),
+  );
+  const collecting = Promise.all([
+    observing,
+    observing.then(({ observation }) => askMembers(spec, world, observation)),
     observeLogs(spec, bounded),
     examineHosts(spec, bounded, { sinceMs: options.sinceMs }),
-  ]);
-  const answers = { ...asked, observation: await withLineage(spec, world, { ...asked.observation, hosts }, answered) };
-  const evidence = withDetails(evidenceOf(answers, judgeCluster(answers)), details);
+  ]).then(async ([{ answered }, asked, hosts, examined]) => {
+    const answers = {
+      ...asked,
+      observation: await withLineage(spec, world, { ...asked.observation, hosts }, answered),
+    };
+    const known = { ...evidenceOf(answers, judgeCluster(answers)), access, at: world.clock.now() };
+    if (isOutageExplained(withCollected(known, collectedOnHosts(examined, known.at)))) sampler.end();
+    return { known, hosts, examined };
+  });
+  const [{ known, hosts, examined }, details] = await Promise.all([collecting, sampling]);
+  const evidence = withDetails(known, details);
   const members = evidence.members.map((member) => withFiles(member, spec, hosts));
   const at = world.clock.now();
-  return withCollected({ ...evidence, members, access, at }, collectedOnHosts(examined, at));
+  return withCollected({ ...evidence, members, at }, collectedOnHosts(examined, at));
 }
 
-interface Asked {
-  readonly asked: Answers;
+interface ObservedApis {
+  readonly observation: Observation;
   /** What each address of the cluster file has answered, whichever member is there. */
   readonly answered: Observation["etcd"];
-  readonly details: Details;
 }
 
 /** It waits for no host. */
-async function askMembers(
-  spec: Spec,
-  world: World,
-  access: Access,
-  options: ExamineOptions & { readonly sampler: Sampler },
-): Promise<Asked> {
+async function observeApis(spec: Spec, world: World): Promise<ObservedApis> {
   const first = { at: world.clock.now(), hosts: {}, trust: {}, etcd: await observeEndpoints(spec, world) };
-  const observation = await withPublished(spec, world, first);
-  const [answers, linked, details] = await Promise.all([
+  return { observation: await withPublished(spec, world, first), answered: first.etcd };
+}
+
+async function askMembers(spec: Spec, world: World, observation: Observation): Promise<Answers> {
+  const [answers, linked] = await Promise.all([
     observeAnswers(spec, world, observation),
     withLinks(spec, world, observation),
-    examineMembers(spec, { ...evidenceOf({ spec, observation }), access }, world, options),
   ]);
   // The reads may have shown that a member denies the login.
   const denials = Object.entries(answers.observation.etcd).filter(([, { state }]) => state === "denied");
   const etcd = { ...linked.etcd, ...Object.fromEntries(denials) };
-  return { asked: { ...answers, observation: { ...linked, etcd } }, answered: first.etcd, details };
+  return { ...answers, observation: { ...linked, etcd } };
 }
 
 function withFiles(member: MemberEvidence, spec: Spec, hosts: Observation["hosts"]): MemberEvidence {

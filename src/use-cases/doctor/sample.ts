@@ -26,7 +26,11 @@ export interface SampleOptions {
 }
 
 /** The sample of a client URL. It begins with the first call, so it need not wait until all members are identified. */
-export type Sampler = (url: string) => Promise<Sample>;
+export interface Sampler {
+  (url: string): Promise<Sample>;
+  /** Ends the samples that still run. They have one reading then, since rates over so short a time would mislead. */
+  end(): void;
+}
 
 const statusMs = 2_000;
 export const metricsMs = 2_500;
@@ -41,13 +45,16 @@ const graceMs = 500;
 
 export function samplerOf({ cluster, clock }: ConnectionWorld, options: SampleOptions): Sampler {
   const samples = new Map<string, Promise<Sample>>();
-  return (url) => {
-    const sample = samples.get(url) ?? sampleOf(cluster.member(url), clock, options);
+  const ending = new AbortController();
+  const signal = AbortSignal.any([ending.signal, ...(options.signal ? [options.signal] : [])]);
+  const sampleAt = (url: string): Promise<Sample> => {
+    const sample = samples.get(url) ?? sampleOf(cluster.member(url), clock, { ...options, signal });
     // A sample is dropped when another URL turns out to lead to its member.
     sample.catch(() => undefined);
     samples.set(url, sample);
     return sample;
   };
+  return Object.assign(sampleAt, { end: () => ending.abort() });
 }
 
 /** A member that defragments its database gives no status, but its metrics. */
@@ -63,6 +70,7 @@ async function sampleOf(member: Member, clock: Clock, { sampleMs = 3_500, signal
   const timing = canRead ? timeRequests(member, clock, sampleMs, signal) : undefined;
   const [timings] = await Promise.all([timing, clock.sleep(sampleMs, signal)]);
   if (first === undefined) return { id, timings, areMetricsLate };
+  if (signal?.aborted === true) return { id, metrics: { first: first.reading }, timings };
   const second = (await readMetrics(member, id, clock))?.reading;
   const started = "process_start_time_seconds";
   const isSameProcess = Math.abs((valueIn(first.reading, started) ?? 0) - (valueIn(second, started) ?? 0)) < 2;

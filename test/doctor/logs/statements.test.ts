@@ -203,3 +203,39 @@ test("a collector's records behind a viewer's times are a log of etcd", async ()
   const { members } = await read(lines(3, (at) => `2026-03-14 09:00:0${at}\t${record}`));
   expect(members[0]?.log?.events.map(({ kind }) => kind)).toContain("ready");
 });
+
+test("a certificate's verification error is not a token's", async () => {
+  const error =
+    'x509: certificate signed by unknown authority (possibly because of "crypto/rsa: verification error" while trying to verify candidate authority certificate "ca")';
+  const { findings } = await answerTo(lines(20, (at) => rejected(at, "peer", error)));
+  expect(idsOf(findings)).toEqual(["handshakes-rejected"]);
+});
+
+test("a rejected peer whose name does not resolve has not ended the member", async () => {
+  const text = String.raw`rejected connection from "10.0.0.2:4000" (error "tls: \"10.0.0.2\" does not match any of DNSNames [\"b\"] (lookup b on 10.0.0.53:53: no such host)", ServerName "", IPAddresses [], DNSNames ["b"])`;
+  const { findings } = await answerTo(lines(20, (at) => `Jan 02 10:00:${10 + at} a etcd[7]: ${text}`));
+  expect(idsOf(findings)).toEqual(["handshakes-rejected"]);
+});
+
+test.each(["226/NAMESPACE", "238/STATE_DIRECTORY"])("the status %s is systemd's own", async (status) => {
+  const { findings } = await answerTo(
+    `Jan 02 10:00:00 a systemd[1]: etcd.service: Main process exited, code=exited, status=${status}`,
+  );
+  expect(findings).toMatchObject([{ id: "not-executed", what: expect.stringContaining(status.slice(4)) }]);
+});
+
+test("an inactive peer is a sign until it is active again", async () => {
+  const peer = { "peer-id": "8841cc5a0ca4e2a8" };
+  const error = "failed to read 8841cc5a0ca4e2a8 on stream Message (unexpected EOF)";
+  const lost = [
+    starting(0),
+    ready(1),
+    line(60, "warn", "peer became inactive (message send to peer failed)", { ...peer, error }),
+  ].join("\n");
+  expect((await answerTo(lost)).state).toBe("not-known");
+  expect((await answerTo(`${lost}\n${line(62, "info", "peer became active", peer)}`)).state).toBe("no-findings");
+});
+
+test("the default data directory is no sign of a fault", async () => {
+  expect((await answerTo(line(0, "warn", "'data-dir' was empty; using default"))).unexplained).toEqual([]);
+});

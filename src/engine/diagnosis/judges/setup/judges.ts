@@ -3,8 +3,10 @@ import { forcedNewCluster } from "./forced-new-cluster.js";
 import { listedUrlDiffers } from "./listed-url-differs.js";
 import { peerNameUnresolved } from "./peer-name-unresolved.js";
 import { upgradeUnfinished } from "./upgrade-unfinished.js";
+import { dataPredatesSettings } from "./data-predates-settings.js";
 
 export const setupJudges: readonly Judge[] = [
+  dataPredatesSettings,
   forcedNewCluster,
   listedUrlDiffers,
   peerNameUnresolved,

@@ -11,6 +11,8 @@ export const harmlessTexts: readonly string[] = [
   "Deprecated",
   "unrecognized environment variable",
   "isn't recommended to use default name",
+  "'data-dir' was empty; using default",
+  "no data-dir provided, using default",
   "check file permission",
   "found invalid file",
   "ignored file ",

@@ -1,0 +1,70 @@
+import { byHand, namesText, onlyIf, otherwise, quorate, withBlank } from "../../../../base/errors/advice.js";
+import type { Remedy } from "../../../../base/errors/remedy.js";
+import { predatesSettings } from "../../../members/predates-settings.js";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
+import type { Judge } from "../../finding.js";
+import { latestValue } from "../metrics.js";
+import { namesIn } from "../of-observed.js";
+
+export const dataPredatesSettings: Judge = {
+  id: "data-predates-settings",
+  texts: ["8e9e05c52164694d", "http://localhost:2380"],
+  cause: "etcd ran before its settings listed the members, as Debian's package does, so each is a cluster of one",
+  remedy: "correct the peer URL of the member with the keys; `quorate recover` then joins the others",
+  judge(evidence) {
+    if (!hasNeverFormed(evidence)) return [];
+    const { members } = evidence;
+    return [
+      {
+        members: namesIn(members),
+        symptom: `${namesText(namesIn(members))} each serve a cluster of their own`,
+        impact: "down",
+        certainty: "certain",
+        what: "their data is from a start before their settings listed each other, and etcd ignores initial-cluster once it has data",
+        evidence: members.map((member) => `${member.name} has etcd's default member ID, and ${keysText(member)}`),
+        remedies: joining(members),
+        explains: ["all-data-lost", "data-missing", "founded-anew", "started-empty", "shared-member-id"].map((id) => ({
+          id,
+        })),
+      },
+    ];
+  },
+};
+
+/** Hosts that were installed again look the same, and then a backup tells of the cluster that they had. */
+function hasNeverFormed({ access, members, lastBackup, namesakeBackup }: ClusterEvidence): boolean {
+  if (access.canRepair !== true || members.length < 2 || (lastBackup ?? namesakeBackup) !== undefined) return false;
+  return members.every(
+    ({ id, settings, compared }) =>
+      compared?.hasOwnCluster === true && predatesSettings(id, settings?.["initial-cluster"]),
+  );
+}
+
+const revisionOf = ({ metrics }: MemberEvidence): number | undefined =>
+  latestValue(metrics, "etcd_debugging_mvcc_current_revision");
+
+function keysText(member: MemberEvidence): string {
+  const revision = revisionOf(member);
+  if (revision === undefined) return "may have keys";
+  return revision === 1 ? "no keys" : `is at revision ${revision}`;
+}
+
+function joining(members: readonly MemberEvidence[]): Remedy[] {
+  const used = members.filter((member) => revisionOf(member) !== 1);
+  const [kept] = used;
+  const peerUrls = kept?.settings?.["initial-advertise-peer-urls"]?.split(",");
+  const restore = withBlank(quorate("restore", "--snapshot", "FILE"));
+  if (kept === undefined)
+    return [
+      onlyIf("these hosts had keys before", byHand`run ${restore}`),
+      otherwise(byHand`stop etcd on every host, move the data directories aside, and start all members together`),
+    ];
+  if (used.length > 1 || peerUrls === undefined)
+    return [
+      byHand`stop the clients, save a snapshot of ${namesText(namesIn(used))} with etcdctl, and run ${restore} with the one whose keys are to stay`,
+    ];
+  return [
+    { kind: "set-peer-urls", member: kept.name, peerUrls, isAlone: true },
+    byHand`run ${quorate("recover")}, which keeps the keys of ${kept.name}, and joins the others to it`,
+  ];
+}

@@ -1,0 +1,8 @@
+/** Debian's package starts etcd before anyone has configured it, and etcd reads its bootstrap settings only once. Pure. */
+import { memberIdOf } from "../../adapters/etcd/identity.js";
+import { initialMembers } from "../../cluster-file/flags/initial-cluster.js";
+import { defaultPeerUrl } from "./bootstrapped.js";
+
+/** Whether the data is from a start without settings. A member that lost its data under this list has another ID. */
+export const predatesSettings = (memberId: string | undefined, initialCluster: string | undefined): boolean =>
+  initialMembers(initialCluster).length > 1 && memberId === memberIdOf([defaultPeerUrl], "etcd-cluster");
