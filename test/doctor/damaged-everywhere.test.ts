@@ -6,7 +6,7 @@ import { isOutageExplained } from "../../src/use-cases/doctor/explained-outage.j
 import { readRecordings } from "../repairs/recordings.js";
 
 const cases = readRecordings()
-  .filter(({ case: { traits } }) => traits.fault === "database" && traits.victims === "all")
+  .filter(({ case: traits }) => traits.fault === "database" && traits.victims === "all")
   .map(({ case: { id }, bundle }) => ({
     id,
     evidence: (JSON.parse(bundle) as { evidence: ClusterEvidence }).evidence,
