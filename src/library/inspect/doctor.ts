@@ -22,6 +22,7 @@ import type { ExaminedTargets } from "../../use-cases/doctor/hosts/examine-targe
 import { demandWritable, writeOutput } from "../../use-cases/doctor/output-file.js";
 import type { ClusterOptions, Context } from "../context.js";
 import type { ExaminedOverSsh, SshOptions } from "./examine-ssh.js";
+import { SamplingEnd } from "../../use-cases/doctor/explained-outage.js";
 
 export interface DoctorOptions extends FileSources, Pick<SshOptions, "unit" | "become"> {
   /** Hosts that are in no cluster file: HOST, USER@HOST or USER@HOST:PORT, as for ssh. */
@@ -104,21 +105,21 @@ async function collect(context: Context, options: DoctorOptions): Promise<Asked>
   const asking = context.readConnection();
   const target = await asking.then(clusterTargetOf, () => undefined);
   const mayGoOn = target?.kind === "this-machine" || hasOtherSources(options);
-  const places = askPlaces(context, target, since);
-  const onHosts = Promise.all([places.then(collectedIn), askHosts(context, options, since).then(collectedIn)]).then(
-    (all) => all.flat(),
-  );
+  const samplingEnd = new SamplingEnd();
   const [{ evidence: ofCluster, healing }, ofHosts, ofPlaces] = await Promise.all([
     asking
-      .then((connection) => askCluster(context, connection, { ...options, onHosts }, since))
+      .then((connection) => askCluster(context, connection, { ...options, samplingEnd }, since))
       .catch((error: unknown) => (mayGoOn ? withoutCluster(error) : Promise.reject(error))),
-    onHosts,
-    places,
+    askHosts(context, options, since),
+    askPlaces(context, target, since, samplingEnd),
   ]);
   const known = { ...ofCluster, ...(ofPlaces?.unfinished && { unfinished: ofPlaces.unfinished }), at: Date.now() };
   // Reading a large file would delay the timed requests.
   const ofFiles = await examineFiles(options, context.cwd, since);
-  const collected = [...ofHosts, ...ofFiles].reduce(withCollected, known);
+  const collected = [...(await collectedIn(ofPlaces)), ...(await collectedIn(ofHosts)), ...ofFiles].reduce(
+    withCollected,
+    known,
+  );
   return { evidence: { ...collected, access: withVaults(collected.access, context.options.vaults) }, healing };
 }
 
@@ -175,7 +176,7 @@ const reachMs = (since = Infinity): number => Math.max(hourMs, Date.now() - sinc
 async function askCluster(
   context: Context,
   connection: Connection,
-  { sampleMs, hashesAnySize, signal, onHosts }: DoctorOptions & { readonly onHosts: Promise<Collected[]> },
+  { sampleMs, hashesAnySize, signal, samplingEnd }: DoctorOptions & { readonly samplingEnd: SamplingEnd },
   since: number | undefined,
 ): Promise<Asked> {
   if (specBehind(connection) === undefined) {
@@ -184,7 +185,7 @@ async function askCluster(
       sampleMs,
       hashesAnySize,
       signal,
-      onHosts,
+      samplingEnd,
       sinceMs: reachMs(since),
     });
     return { evidence, healing: await idleHealing(connection, context.file) };
@@ -197,7 +198,7 @@ async function askCluster(
       : ` -f ${adviceWord(context.file)}`;
   return context.inWorld({ observing: true, connectSeconds }, async (spec, world) => {
     const [evidence, healing] = await Promise.all([
-      examineCluster(spec, world, { sampleMs, hashesAnySize, signal, fileFlag, sinceMs: reachMs(since) }),
+      examineCluster(spec, world, { sampleMs, hashesAnySize, signal, samplingEnd, fileFlag, sinceMs: reachMs(since) }),
       idleHealing(spec, context.file, { spec, world }),
     ]);
     return { evidence, healing };
@@ -219,12 +220,13 @@ async function askPlaces(
   context: Context,
   target: ClusterTarget | undefined,
   since: number | undefined,
+  samplingEnd: SamplingEnd,
 ): Promise<ExaminedTargets | undefined> {
   const sinceMs = reachMs(since);
   if (target?.kind === "this-machine")
-    return (await import("../here/examine-here.js")).examineHere(target.id, { sinceMs });
+    return (await import("../here/examine-here.js")).examineHere(target.id, { sinceMs, samplingEnd });
   if (target?.kind !== "machines" || target.machines.request === undefined) return undefined;
-  return (await import("./examine-ssh.js")).examineSsh(context, { ...target.machines.request, sinceMs });
+  return (await import("./examine-ssh.js")).examineSsh(context, { ...target.machines.request, sinceMs, samplingEnd });
 }
 
 async function collectedIn(examined: ExaminedTargets | undefined): Promise<Collected[]> {

@@ -19,7 +19,6 @@ import { withHostDeadline } from "./hosts/deadline.js";
 import { examineHosts } from "./hosts/examine-hosts.js";
 import { withInstalled } from "./read-certificates.js";
 import { samplerOf } from "./sample.js";
-import { isOutageExplained } from "./explained-outage.js";
 
 export async function examineConnection(
   given: Connection,
@@ -47,11 +46,8 @@ export async function examineConnection(
       collected,
     );
   };
-  async function endIfExplained(): Promise<void> {
-    const [[asked, collected], onHosts = []] = await Promise.all([collecting, options.onHosts]);
-    if (isOutageExplained(onHosts.reduce(withCollected, withContainers(asked, collected)))) sampler.end();
-  }
-  const [[asked, collected], details] = await Promise.all([collecting, sampling, endIfExplained()]);
+  const telling = collecting.then((known) => options.samplingEnd?.addAnswers(withContainers(...known)));
+  const [[asked, collected], details] = await Promise.all([collecting, sampling, telling]);
   return withContainers(withDetails(asked, details), collected);
 }
 
@@ -74,8 +70,6 @@ export interface ClusterExamineOptions extends ExamineOptions {
   readonly sinceMs?: number | undefined;
   /** false: the volumes of members in containers are not read, since that needs a helper. */
   readonly volumes?: boolean | undefined;
-  /** What the caller reads on the hosts meanwhile. It only decides whether the sampling ends early. */
-  readonly onHosts?: Promise<readonly Collected[]> | undefined;
 }
 
 export async function examineCluster(
@@ -97,17 +91,20 @@ export async function examineCluster(
     observing,
     observing.then(({ observation }) => askMembers(spec, world, observation)),
     observeLogs(spec, bounded),
-    examineHosts(spec, bounded, { sinceMs: options.sinceMs }),
-  ]).then(async ([{ answered }, asked, hosts, examined]) => {
+  ]).then(async ([{ answered }, asked, hosts]) => {
     const answers = {
       ...asked,
       observation: await withLineage(spec, world, { ...asked.observation, hosts }, answered),
     };
     const known = { ...evidenceOf(answers, judgeCluster(answers)), access, at: world.clock.now() };
-    if (isOutageExplained(withCollected(known, collectedOnHosts(examined, known.at)))) sampler.end();
-    return { known, hosts, examined };
+    options.samplingEnd?.addAnswers(known);
+    return { known, hosts };
   });
-  const [{ known, hosts, examined }, details] = await Promise.all([collecting, sampling]);
+  const [{ known, hosts }, details, examined] = await Promise.all([
+    collecting,
+    sampling,
+    examineHosts(spec, bounded, options),
+  ]);
   const evidence = withDetails(known, details);
   const members = evidence.members.map((member) => withFiles(member, spec, hosts));
   const at = world.clock.now();

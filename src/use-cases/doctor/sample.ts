@@ -7,6 +7,7 @@ import type { MetricsEvidence, MetricsReading, StatusEvidence } from "../../engi
 import { readingOf } from "../../engine/diagnosis/evidence/metrics-reading.js";
 import { reporterOf } from "../../engine/observe/member-metrics.js";
 import type { ConnectionWorld } from "../../world/world.js";
+import type { SamplingEnd } from "./explained-outage.js";
 
 export interface Sample {
   /** Of the member that answered, as far as it has said so. */
@@ -23,14 +24,11 @@ export interface SampleOptions {
   /** Between the two readings of the metrics. Default: 3.5 s. */
   readonly sampleMs?: number | undefined;
   readonly signal?: AbortSignal | undefined;
+  readonly samplingEnd?: SamplingEnd | undefined;
 }
 
 /** The sample of a client URL. It begins with the first call, so it need not wait until all members are identified. */
-export interface Sampler {
-  (url: string): Promise<Sample>;
-  /** Ends the samples that still run. They have one reading then, since rates over so short a time would mislead. */
-  end(): void;
-}
+export type Sampler = (url: string) => Promise<Sample>;
 
 const statusMs = 2_000;
 export const metricsMs = 2_500;
@@ -45,20 +43,19 @@ const graceMs = 500;
 
 export function samplerOf({ cluster, clock }: ConnectionWorld, options: SampleOptions): Sampler {
   const samples = new Map<string, Promise<Sample>>();
-  const ending = new AbortController();
-  const signal = AbortSignal.any([ending.signal, ...(options.signal ? [options.signal] : [])]);
-  const sampleAt = (url: string): Promise<Sample> => {
-    const sample = samples.get(url) ?? sampleOf(cluster.member(url), clock, { ...options, signal });
+  return (url) => {
+    const sample = samples.get(url) ?? sampleOf(cluster.member(url), clock, options);
     // A sample is dropped when another URL turns out to lead to its member.
     sample.catch(() => undefined);
     samples.set(url, sample);
     return sample;
   };
-  return Object.assign(sampleAt, { end: () => ending.abort() });
 }
 
 /** A member that defragments its database gives no status, but its metrics. */
-async function sampleOf(member: Member, clock: Clock, { sampleMs = 3_500, signal }: SampleOptions): Promise<Sample> {
+async function sampleOf(member: Member, clock: Clock, options: SampleOptions): Promise<Sample> {
+  const { sampleMs = 3_500 } = options;
+  const signal = AbortSignal.any([options.signal, options.samplingEnd?.signal()].filter((one) => one !== undefined));
   const status = await member.status(statusMs).catch(ifEtcdFails(undefined));
   const askedAt = clock.elapsed();
   const first = await readMetrics(member, status?.memberId, clock);
@@ -70,7 +67,8 @@ async function sampleOf(member: Member, clock: Clock, { sampleMs = 3_500, signal
   const timing = canRead ? timeRequests(member, clock, sampleMs, signal) : undefined;
   const [timings] = await Promise.all([timing, clock.sleep(sampleMs, signal)]);
   if (first === undefined) return { id, timings, areMetricsLate };
-  if (signal?.aborted === true) return { id, metrics: { first: first.reading }, timings };
+  // Rates over a shorter time would mislead.
+  if (signal.aborted) return { id, metrics: { first: first.reading }, timings };
   const second = (await readMetrics(member, id, clock))?.reading;
   const started = "process_start_time_seconds";
   const isSameProcess = Math.abs((valueIn(first.reading, started) ?? 0) - (valueIn(second, started) ?? 0)) < 2;

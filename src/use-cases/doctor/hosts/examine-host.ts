@@ -30,6 +30,8 @@ export interface HostOptions {
   readonly sinceMs?: number | undefined;
   /** Between the two samples; 3 s by default. */
   readonly intervalMs?: number | undefined;
+  /** It is told what is known before the second sample, and may call that off. */
+  readonly samplingEnd?: { addHost(host: ExaminedHost): void; signal(): AbortSignal } | undefined;
 }
 
 /** A member as a first observation of its host has found it. */
@@ -82,7 +84,7 @@ export async function examineHost(
   host: Host,
   subject: HostSubject,
   clock: Pick<Clock, "now" | "sleep">,
-  { sinceMs, intervalMs = usualIntervalMs }: HostOptions,
+  { sinceMs, intervalMs = usualIntervalMs, samplingEnd }: HostOptions,
 ): Promise<ExaminedHost> {
   const answers: Answers = {};
   async function ask(action: HostAction): Promise<void> {
@@ -98,30 +100,39 @@ export async function examineHost(
     const disk = observed.disks[path ?? ""];
     return disk?.existing ?? disk?.real ?? [];
   });
-  async function sampleTwice(): Promise<void> {
-    const watched = startFiles(subject);
-    await ask({ do: "sample", pid, paths, watched, answer: (sample) => (answers.first = sample) });
-    if (answers.first === undefined) return;
-    await clock.sleep(intervalMs);
-    await ask({ do: "sample", pid, paths, answer: (sample) => (answers.second = sample) });
-  }
   const windowMs = sinceMs ?? hourMs;
   // The host works in this order, so reading the logs is no part of the load that the samples show.
-  const asking = Promise.all([
-    ask({
-      do: "read-logs",
-      source: subject.logSource,
-      file: logFileOf(flags),
-      lines: windowMs > hourMs ? mostLines : usualLines,
-      seconds: Math.ceil(windowMs / 1_000),
-      answer: (logs) => (answers.logs = logs),
-    }),
-    sampleTwice(),
-    ask({ do: "probe-routes", targets: peers, connects: true, answer: (routes) => (answers.routes = routes) }),
-  ]);
-  const [{ sources, ...data }] = await Promise.all([readHostData(host, subject), asking]);
-  const examined = examinedHostOf(subject, answers, windowMs, clock.now());
-  return { ...examined, ...data, sources: [...examined.sources, ...sources] };
+  const readingLogs = ask({
+    do: "read-logs",
+    source: subject.logSource,
+    file: logFileOf(flags),
+    lines: windowMs > hourMs ? mostLines : usualLines,
+    seconds: Math.ceil(windowMs / 1_000),
+    answer: (logs) => (answers.logs = logs),
+  });
+  const watched = startFiles(subject);
+  const sampling = ask({ do: "sample", pid, paths, watched, answer: (sample) => (answers.first = sample) });
+  const probing = ask({
+    do: "probe-routes",
+    targets: peers,
+    connects: true,
+    answer: (routes) => (answers.routes = routes),
+  });
+  const reading = Promise.all([readHostData(host, subject), readingLogs, sampling, probing]);
+  async function knownSoFar(): Promise<ExaminedHost> {
+    const [{ sources, ...data }] = await reading;
+    const examined = examinedHostOf(subject, answers, windowMs, clock.now());
+    return { ...examined, ...data, sources: [...examined.sources, ...sources] };
+  }
+  async function sampleAgain(): Promise<void> {
+    if (answers.first === undefined) return;
+    const signal = samplingEnd?.signal();
+    await clock.sleep(intervalMs, signal);
+    if (signal?.aborted !== true)
+      await ask({ do: "sample", pid, paths, answer: (sample) => (answers.second = sample) });
+  }
+  await Promise.all([sampling.then(sampleAgain), knownSoFar().then((known) => samplingEnd?.addHost(known))]);
+  return knownSoFar();
 }
 
 /** A host of which nothing is known. */
