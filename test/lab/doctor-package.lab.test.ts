@@ -51,7 +51,7 @@ const untilLogged = (host: LabHost, text: string): Promise<void> =>
 runTrials([
   ...[1, 2].map((lost) => ({
     name: `${lost} of 3 hosts vanish, and close no connection`,
-    causes: [lost === 1 ? "host-unreachable" : "quorum-lost"],
+    causes: [lost === 1 ? "peer-down" : "quorum-lost"],
     async stage(setting: Setting) {
       const { hosts, first, scene, start, run, serves } = await installed(setting);
       await start();
@@ -80,8 +80,9 @@ runTrials([
         ...scene,
         async follow({ next }) {
           expect(said(await scene.shell(`quorate recover ${scene.looks.ssh.join(" ")}`))).toContain("E_DATA_FORKED");
-          await used.must(commandsIn(next)[0] ?? "false");
-          await run(next, "recover");
+          expect(next).toContain(`the keys of ${used.name}`);
+          await scene.shell(`${commandsIn(next)[0]} --endpoints ${used.address}:2379`);
+          await run(next, "restore");
         },
         isRepaired: serves(3),
       };

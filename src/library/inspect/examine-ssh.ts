@@ -1,5 +1,4 @@
 /** The hosts that `doctor` is given without a cluster file. */
-import { setTimeout as pause } from "node:timers/promises";
 import type { HostsRequest } from "../../cluster-file/machines.js";
 import type { Access } from "../../engine/diagnosis/evidence/cluster-evidence.js";
 import { hostName, machineAt, targetsOf } from "../../use-cases/adopt/target.js";
@@ -9,6 +8,7 @@ import { examineTargets, type ExaminedTargets } from "../../use-cases/doctor/hos
 import { accessOverSsh } from "../../use-cases/found/access-over-ssh.js";
 import { openBareHost } from "../../world/open-hosts.js";
 import type { Context } from "../context.js";
+import { clock } from "../../world/real-clock.js";
 
 export type SshOptions = HostOptions & HostsRequest;
 
@@ -26,7 +26,6 @@ export async function examineSsh({ options }: Pick<Context, "options">, asked: S
       host: hostWithDeadline(openBareHost(hostName(target), spec, options.sudoPassword), deadlineFor([spec])),
     };
   });
-  const clock = { now: Date.now, sleep: (ms: number) => pause(ms) };
   try {
     const examined = await examineTargets(targets, clock, { ...asked, unit: asked.unit?.replace(/\.service$/, "") });
     return { ...examined, access: accessOverSsh(asked, examined.found) };

@@ -1,4 +1,4 @@
-import { byHand, namesText, onlyIf, otherwise, quorate, withBlank } from "../../../../base/errors/advice.js";
+import { byHand, command, namesText, onlyIf, otherwise, quorate, withBlank } from "../../../../base/errors/advice.js";
 import type { Remedy } from "../../../../base/errors/remedy.js";
 import { predatesSettings } from "../../../members/predates-settings.js";
 import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
@@ -10,7 +10,7 @@ export const dataPredatesSettings: Judge = {
   id: "data-predates-settings",
   texts: ["8e9e05c52164694d", "http://localhost:2380"],
   cause: "etcd ran before its settings listed the members, as Debian's package does, so each is a cluster of one",
-  remedy: "correct the peer URL of the member with the keys; `quorate recover` then joins the others",
+  remedy: "save a snapshot of the member with the keys, and restore it on all",
   judge(evidence) {
     if (!hasNeverFormed(evidence)) return [];
     const { members } = evidence;
@@ -49,22 +49,20 @@ function keysText(member: MemberEvidence): string {
   return revision === 1 ? "no keys" : `is at revision ${revision}`;
 }
 
+/** After a mere `member update`, a new member replays the first peer URL, and dials localhost for its leader. */
 function joining(members: readonly MemberEvidence[]): Remedy[] {
   const used = members.filter((member) => revisionOf(member) !== 1);
   const [kept] = used;
-  const peerUrls = kept?.settings?.["initial-advertise-peer-urls"]?.split(",");
   const restore = withBlank(quorate("restore", "--snapshot", "FILE"));
   if (kept === undefined)
     return [
       onlyIf("these hosts had keys before", byHand`run ${restore}`),
       otherwise(byHand`stop etcd on every host, move the data directories aside, and start all members together`),
     ];
-  if (used.length > 1 || peerUrls === undefined)
-    return [
-      byHand`stop the clients, save a snapshot of ${namesText(namesIn(used))} with etcdctl, and run ${restore} with the one whose keys are to stay`,
-    ];
+  const save = withBlank(command("etcdctl", "snapshot", "save", "FILE"));
+  const source = used.length === 1 ? kept.name : "the member whose keys are to stay";
   return [
-    { kind: "set-peer-urls", member: kept.name, peerUrls, isAlone: true },
-    byHand`run ${quorate("recover")}, which keeps the keys of ${kept.name}, and joins the others to it`,
+    byHand`stop the clients, and save the keys of ${source} with ${save}, at its endpoint alone`,
+    byHand`run ${restore}, which makes one cluster with these keys, and keeps the old directories`,
   ];
 }
