@@ -1,4 +1,4 @@
-/** Debian's package starts etcd before anyone has configured it, and etcd reads its bootstrap settings only once. Pure. */
+/** Debian's package starts etcd before it is configured, and etcd reads its bootstrap settings only once. Pure. */
 import { memberIdOf } from "../../adapters/etcd/identity.js";
 import { initialMembers } from "../../cluster-file/flags/initial-cluster.js";
 import { defaultPeerUrl } from "./bootstrapped.js";

@@ -17,7 +17,7 @@ export interface Traffic {
 }
 
 const received = "etcd_network_peer_received_bytes_total";
-/** Every peer answers the leader's heartbeats. Each stream also has one of its own every 1.7 s, which names no sender. */
+/** Every peer answers the leader's heartbeats. Each stream also has its own every 1.7 s, which names no sender. */
 const heartbeatsMs = 3_000;
 /** A member without a leader asks for votes within two election timeouts, and installers set one to at most 5 s. */
 const votesMs = 11_000;

@@ -28,7 +28,7 @@ export interface Removal {
   readonly members: readonly GoneMember[];
 }
 
-/** @param word an ID in hex, a name, either of them with @HOST or @HOST:PORT of the peer URL, or that HOST:PORT alone */
+/** @param word an ID in hex, a name, either with @HOST or @HOST:PORT of the peer URL, or that HOST:PORT alone */
 export function matchGone(word: string, list: readonly ListedMember[], found: readonly FoundAddress[]): GoneMatch {
   const withId = list.find(({ id }) => id === word.toLowerCase().replace(/^(0x)?0*/, ""));
   if (withId !== undefined) return { kind: "listed", word, entry: withId };
