@@ -3,7 +3,7 @@ import { lookup } from "node:dns/promises";
 import { networkInterfaces } from "node:os";
 import { ifEtcdFails, type Through } from "../adapters/etcd/cluster.js";
 import { openCluster, type ClusterOptions } from "../adapters/etcd/grpc-cluster.js";
-import { prohibitionError, prohibitionsOf } from "../adapters/host/ssh/prohibition.js";
+import { isProhibited, prohibitionError, untilCounted } from "../adapters/host/ssh/prohibition.js";
 import type { Port, Tunnel } from "../adapters/host/ssh/tunnel.js";
 import { QuorateError } from "../base/errors/errors.js";
 import { isLoopback } from "../cluster-file/address.js";
@@ -12,6 +12,9 @@ import type { MachineMember, Machines } from "../cluster-file/machines.js";
 import { isOther, whoAnswers } from "./strangers.js";
 
 type Routed = ClusterOptions & { readonly through: Through };
+
+/** Gives the IP address to dial. @throws QuorateError E_CANNOT_ASK */
+type DirectRoute = () => Promise<string>;
 
 /** A prohibition takes one round trip. */
 const deadlineMs = 1_000;
@@ -22,28 +25,49 @@ export async function withDirectRoutes(
   options: Routed,
   tunnelOf: (member: MachineMember) => Tunnel | undefined,
 ): Promise<Routed> {
-  const direct = new Map<MachineMember, () => Promise<string>>();
-  async function choose(member: MachineMember): Promise<void> {
-    const tunnel = tunnelOf(member);
-    if (tunnel === undefined || (await answers(member, options)) || (await prohibitionsOf(tunnel)) === 0) return;
-    direct.set(member, checkedRoute(member, await ownAddressOf(member), options));
-  }
-  await Promise.all(members.map(choose));
-  if (direct.size === 0) return options;
+  const choices = await Promise.all(members.map((member) => choiceFor(member, tunnelOf(member), options)));
+  // A member that was not found is dialled in the same way as the first one.
+  const directRouteOf = async (member = members[0]): Promise<DirectRoute | undefined> =>
+    choices[members.indexOf(member)]?.();
   const through: Through = async (port, isLasting) => {
     const member = members.find(({ clientUrl, peerUrl }) => isAt(clientUrl, port) || isAt(peerUrl, port));
-    const route = direct.get(member ?? members[0]);
+    const route = await directRouteOf(member);
     if (route === undefined) return options.through(port, isLasting);
     if (member !== undefined && isAt(member.clientUrl, port)) return route();
     const [address] = await outerAddressesOf(port.host);
     return address ?? options.through(port, isLasting);
   };
-  const metricsRoutesOf: Routed["metricsRoutesOf"] = (clientUrl) => {
-    const routes = options.metricsRoutesOf?.(clientUrl) ?? [];
-    if (!direct.has(members.find((one) => one.clientUrl === clientUrl) ?? members[0])) return routes;
-    return routes.map(({ url }) => ({ url, through: () => through(addressIn(clientUrl)) }));
-  };
+  const metricsRoutesOf: Routed["metricsRoutesOf"] = (clientUrl) =>
+    (options.metricsRoutesOf?.(clientUrl) ?? []).map(({ url, through: usual = through }) => ({
+      url,
+      async through(port) {
+        const route = await directRouteOf(members.find((one) => one.clientUrl === clientUrl));
+        return route === undefined ? usual(port) : through(addressIn(clientUrl));
+      },
+    }));
   return { ...options, through, metricsRoutesOf };
+}
+
+/** @returns what gives the member's direct route, from the first prohibition on; a slow host may report that late */
+async function choiceFor(
+  member: MachineMember,
+  tunnel: Tunnel | undefined,
+  options: Routed,
+): Promise<() => Promise<DirectRoute | undefined>> {
+  if (tunnel === undefined || (await answers(member, options))) return async () => undefined;
+  const { host, port } = addressIn(member.clientUrl);
+  // With `PermitOpen`, the prohibition may have been that of another port.
+  const choose = async (): Promise<DirectRoute | undefined> =>
+    (await isProhibited(tunnel, { host: member.loopback ?? host, port }))
+      ? checkedRoute(member, await ownAddressOf(member), options)
+      : undefined;
+  let chosen: { readonly route: DirectRoute | undefined } | undefined;
+  await untilCounted();
+  return async () => {
+    if (tunnel.prohibitions() === 0) return undefined;
+    chosen ??= { route: await choose() };
+    return chosen.route;
+  };
 }
 
 const isAt = (url: string, { host, port }: Port): boolean =>
@@ -59,7 +83,7 @@ async function answers({ clientUrl }: MachineMember, options: Routed): Promise<b
 }
 
 /** From this machine, the address may lead to another etcd. So the ID that answers must be listed as this member. */
-function checkedRoute(member: MachineMember, address: string | undefined, options: Routed): () => Promise<string> {
+function checkedRoute(member: MachineMember, address: string | undefined, options: Routed): DirectRoute {
   const { name, clientUrl, place } = member;
   const expected = { settings: { ...place.definition?.settings, name }, hasAllSettings: true };
   let isConfirmed = false;

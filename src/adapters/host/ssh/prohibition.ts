@@ -6,7 +6,7 @@ import { QuorateError } from "../../../base/errors/errors.js";
 import { within } from "../../../base/time/within.js";
 import type { Port, Tunnel } from "./tunnel.js";
 
-const answerMs = 2_000;
+const answerMs = 10_000;
 /** ssh prints the reason before it closes the socket, but into another pipe. */
 const reasonMs = 20;
 
@@ -18,14 +18,12 @@ export async function isProhibited(tunnel: Tunnel, port: Port): Promise<boolean>
   const closing = once(socket, "close").catch(() => undefined);
   await within(answerMs, closing, undefined);
   socket.destroy();
-  return (await prohibitionsOf(tunnel)) > before;
+  await untilCounted();
+  return tunnel.prohibitions() > before;
 }
 
-/** The count includes a connection that has just failed. */
-export async function prohibitionsOf(tunnel: Tunnel): Promise<number> {
-  await pause(reasonMs);
-  return tunnel.prohibitions();
-}
+/** Waits until a tunnel's count includes a connection that has just failed. */
+export const untilCounted = (): Promise<void> => pause(reasonMs);
 
 /** @param otherWay a clause with what the operator can do instead */
 export function prohibitionError(host: string, { port }: Port, otherWay: string): QuorateError {
