@@ -28,9 +28,7 @@ async function built(traits: string) {
 }
 
 test("without forwarding, a blocked client port refuses a repair, and an open one is dialled", async () => {
-  const { one, site, quorate, host } = await built(
-    "victims=majority,forwarding=disabled,logins=limited,version=3.6.16",
-  );
+  const { one, site, quorate, host } = await built("victims=majority,forwarding=disabled,version=3.6.16");
   const keys = await writeBeforeBackup(site, one);
   await stageFault(site, one);
   const nft = (input: string) => must([...inNetworkOf(host), "nft", "-f", "-"], { input });
