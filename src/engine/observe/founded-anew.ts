@@ -40,7 +40,8 @@ type Hosts = Pick<Observation, "hosts">;
 function firstIdsOf(member: MemberSpec, host: Reachable): string[] {
   const token = settingOf(member, host, "initial-cluster-token") ?? "etcd-cluster";
   const detected = host.addresses.map((address) => `http://${address}:${member.peer.port}`);
-  return [member.peer.url, defaultPeerUrl, ...detected].map((url) => memberIdOf([url], token));
+  const ofOneUrl = [member.peer.url, defaultPeerUrl, ...detected].map((url) => memberIdOf([url], token));
+  return member.peerUrls === undefined ? ofOneUrl : [memberIdOf(member.peerUrls, token), ...ofOneUrl];
 }
 
 /** Whether the data has the IDs that etcd derives from a list of this member alone. One that has joined has others. */
