@@ -12,7 +12,13 @@ test("the advice to name a CA also names the member that a search has found", ()
     code: "UNABLE_TO_VERIFY_LEAF_SIGNATURE",
     why: "unverified",
   } as const;
-  const [found] = certificateRefused.judge({ at: 0, access, sources: [], members: [{ name: "a", api }] });
+  const [found] = certificateRefused.judge({
+    at: 0,
+    access,
+    sources: [],
+    login: { here: "kv" },
+    members: [{ name: "a", api }],
+  });
   const words = found?.remedies.flatMap((remedy) => (remedy.kind === "by-hand" ? remedy.words : []));
   expect(words?.filter((word) => typeof word === "string").join("")).toContain("with --here kv --cacert");
 });

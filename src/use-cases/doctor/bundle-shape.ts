@@ -251,7 +251,6 @@ export const evidenceShape: z.ZodType = object({
     flags,
     canRepair: flag.optional(),
     sudo: z.enum(["had", "needs"]).optional(),
-    hereFlags: flags.optional(),
     vaultFlags: flags.optional(),
     etcdctlFlags: flags.optional(),
     kubectlFlags: flags.optional(),

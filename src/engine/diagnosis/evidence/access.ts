@@ -32,7 +32,6 @@ export function accessTo(connection: Connection, files?: Pick<Login, "ca" | "cer
     kind: hasClusterFile(connection) ? "cluster-file" : "connection",
     ...(connection.canRepair === true && { canRepair: true }),
     flags: connectionFlags(connection),
-    ...(connection.here !== undefined && { hereFlags: connectionFlags({ words: ["--here", connection.here] }) }),
     ...(kubectlWords !== undefined && { kubectlFlags: connectionFlags({ words: kubectlWords }) }),
     ...(connection.sudo !== undefined && { sudo: connection.sudo }),
     // The URLs and certificates of members that were found may lead nowhere from this machine.

@@ -102,8 +102,6 @@ export interface Access extends ReleasedAccess {
   readonly flags: string;
   /** The same for the backup locations and their keys. */
   readonly vaultFlags?: string | undefined;
-  /** They name a member that a search of this machine has found. Any flag for credentials would end that search. */
-  readonly hereFlags?: string | undefined;
   /** The same for etcdctl; absent when no endpoint is known. */
   readonly etcdctlFlags?: string | undefined;
   /** The same for kubectl, where `flags` names a file. */

@@ -1,5 +1,6 @@
 /** Members that refuse each other's certificates, for another reason than their end. */
 import {
+  adviceWord,
   byHand,
   command,
   joined,
@@ -177,13 +178,15 @@ const ownRefusals = (member: MemberEvidence): string[] => [
   ...[member.peerTlsError ?? ""].filter((error) => /^(?!.*alert).*certificate/is.test(error)),
 ];
 
-function whatToCheck({ access }: ClusterEvidence, member: MemberEvidence, isAboutTime: boolean): Remedy {
+function whatToCheck({ access, login }: ClusterEvidence, member: MemberEvidence, isAboutTime: boolean): Remedy {
   if (access.kind === "cluster-file")
     return isAboutTime
       ? byHand`compare the clocks of the hosts and of this machine with the dates in ${quorate("certs")}`
       : byHand`run ${quorate("certs")}, which shows the issuer and the names of each certificate`;
   if (isAboutTime) return byHand`compare the clock of this machine with the dates of that certificate`;
-  const target = access.hereFlags ?? (access.flags.startsWith(" --container ") ? access.flags : "");
+  // `--cacert` alone would end the search of this machine, and name etcdctl's default endpoint.
+  const ofContainers = access.flags.startsWith(" --container ") ? access.flags : "";
+  const target = login?.here === undefined ? ofContainers : ` --here ${adviceWord(login.here)}`;
   return isSilent(member) && member.api.code === "ERR_TLS_CERT_ALTNAME_INVALID"
     ? byHand`write the endpoint with a name or address that the certificate has`
     : byHand`name the CA that has issued that certificate, with${target} --cacert`;
