@@ -31,8 +31,7 @@ function howToGoOn(session: Session, spec: Spec): string[] {
     ["use it", `eval "$(${call} export etcdctl${named})"`],
     ["", `${etcdctlOf(spec, session.terminal.cwd)} put hello world`],
     ["check it", `${call} status${named}`],
-    ["stop it", `${call} stop${named}`],
-    ["delete it", `${call} destroy${named}`],
+    ["stop it", `${call} stop${named}   (\`${call} destroy${named}\` also removes the data)`],
   ] as const;
   return lines.map(([label, text]) => `  ${session.layout.style.dim(label.padEnd(11))}${text}`);
 }

@@ -22,7 +22,7 @@ const actions = {
 type Kind = keyof typeof actions;
 
 /** @param mayAsk whether a restore may ask for a name, in place of choosing rightly */
-async function assertYears(kinds: readonly Kind[], { mayAsk = false } = {}): Promise<void> {
+async function expectYears(kinds: readonly Kind[], { mayAsk = false } = {}): Promise<void> {
   const event = fc.record({
     kind: fc.oneof(fc.constant<Kind>("job"), fc.constantFrom(...kinds), fc.constantFrom(...kinds)),
     hours: fc.constantFrom(1, 24, 24 * 90),
@@ -45,19 +45,19 @@ async function assertYears(kinds: readonly Kind[], { mayAsk = false } = {}): Pro
   await fc.assert(property, { numRuns });
 }
 
-test("a backup by hand after a mistake leaves the job's last one", () => assertYears(["byHand"]));
+test("a backup by hand after a mistake leaves the job's last one", () => expectYears(["byHand"]));
 
 test("repeated restores never lead back to before a disaster", () =>
-  assertYears(["restore", "newHost", "copy"], { mayAsk: true }));
+  expectYears(["restore", "newHost", "copy"], { mayAsk: true }));
 
 test("a cluster that is rebuilt empty is a break, whatever its token", () =>
-  assertYears(["empty", "firstToken", "accept"], { mayAsk: true }));
+  expectYears(["empty", "firstToken", "accept"], { mayAsk: true }));
 
 test("at the same endpoints, a restore finds the newest data without a question", () =>
-  assertYears(["byHand", "restore", "restoreOlder", "empty", "firstToken", "accept"]));
+  expectYears(["byHand", "restore", "restoreOlder", "empty", "firstToken", "accept"]));
 
 test("beside a clone and on new hosts, a restore finds the newest data or asks", () =>
-  assertYears(Object.keys(actions) as Kind[], { mayAsk: true }));
+  expectYears(Object.keys(actions) as Kind[], { mayAsk: true }));
 
 test("a laptop that remembers the first ID gets the data from before the second disaster", async () => {
   const model = new JobModel();

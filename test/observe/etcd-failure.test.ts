@@ -71,7 +71,7 @@ it.each<[string, string[], RegExp, RegExp]>([
 
 it("suggests a recovery for damaged data when there is no quorum of other members", () => {
   const found = failureIn([line("fatal", "x", { error: "walpb: crc mismatch" })], sampleSpec({ members: 1 }), "a");
-  expect(found?.next).toBe("run `quorate recover`");
+  expect(found?.next).toBe("run `quorate recover`; if that finds no usable data, run `quorate restore`");
 });
 
 it("names the recovery beside the rebuild, since the other members may be down", () => {

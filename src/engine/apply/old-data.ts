@@ -10,11 +10,13 @@ import type { NoteRecovery } from "../steps/note-recovery.js";
 import { putText } from "../steps/put-text.js";
 import type { HostStageContext } from "./perform-stage.js";
 import { stateOwnerOf } from "../plan/desired.js";
-import { changedHosts, hadData, type ChangedHost } from "../observe/restore-kept.js";
+import { changedHosts, type ChangedHost } from "../observe/restore-kept.js";
 import { restoreRecordPath } from "../observe/restore-record.js";
 import { shortGraceSeconds } from "../plan/rules/restore-exchange.js";
 import { putRecord, type RecordFile } from "../steps/note-restore.js";
 import { returnOnHost } from "../steps/return-data.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import { platformKeeps } from "../../platforms/of-cluster.js";
 
 export interface FailedRun {
   readonly plan: Plan;
@@ -63,7 +65,7 @@ export async function oldDataOfRestore({ plan }: FailedRun, context: HostStageCo
     await Promise.all(
       changed.map((one) =>
         returnOnHost(
-          { ...fileOf(one, "done"), member: one.member.name, starts: one.kept.ran && hadData(one.kept) },
+          { ...fileOf(one, "done"), member: one.member.name, starts: startsAgain(one.member.name, plan, spec) },
           context,
         ),
       ),
@@ -120,17 +122,22 @@ export function oldDataOfRecovery(run: FailedRun, context: HostStageContext): Ol
 }
 
 /**
- * One that crash-looped is started too: its supervisor kept trying, and may succeed once the others are back. One
- * without data is not, since it could bootstrap an empty cluster.
+ * One that crash-looped is started too: its supervisor kept trying, and may succeed once the others are back. Without
+ * data, a member of quorate's own would bootstrap an empty cluster. An owner's is left as it was found.
  */
-function startOf(name: string, steps: readonly Step[], { before }: Plan, { spec }: HostStageContext): HostAction[] {
+function startsAgain(name: string, { before }: Plan, spec: Spec): boolean {
+  const { process, data } = before.members[name] ?? {};
+  return process !== "stopped" && (data !== "absent" || platformKeeps(spec, "settings"));
+}
+
+function startOf(name: string, steps: readonly Step[], plan: Plan, { spec }: HostStageContext): HostAction[] {
   const had = (kind: Step["kind"]): boolean => steps.some((step) => step.kind === kind && step.member === name);
   if (!had("disable-member") && !had("stop-control-plane")) return [];
-  const { enabled, process, data } = before.members[name] ?? {};
+  const { enabled } = plan.before.members[name] ?? {};
   const { unit } = memberNamed(spec, name);
   const actions: (HostAction | false)[] = [
     had("disable-member") && enabled === "yes" && { do: "enable", unit },
-    had("disable-member") && process !== "stopped" && data !== "absent" && { do: "start", unit },
+    had("disable-member") && startsAgain(name, plan, spec) && { do: "start", unit },
     had("stop-control-plane") && { do: "start-control-plane" },
   ];
   return actions.filter((action) => action !== false);

@@ -50,8 +50,6 @@ export async function readKept(host: Host, member: MemberSpec): Promise<Kept | u
 
 export const dataOn = ({ data }: Reachable): string => (data.kind === "member" ? data.clusterId : data.kind);
 
-export const hadData = ({ data }: Kept): boolean => data !== "absent" && data !== "empty";
-
 /** A host that records an unfinished restore. */
 export interface ChangedHost {
   readonly member: MemberSpec;

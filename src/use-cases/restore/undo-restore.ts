@@ -3,11 +3,13 @@ import { byHand, quorate } from "../../base/errors/advice.js";
 import type { Remedy } from "../../base/errors/remedy.js";
 import { hasClusterFile } from "../../cluster-file/connection.js";
 import { QuorateError } from "../../base/errors/errors.js";
-import { changedHosts, hadData, type ChangedHost } from "../../engine/observe/restore-kept.js";
+import { changedHosts, type ChangedHost } from "../../engine/observe/restore-kept.js";
 import { latestRestore } from "../../engine/observe/restore-record.js";
 import type { Undoing } from "../../engine/plan/restoration.js";
 import type { World } from "../../world/world.js";
 import type { Survey } from "../change/survey.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import { platformKeeps } from "../../platforms/of-cluster.js";
 
 const refusal = (message: string, remedy?: Remedy): QuorateError =>
   new QuorateError("E_RESTORE_UNDO", message, { remedies: remedy && [remedy] });
@@ -36,7 +38,7 @@ export async function withWayBack(surveyed: Survey, world: World): Promise<Surve
     later: undefined,
     restoration: {
       record: { ...record, replaces, undone: true },
-      undoing: Object.fromEntries(changed.map((one) => [one.member.name, undoingOf(one)])),
+      undoing: Object.fromEntries(changed.map((one) => [one.member.name, undoingOf(one, spec)])),
       snapshot: undefined,
       isChecked: false,
       fence: false,
@@ -47,11 +49,13 @@ export async function withWayBack(surveyed: Survey, world: World): Promise<Surve
   };
 }
 
-function undoingOf({ isInPlace, keepsRunning, kept }: ChangedHost): Undoing {
+function undoingOf({ isInPlace, keepsRunning, kept }: ChangedHost, spec: Spec): Undoing {
+  const hadData = kept.data !== "absent" && kept.data !== "empty";
   return {
-    from: isInPlace || !hadData(kept) ? [] : kept.folders.map(({ aside }) => aside),
+    from: isInPlace || !hadData ? [] : kept.folders.map(({ aside }) => aside),
     keepsRunning,
-    starts: kept.ran && hadData(kept),
+    // Without data, a member of quorate's own would bootstrap an empty cluster.
+    starts: kept.ran && (hadData || platformKeeps(spec, "settings")),
     served: kept.served,
   };
 }
