@@ -5,3 +5,7 @@ export const replacedName = (name: string, host: string): string => `${name}@${h
 export const hasSuccessor = (name: string): boolean => name.includes("@");
 
 export const isSuccessorOf = (name: string, predecessor: string): boolean => predecessor.startsWith(`${name}@`);
+
+/** doctor calls a member by its HOST:PORT where no source has its name. */
+export const peerAddressesOf = (peerUrls: readonly string[]): string[] =>
+  peerUrls.map((url) => url.replace(/^\w+:\/\//, ""));

@@ -1,7 +1,7 @@
 /** Matches the words of `--gone` with etcd's member list. */
 import type { ListedMember } from "../../adapters/etcd/cluster.js";
 import type { MemberAddresses } from "../../cluster-file/machines.js";
-import { replacedName } from "../../cluster-file/replaced-member.js";
+import { peerAddressesOf, replacedName } from "../../cluster-file/replaced-member.js";
 
 /** A member that was found on its host, in its pod or in its container. */
 export type FoundAddress = Pick<MemberAddresses, "name" | "peerUrl">;
@@ -45,7 +45,3 @@ function namesOf({ id, name, peerUrls }: ListedMember): string[] {
   const hosts = urls.flatMap(({ host, hostname }) => [host, hostname, hostname.replace(/^\[|\]$/g, "")]);
   return [base, ...peerAddressesOf(peerUrls), ...hosts.map((host) => replacedName(base, host))];
 }
-
-/** doctor calls a member by its HOST:PORT where no source has its name. */
-export const peerAddressesOf = (peerUrls: readonly string[]): string[] =>
-  peerUrls.map((url) => url.replace(/^\w+:\/\//, ""));

@@ -1,5 +1,5 @@
 /** Whether the quorum is really lost: what is known of each voter, and the reasons for doubt. */
-import { isSuccessorOf } from "../../cluster-file/replaced-member.js";
+import { isSuccessorOf, peerAddressesOf } from "../../cluster-file/replaced-member.js";
 import { everyone } from "../../cluster-file/spec.js";
 import { adviceWord, byHand, onlyIf } from "../../base/errors/advice.js";
 import type { ListedMember } from "../../adapters/etcd/cluster.js";
@@ -10,7 +10,6 @@ import { servingIn } from "../observe/observation.js";
 import type { Objection } from "./diagnosis.js";
 import { isRunning, stopAll, type Situation } from "./situation.js";
 import type { Survivor } from "./survivor.js";
-import { peerAddressesOf } from "../plan/gone-members.js";
 
 export interface Voter extends ListedMember {
   /** Its peer port answers this machine. */
