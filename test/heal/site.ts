@@ -63,8 +63,12 @@ export class Site {
     clock.sleep = (milliseconds, signal) =>
       new Promise((resolve) => {
         if (signal?.aborted === true) resolve();
-        setTimeout(resolve, milliseconds);
-        signal?.addEventListener("abort", () => resolve());
+        const wake = (): void => {
+          signal?.removeEventListener("abort", wake);
+          resolve();
+        };
+        setTimeout(wake, milliseconds);
+        signal?.addEventListener("abort", wake);
       });
   }
 

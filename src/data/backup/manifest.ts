@@ -24,7 +24,9 @@ const seriesNumbers = z.record(series, z.int());
 
 /** Signed, but never encrypted: listing and retention need no identity. */
 export const manifestShape = z.object({
-  ...{ cluster: name, clusterId, takenAt: z.iso.datetime() },
+  cluster: name,
+  clusterId,
+  takenAt: z.iso.datetime(),
   /** The source: its name and its version of etcd. */
   ...{ member: name, version },
   /** The version of quorate. */

@@ -145,7 +145,7 @@ export function describeRefusal(
   if (refusal === "permission-denied" && user !== undefined && (login.user !== undefined || !hasClusterFile))
     return {
       what: `the user ${user} lacks a permission in ${etcd}`,
-      next: "log in as a user with the role root, which snapshots, hashes and maintenance need, or with one that may use these keys",
+      next: "log in as a user with the role root, which snapshots, hashes and maintenance need, or with one that may use these keys; --user names it, and without a cluster file so do --cert and --key",
     };
   if (login.isToken === true)
     return { what: `${etcd} refuses the token`, next: "give a token of this cluster that has not expired" };

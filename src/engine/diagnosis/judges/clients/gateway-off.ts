@@ -20,7 +20,7 @@ export const gatewayOff: Judge = {
         evidence: ["a read at /v3/kv/range gets 404, and gRPC is answered"],
         remedies: [
           onlyIf("a client needs it", { kind: "set-flags", members, flags: { "enable-grpc-gateway": "true" } }),
-          { kind: "restart", members },
+          onlyIf("a client needs it", { kind: "restart", members }),
         ],
       },
     ];
