@@ -62,7 +62,7 @@ export const catalogue = define({
   // planning: what prevents a plan
   E_DATA_FOREIGN: { title: "a data directory holds something that the member cannot use", ...orWithoutFile(byHand`inspect it; then ${withBlank(quorate("up", "--move-aside", "MEMBER"))} renames it, or name another data directory`) },
   E_DATA_FORKED: { title: "the members' data has two histories", ...step(byHand`run ${quorate("stop")}, and choose one with ${withBlank(quorate("recover", "--from", "MEMBER"))}`) },
-  E_DATA_ELSEWHERE: { title: "a member's data is not in the directory that the cluster file names", next: "restore the previous directory in the cluster file" },
+  E_DATA_ELSEWHERE: { title: "a member's data is not where quorate can work on it", next: "restore the previous directory in the cluster file" },
   E_DATA_OWNER: { title: "a member's data or keys are not owned by etcd's user", next: "restore `service.user` in the cluster file" },
   E_UNIT_ELSEWHERE: { title: "a member's unit does not have the name in the cluster file", next: "restore the previous unit name in the cluster file" },
   E_DATA_MOUNT: { title: "a member's data cannot be renamed, since a disk is mounted there", ...step(byHand`empty the directory by hand, and run ${withBlank(quorate("up", "--replace-data", "MEMBER"))}`) },

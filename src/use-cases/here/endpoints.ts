@@ -1,5 +1,4 @@
 /** Where a member of this machine is asked, and with which of its own files. Pure. */
-import type { X509Certificate } from "node:crypto";
 import { posix } from "node:path";
 import { isAnyAddress, isLoopback } from "../../cluster-file/address.js";
 import type { ConnectionRequest } from "../../cluster-file/connection-to.js";
@@ -13,6 +12,7 @@ import { peersAmong } from "../doctor/hosts/peers.js";
 import { isValidFor } from "../../cluster-file/certificate-names.js";
 import { metricsListenersOf } from "../../cluster-file/metrics-urls.js";
 import { settingsOf } from "../doctor/hosts/settings.js";
+import { isFitForClient } from "../adopt/client-fitness.js";
 
 export type OwnLogin = Pick<ConnectionRequest, "ca" | "cert" | "key">;
 
@@ -137,13 +137,3 @@ export function loginOf(member: DiscoveredMember): OwnLogin {
 
 const isIssuedForPeers = (member: DiscoveredMember): boolean =>
   anchorsOf(member, "peer").some((ca) => leafOf(member, "client")?.checkIssued(ca) === true);
-
-const clientAuth = "1.3.6.1.5.5.7.3.2";
-
-/** @param anchors one of them must have issued it */
-function isFitForClient(leaf: X509Certificate | undefined, anchors: readonly X509Certificate[] | undefined): boolean {
-  if (leaf === undefined) return false;
-  // Node calls the extended usages so. A certificate without any is fit for all.
-  const usages = leaf.keyUsage as readonly string[] | undefined;
-  return (usages?.includes(clientAuth) ?? true) && (anchors?.some((ca) => leaf.checkIssued(ca)) ?? true);
-}
