@@ -1,6 +1,6 @@
 /** The spec of members in containers, for the plans that repair them. */
 import { posix } from "node:path";
-import { byHand, quorate } from "../base/errors/advice.js";
+import { byHand, onlyIf, onVaults, quorate, withBlank } from "../base/errors/advice.js";
 import { QuorateError } from "../base/errors/errors.js";
 import type { Connection } from "./connection.js";
 import { foundMember, specOfFound } from "./found-spec.js";
@@ -34,7 +34,10 @@ export function specOfWorkload(connection: Connection, workload: Workload, recor
     if (member.storage !== undefined) return memberOf(member, member.storage);
     throw new QuorateError("E_DATA_ELSEWHERE", `the data of ${member.name} is on no volume that a helper can share`, {
       where: member.name,
-      remedies,
+      remedies: [
+        byHand`${withBlank(onVaults("restore", "--to-dir", "DIRECTORY"))} writes a backup as data directories, which you can mount as volumes`,
+        ...remedies.map((remedy) => onlyIf("a member has failed", remedy)),
+      ],
     });
   });
   const settings = workload.members[0]?.settings;
