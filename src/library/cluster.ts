@@ -109,7 +109,7 @@ export interface Cluster {
   /** Watch for some time: writes by prefix, key and Kubernetes' writer, and requests by method. */
   activity(options: job.ActivityOptions): Promise<job.Activity>;
   /** Write a data folder for each member of a new cluster. Nothing is started. */
-  restoreToFolder(options: job.RestoreToFolderOptions): Promise<job.RestoredFolders>;
+  restoreToFolder(options: job.RestoreBackupToFolderOptions): Promise<job.RestoredFolders>;
   /** Write keys into the running cluster, where they differ. */
   writeKeys(options: job.WriteKeysOptions): Promise<job.ChangeResult>;
 

@@ -44,7 +44,7 @@ export type { Question } from "./consent.js";
 export type { ClusterOptions } from "./context.js";
 export type { JobEvent } from "./events.js";
 export type { DuOptions } from "./files/du.js";
-export type { RestoreToFolderOptions } from "./files/restore-to-folder.js";
+export type { RestoreBackupToFolderOptions, RestoreToFolderOptions } from "./files/restore-to-folder.js";
 export type { DoctorOptions, DoctorWithoutClusterOptions, Examination } from "./inspect/doctor.js";
 export type { HealthOptions, WatchHealthOptions } from "./inspect/health.js";
 export type { FollowLogOptions, JournalsOptions, LogsOptions } from "./inspect/logs.js";

@@ -2,6 +2,7 @@
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import { KeptCopies } from "../../data/salvage/kept-copies.js";
 import type { DatabaseCopies, NewData, Salvaged, SalvageOrder } from "../../data/salvage/order.js";
+import type { InspectionRequest as TodaysRequest } from "../../use-cases/adopt/inspect-cluster.js";
 import type { Survey } from "../../use-cases/change/survey.js";
 import * as today from "../../use-cases/recover/recover.js";
 import type { World } from "../../world/world.js";
@@ -14,6 +15,10 @@ export interface NewDataNames {
   readonly keptCopies?: DatabaseCopies;
   /** @deprecated The survey of `planRecovery` has `newData`. */
   salvageAhead?(member: MemberSpec, order: SalvageOrder): Promise<Pick<Salvaged, "coordination">>;
+}
+
+export interface InspectionRequest extends TodaysRequest {
+  readonly open: (spec: Spec) => Promise<World & NewDataNames>;
 }
 
 /** By the copies of its world, which a program may have spread into another object. */

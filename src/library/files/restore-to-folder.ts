@@ -1,7 +1,12 @@
 import { resolve } from "node:path";
 import { inWorkFolder } from "../../base/files/work-folder.js";
 import { QuorateError } from "../../base/errors/errors.js";
-import { planFolders, writeFolders, type FolderChoice } from "../../use-cases/files/restore-to-folder.js";
+import {
+  planFolders,
+  writeFolders,
+  type BackupFolderChoice,
+  type FolderChoice,
+} from "../../use-cases/files/restore-to-folder.js";
 import type { RestoredFolders } from "../../use-cases/files/restored-folders.js";
 import { recordRestored } from "../../world/cluster-id.js";
 import type { Context } from "../context.js";
@@ -13,8 +18,14 @@ import { withUnpacked } from "./unpacked.js";
 /** By default from the latest proven backup. */
 export interface RestoreToFolderOptions extends FolderChoice, SourceChoice, JobOptions {}
 
+/** The members are by default those of the backup. */
+export interface RestoreBackupToFolderOptions extends BackupFolderChoice, SourceChoice, JobOptions {}
+
 /** Write a data folder for each member of a new cluster. Nothing is started, and no name is resolved. */
-export async function restoreToFolder(context: Context, options: RestoreToFolderOptions): Promise<RestoredFolders> {
+export async function restoreToFolder(
+  context: Context,
+  options: RestoreBackupToFolderOptions,
+): Promise<RestoredFolders> {
   const { snapshot, revision } = options;
   demandOneSource(options);
   if (snapshot !== undefined && revision !== undefined)

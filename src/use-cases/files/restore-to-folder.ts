@@ -19,22 +19,27 @@ import type { RestoredFolders } from "./restored-folders.js";
 export interface FolderChoice extends Pick<RestoreChoices, "bumpRevision" | "dropV2" | "exact"> {
   /** Gets one folder for each member, with the member's name. */
   readonly folder: string;
-  /** All members, as for etcd: NAME=PEER-URL,NAME=PEER-URL. Default: the voters at the time of the backup. */
-  readonly initialCluster?: string | undefined;
+  /** All members, as for etcd: NAME=PEER-URL,NAME=PEER-URL. */
+  readonly initialCluster: string;
   /** Gives the cluster and its members their IDs. By default a new one, so that no old member can join. */
   readonly initialClusterToken?: string | undefined;
   /** Write only the folders of these members. It needs `bumpRevision` and the token, which all runs must share. */
   readonly names?: readonly string[] | undefined;
 }
 
-export interface FolderPlan extends FolderChoice {
+export interface BackupFolderChoice extends Omit<FolderChoice, "initialCluster"> {
+  /** Default: the voters at the time of the backup. */
+  readonly initialCluster?: string | undefined;
+}
+
+export interface FolderPlan extends BackupFolderChoice {
   readonly token: string;
   readonly members: readonly ListedMember[];
   readonly written: readonly ListedMember[];
 }
 
 /** @param saved the members that a backup lists @throws QuorateError E_USAGE, E_FILE_EXISTS */
-export function planFolders(choice: FolderChoice, saved: readonly ListedMember[] = []): FolderPlan {
+export function planFolders(choice: BackupFolderChoice, saved: readonly ListedMember[] = []): FolderPlan {
   const { initialClusterToken, bumpRevision } = choice;
   const token = initialClusterToken ?? `restore-${randomBytes(8).toString("hex")}`;
   const members = newMembers(choice.initialCluster ?? initialClusterOf(saved), token);
