@@ -36,6 +36,13 @@ export function printResult(session: Session, result: ChangeResult, view?: View)
     session.note("Stopped after the current stage. Run the same command again to continue.");
   else if (outcome === "failed") printFailure(session, result, view);
   if (report !== undefined) printClients(session, result);
+  printSideEffects(session, result);
+}
+
+function printSideEffects(session: Session, { plan, sideEffects: problems }: ChangeResult): void {
+  if (problems === undefined) return;
+  session.event({ type: "side-effects", cluster: plan.cluster, problems });
+  if (!session.json) session.warn(...problems.flatMap((one) => ["", ...problemLines(one, session.layout)]));
 }
 
 /** The plan has named these clients, but its warnings have scrolled away by the end of the run. */

@@ -286,6 +286,7 @@ export const events = [
   answer({ type: z.literal("drill"), ...drill }),
   answer({ type: z.literal("drill-left-out"), ...leftOutDrill }),
   answer({ type: z.literal("exported"), ...exportedClient }),
+  answer({ type: z.literal("side-effects"), cluster: text, problems: z.array(problem) }),
   answer({ type: z.literal("clients-affected"), cluster: text, problems: z.array(problem) }),
   answer({ type: z.literal("export-forgotten"), clients: texts }),
   keyDifference,

@@ -66,6 +66,38 @@ describe("a pod", () => {
     expect(etcdOf(started(stopped(once))).image).toBe("example.org/etcd:3.5.30");
   });
 
+  const ended = (startedAt: string, finishedAt: string) => ({
+    lastState: { terminated: { exitCode: 0, startedAt, finishedAt } },
+  });
+
+  test.each([
+    ["was restarted once", 1, "2026-01-01T00:09:00Z"],
+    ["has run for ten minutes since its crashes", 9, "2025-12-31T23:59:00Z"],
+  ])("that %s gets its own image back, and announces nothing", (_, restartCount, startedAt) => {
+    const pod = podWith({ ...running(startedAt), restartCount });
+    const down = stopped(podWith({ restartCount, ...ended(startedAt, "2026-01-01T00:10:00Z") }));
+    expect(etcdOf(started(down)).image).toBe("example.org/etcd:3.5.30");
+    expect(state(pod).stopEffects).toEqual([]);
+    expect(state(started(down)).renamedImage).toBeUndefined();
+  });
+
+  test("whose back-off is nearly over gets its own image back", () => {
+    const pod = podWith({ ...crashed, restartCount: 9, ...ended("2026-01-01T00:05:09Z", "2026-01-01T00:05:10Z") });
+    expect(etcdOf(started(stopped(pod))).image).toBe("example.org/etcd:3.5.30");
+  });
+
+  test.each([
+    ["crash-loops", { ...crashed, restartCount: 1 }],
+    ["has crashed often of late", { ...running("2026-01-01T00:08:00Z"), restartCount: 5 }],
+  ])("that %s announces the other name of its image", (_, status) => {
+    expect(state(podWith(status)).stopEffects).toEqual([{ kind: "back-off" }]);
+  });
+
+  test("that has the other name of its image says so", () => {
+    const pod = started(podWith({ ...crashed, restartCount: 4 }));
+    expect(state(pod).renamedImage).toEqual({ written: "example.org/etcd:3.5.30", digest });
+  });
+
   test("is not given an ID that only its node knows, if it always pulls", () => {
     const pod = podWith({ ...crashed, restartCount: 4, imageID: "sha256:ab" }, { imagePullPolicy: "Always" });
     expect(etcdOf(started(pod)).image).toBe("example.org/etcd:3.5.30");

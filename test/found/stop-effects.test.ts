@@ -41,3 +41,9 @@ test.each([
   const problems = problemsFor(goal, { kind: "dependents", units: ["patroni.service"] }, [{ kind, member: "a" }]);
   expect(problems.map(({ next }) => next)).toEqual(expected);
 });
+
+test("a plan that starts a pod in kubelet's back-off says that its image may get another name", () => {
+  expect(problemsOf({ kind: "back-off" }, start)).toEqual([expect.stringMatching(/^warn .* a .*by digest/)]);
+  expect(problemsOf({ kind: "back-off" }, stop, { ...start, joinsByLog: true })).toHaveLength(1);
+  expect(problemsOf({ kind: "back-off" }, stop)).toEqual([]);
+});

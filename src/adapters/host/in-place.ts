@@ -13,7 +13,7 @@ export interface DataAge {
 export type Disturbance =
   /** After a final stop, quorate does not start the member again. */
   | { readonly kind: "stop"; readonly isFinal?: boolean }
-  | { readonly kind: "kill" | "helper" }
+  | { readonly kind: "start" | "kill" | "helper" }
   /** `seconds` is the longest time for which it lasts. */
   | { readonly kind: "freeze" | "cut"; readonly seconds: number };
 
@@ -29,6 +29,8 @@ export type StopEffect =
   | { readonly kind: "drawn-level" }
   /** These units run, and systemd stops them too. quorate starts them with the member, unless the stop is final. */
   | { readonly kind: "dependents"; readonly units: readonly string[] }
+  /** kubelet may delay the pod's next start for long, which quorate avoids by naming its image by digest. */
+  | { readonly kind: "back-off" }
   /** The engine removes the container, and nothing creates another. */
   | { readonly kind: "removal" }
   /** The pod's preStop hook runs, and quorate does not know what it does. */

@@ -31,6 +31,8 @@ function consequenceOf(
   switch (disturbance.kind) {
     case "stop":
       return ofStop(member, effect, disturbance.isFinal === true);
+    case "start":
+      return effect.kind === "back-off" ? renaming(member) : undefined;
     case "kill":
       return ofKill(member, effect);
     case "freeze":
@@ -91,6 +93,7 @@ function ofStop(member: string, effect: StopEffect, isFinal: boolean): Consequen
         message: "the pods name no SELinux level, so a repair is refused once a member has crashed",
         next: nameLevel,
       };
+    case "back-off":
     case "probe":
     case "watchdog":
       return undefined;
@@ -143,6 +146,15 @@ function removal(member: string, cause: "stop" | "kill"): Consequence {
     member,
     message: `the container of ${member} was started with --rm, so a ${cause} would delete it`,
     next: "run it again without --rm, on the same volumes, and then the same command",
+  };
+}
+
+function renaming(member: string): Consequence {
+  return {
+    answer: "warn",
+    member,
+    message: `the pod of ${member} may get its image by digest, since kubelet's back-off after its restarts would delay the start by up to five minutes`,
+    next: "it is the same image, and has its own name again when the pod is replaced",
   };
 }
 

@@ -3,11 +3,13 @@ import { QuorateError } from "../../base/errors/errors.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { problemsLeft } from "../../engine/conformance/problems.js";
 import { proveHealth } from "../../engine/observe/health.js";
+import { startsMember } from "../../engine/plan/hazards/stop-effects.js";
 import { isEmpty, isRepair, refused, type Plan, type Problem } from "../../engine/plan/plan.js";
 import { applyPlan } from "../../use-cases/change/apply-plan.js";
 import type { Planned } from "../../use-cases/change/compare-before-adding.js";
 import { memberStates } from "../../use-cases/change/member-states.js";
 import { planAgain } from "../../use-cases/change/plan-again.js";
+import { renamedImages } from "../../use-cases/change/renamed-images.js";
 import { secureReleases } from "../../use-cases/change/secure-releases.js";
 import { settledPlan } from "../../use-cases/change/settled-plan.js";
 import type { PlanOptions, Survey } from "../../use-cases/change/survey.js";
@@ -150,7 +152,24 @@ async function askAndApply(context: Context, prepared: Applicable, options: Opti
   const health = needsHealth ? await proveHealth(spec, world.cluster, healthAfterFailureMs) : undefined;
   const site = { spec: survey.spec, world };
   const members = needsHealth && isRepair(plan.goal) && hasHosts(site) ? await memberStates(site) : undefined;
-  return { outcome, plan, survey, report, problems, health, ...(members && { members }), ...(undone && { undone }) };
+  const sideEffects = hasHosts(site) ? await sideEffectsOf(plan, site.world) : [];
+  return {
+    outcome,
+    plan,
+    survey,
+    report,
+    problems,
+    health,
+    ...(members && { members }),
+    ...(undone && { undone }),
+    ...(sideEffects.length > 0 && { sideEffects }),
+  };
+}
+
+async function sideEffectsOf({ stages }: Plan, { containers }: World): Promise<Problem[]> {
+  if (containers === undefined) return [];
+  const started = stages.flatMap(({ steps }) => steps.filter(startsMember).map(({ member }) => member));
+  return renamedImages([...new Set(started)], (member) => containers.of(member).state());
 }
 
 /** @throws QuorateError E_INTERRUPTED */

@@ -23,6 +23,8 @@ export interface ChangeResult {
   readonly health?: Health | undefined;
   /** After a repair that has failed: how each member is left. */
   readonly members?: readonly MemberState[];
+  /** What the run has not left as the members' owner wrote it, and why. */
+  readonly sideEffects?: readonly Problem[];
   /** A restore has failed before clients could write, and was undone: the members that ran have their old data. */
   readonly undone?: true;
   /** After an `up` that has failed: how to get back to the cluster file from before the edit, or what prevents it. */

@@ -2,7 +2,7 @@
 import type { Disturbance } from "../../../adapters/host/host.js";
 import { setOff, type Consequence } from "../../../adapters/host/set-off.js";
 import { reachableHost, type Observation } from "../../observe/observation.js";
-import { kindOf } from "../../steps/kinds.js";
+import { kindOf, type Step } from "../../steps/kinds.js";
 import { goals } from "../goals/goals.js";
 import type { HazardContext } from "../hazards.js";
 import type { Plan, Problem } from "../plan.js";
@@ -12,12 +12,17 @@ export interface Disturbed {
   readonly disturbance: Disturbance;
 }
 
+export const startsMember = (step: Step): boolean =>
+  step.kind === "start-member" || step.kind === "restart-member" || (step.kind === "return-data" && step.starts);
+
 export function stopHazards({ observation, goal, request }: HazardContext, { stages }: Plan): Problem[] {
   const disturbed = stages
     .flatMap(({ steps }) => steps)
     .flatMap((step): Disturbed[] => {
       const disturbance = kindOf(step).disturbs?.(step);
-      return disturbance === undefined ? [] : [{ member: step.member, disturbance }];
+      const all: Disturbance[] = disturbance === undefined ? [] : [disturbance];
+      if (startsMember(step)) all.push({ kind: "start" });
+      return all.map((one) => ({ member: step.member, disturbance: one }));
     });
   const staysStopped = (name: string): boolean =>
     goals[goal].stopsMembers === true ||

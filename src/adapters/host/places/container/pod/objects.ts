@@ -111,6 +111,7 @@ export interface Volume extends Named, KeySources {
 export interface Termination {
   readonly exitCode: number;
   readonly reason?: string;
+  readonly startedAt?: string;
   readonly finishedAt?: string;
 }
 

@@ -11,6 +11,7 @@ import type { HostLine, StopEffect } from "../../../host.js";
 import { effectsOfProbe } from "../../liveness-probe.js";
 import type { ContainerState } from "../container.js";
 import { lastingMs } from "../runtime.js";
+import { hasLongBackOff } from "./back-off.js";
 import type { ContainerStatus, Metadata, Pod, PodContainer } from "./objects.js";
 
 const invalidImage = "STOPPED-BY-QUORATE";
@@ -63,6 +64,12 @@ export function stateOf(pod: Pod, container: PodContainer, now: number): Contain
   const failures = Math.max(0, (status?.restartCount ?? 0) - (startedAfter ?? -1) - 1);
   const state = running === undefined ? stateWhileDown(pod, container, startedAfter) : "running";
   const hasLasted = now - Date.parse(running?.startedAt ?? "") > lastingMs;
+  const written = imageOf(pod, container);
+  // One that crash-loops may reach a long back-off between the plan and its start.
+  const isCrashing = state === "failed" || (state === "running" && !hasLasted && failures > 0);
+  const mayBeRenamed = (isCrashing || hasLongBackOff(status, now)) && otherNameOf(pod, container) !== written;
+  const ofStart: StopEffect[] = mayBeRenamed ? [{ kind: "back-off" }] : [];
+  const isRenamed = container.image !== written && !isStoppedImage(container.image);
   return {
     state,
     invocation: `${pod.metadata.uid} ${status?.restartCount}`,
@@ -70,7 +77,8 @@ export function stateOf(pod: Pod, container: PodContainer, now: number): Contain
     notes: state === "stopped" ? [{ at: undefined, text: "a repair by quorate has stopped it" }] : notesOf(pod, status),
     whyUnscheduled: whyUnscheduled(pod),
     memoryLimitBytes: bytesIn(container.resources?.limits?.memory ?? ""),
-    stopEffects: [...effectsOfHook(container), ...effectsOfProbe(container.livenessProbe)],
+    stopEffects: [...effectsOfHook(container), ...effectsOfProbe(container.livenessProbe), ...ofStart],
+    ...(isRenamed && { renamedImage: { written, digest: container.image } }),
   };
 }
 
@@ -121,17 +129,23 @@ export function stopPatch(pod: Pod, container: PodContainer, image: string = inv
 
 /**
  * After crashes, kubelet waits up to five minutes before it starts the same image again. It tells images by their names,
- * so such a container gets the other name of its own image.
+ * so such a container gets the other name of its own image. That stays, since another change would restart it.
  * @returns undefined when it runs, or is about to
  */
 export function startPatch(pod: Pod, container: PodContainer, now: number): Patch | undefined {
   const isStopped = isStoppedImage(container.image);
   if (!isStopped && stateOf(pod, container, now).state !== "failed") return undefined;
   const { image, digest } = spellingsOf(pod, container);
-  const last = isStopped ? noteOf(pod)?.last : container.image;
-  const restarts = statusOf(pod, container)?.restartCount ?? 0;
-  const next = restarts > 0 && last === image ? (digest ?? image) : image;
-  return patchOf(container, next, { image, digest, restarts });
+  const status = statusOf(pod, container);
+  const next = hasLongBackOff(status, now) ? otherNameOf(pod, container) : image;
+  return patchOf(container, next, { image, digest, restarts: status?.restartCount ?? 0 });
+}
+
+/** The name with which it did not run last, if its image has two. */
+function otherNameOf(pod: Pod, container: PodContainer): string {
+  const { image, digest = image } = spellingsOf(pod, container);
+  const last = isStoppedImage(container.image) ? noteOf(pod)?.last : container.image;
+  return last === image ? digest : image;
 }
 
 /** For admission that refuses the other name. */
