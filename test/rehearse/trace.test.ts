@@ -13,6 +13,7 @@ const { script } = fc.letrec<{ script: string }>((tie) => {
   const simple = fc.constantFrom(
     ...["true", "false", "exit 1", "set -e", "set +e", "a=x", "a=y", "a=", 'a="$(echo z)"', "expr 0", "expr 1"],
     ...['[ "$a" = x ]', '[ -z "$a" ]', 'test ! -n "$a" -o "$a" != y', 'expr "v${a:-d}"', 'expr "w${a%x}"'],
+    "[ -n x y",
   );
   const compound = fc
     .tuple(inner, inner, inner)
@@ -44,6 +45,8 @@ test("every program that a real shell starts is in the trace", () => {
 
 test.each([
   ["f() { return 1; }; if f; then one; else two; fi", ["two"]],
+  ["if [ -e /a && -e /b ]; then one; fi; two", ["two"]],
+  ["[ -e /a $(one) && two", ["one", "two"]],
   ["unused() { one; }; exec two; three", ["two"]],
   ["etcd --name a & one; etcd --name b; two", ["etcd --name a", "one", "etcd --name b"]],
   ["env A=1 docker run img etcd --name a; two", ["docker run img etcd --name a", "two"]],

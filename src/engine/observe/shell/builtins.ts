@@ -24,7 +24,9 @@ export function runBuiltin(words: readonly string[], state: ShellState, fileAt: 
     case "false":
       return { failed: state };
     case "[":
-      return outcomeOf(state, holdsTest(args.slice(0, -1), fileAt));
+      if (args.at(-1) === "]") return outcomeOf(state, holdsTest(args.slice(0, -1), fileAt));
+      // It fails without its bracket, as in `[ A && B ]`.
+      return outcomeOf(state, isKnown(args.at(-1) ?? "") ? false : undefined);
     case "test":
       return outcomeOf(state, holdsTest(args, fileAt));
     case "set":
