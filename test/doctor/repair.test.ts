@@ -53,6 +53,16 @@ describe("repairFor", () => {
     expect(choiceFor({ ...evidence, access: { ...evidence.access, canRepair: true } })).toMatchObject(expected);
   });
 
+  test("recovers while the survivor of two damaged members still names itself leader", () => {
+    const evidence = evidenceOf("two damaged logs, and so no quorum");
+    const members = evidence.members.map((member) =>
+      member.api?.state === "serving" ? { ...member, api: { ...member.api, leaderId: member.id } } : member,
+    );
+    expect(members).not.toEqual(evidence.members);
+    expect(choiceFor({ ...evidence, members })).toMatchObject({ kind: "recover" });
+    expect(choiceFor({ ...evidence, members, surveyed: undefined })).toMatchObject({ kind: "recover" });
+  });
+
   test("leaves even a full database of k3s to its owner", () => {
     const evidence = evidenceOf("a full database that was never compacted");
     const ofK3s = { ...evidence, access: { ...evidence.access, platform: "k3s" } };

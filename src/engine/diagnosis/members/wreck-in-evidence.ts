@@ -8,6 +8,7 @@ import type { TriagedMember, Wreck } from "../../triage/wreck.js";
 import { copyOf } from "../copies-in.js";
 import type { ClusterEvidence, MemberEvidence } from "../evidence/cluster-evidence.js";
 import { wasForced } from "../judges/copies.js";
+import { isAbsent, isServing, lastingEnd } from "../judges/ending/runs.js";
 import { hasNothingLeft } from "../judges/ending/salvage.js";
 import { isLed, lacksData } from "../judges/of-observed.js";
 import { rosterOf, type Peer } from "../judges/peers/roster.js";
@@ -16,7 +17,7 @@ import { hasBegunEmpty, stateIn } from "./state-in-evidence.js";
 
 export const wreckIn: (evidence: ClusterEvidence) => Wreck = oncePerEvidence((evidence) => {
   const examined = examinedWreck(evidence);
-  return evidence.surveyed === undefined ? examined : withSurvey(examined, evidence.surveyed);
+  return evidence.surveyed === undefined ? examined : withSurvey(examined, evidence.surveyed, statesIn(evidence));
 });
 
 export const triageOf = (evidence: ClusterEvidence): Triage => triage(wreckIn(evidence));
@@ -32,6 +33,18 @@ export const statesIn: (evidence: ClusterEvidence) => readonly Seated[] = oncePe
 
 const servesAsVoter = ({ state, seat }: TriagedMember): boolean => state === "serving" && seat === "voter";
 
+/** A member names its leader for an election timeout or two after the quorum is lost. */
+function isQuorumSeen(members: readonly TriagedMember[], seated: readonly Seated[]): boolean {
+  const isDown = ({ name, state }: TriagedMember): boolean =>
+    state !== "serving" && seated.some((one) => one.name === name && hasExited(one.seen));
+  const voters = members.filter(({ seat }) => seat === "voter");
+  return voters.some(servesAsVoter) && voters.filter((voter) => !isDown(voter)).length >= quorumOf(voters.length);
+}
+
+/** Only its host can tell: a log file may be old, and a member that does not answer quorate may still vote. */
+const hasExited = (member: MemberEvidence): boolean =>
+  isAbsent(member) || (member.host?.state === "reached" && !isServing(member) && lastingEnd(member) !== undefined);
+
 /** No member was asked, and those of which nothing is known may be a quorum. Advice then names this as its condition. */
 export function isQuorumSupposed(evidence: ClusterEvidence): boolean {
   if (evidence.members.some(({ api }) => api !== undefined)) return false;
@@ -43,7 +56,7 @@ export function isQuorumSupposed(evidence: ClusterEvidence): boolean {
 function examinedWreck(evidence: ClusterEvidence): Wreck {
   const { lastBackup, listed } = evidence;
   const seated = statesIn(evidence);
-  const hasQuorum = seated.some(servesAsVoter) || isQuorumSupposed(evidence);
+  const hasQuorum = isQuorumSeen(seated, seated) || isQuorumSupposed(evidence);
   const best = hasQuorum ? undefined : bestCopyAmong(seated, evidence);
   const isSameHistory = lastBackup?.clusterId !== undefined && lastBackup.clusterId === best?.clusterId;
   return {
@@ -117,14 +130,14 @@ function bestCopyAmong(seated: readonly Seated[], evidence: ClusterEvidence): Co
 }
 
 /** The survey has read every file, but no log and no backup. So it cannot clear a member that these have condemned. */
-function withSurvey(examined: Wreck, surveyed: Wreck): Wreck {
+function withSurvey(examined: Wreck, surveyed: Wreck, seated: readonly Seated[]): Wreck {
   const members = examined.members.map((member): TriagedMember => {
     const read = surveyed.members.find(({ name }) => name === member.name);
     if (read === undefined || read.state === "gone") return member;
     const isCondemned = ["damaged", "empty", "other-history"].includes(member.state);
     return { ...member, isUnread: false, isOutvoted: read.isOutvoted, state: isCondemned ? member.state : read.state };
   });
-  const hasQuorum = members.some(servesAsVoter);
+  const hasQuorum = isQuorumSeen(members, seated);
   const { bestCopy, isRestartUnsafe } = surveyed.hasQuorum ? examined : surveyed;
   return { ...examined, members, hasQuorum, bestCopy, isRestartUnsafe };
 }
