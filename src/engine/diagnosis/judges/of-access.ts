@@ -14,6 +14,7 @@ import type { Judge } from "../finding.js";
 import { platformOf } from "../site-of.js";
 import { firstWhy, givenMembers, judgeBySight, namesIn, silentMembers, type Sighting } from "./of-observed.js";
 import { underExpiredCa } from "./tls/expiry.js";
+import { refusesQuorate } from "./tls/own-handshakes.js";
 import { timeText } from "./tls/refusals.js";
 
 const importRecords = withBlank(command("quorate", "state", "import"));
@@ -65,16 +66,13 @@ const sshLogin = judgeBySight({
     }),
 });
 
-/** Node's codes for the alerts with which a server refuses a client's certificate. */
-const alerts = /^ERR_SSL_.*ALERT_(BAD_CERTIFICATE|CERTIFICATE_|UNKNOWN_CA)/;
-
 const clientCertificate = judgeBySight({
   id: "client-certificate",
   texts: ["tls: bad certificate", "tls: certificate required"],
   cause: "the members refuse quorate's client certificate, or it has none",
   remedy: "use one of a CA that they trust",
   sight(evidence) {
-    const affected = silentMembers(evidence).filter(({ api }) => alerts.test(api.code ?? ""));
+    const affected = silentMembers(evidence).filter(refusesQuorate);
     if (affected.length === 0 || underExpiredCa(evidence).length > 0) return [];
     const members = namesIn(affected);
     const common = { members, evidence: firstWhy(affected), onlyQuorate: true } as const;

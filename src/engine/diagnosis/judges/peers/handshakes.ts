@@ -14,6 +14,7 @@ import {
   secondsIn,
   spanOf,
 } from "../log-events.js";
+import { mayBeOfQuorate } from "../tls/own-handshakes.js";
 import { isLinked, lastingLinks, linkLine } from "./failed-links.js";
 import { lackOfQuorum, outageOf } from "./outage.js";
 import { namesOf, placeOf, rosterOf, type Peer } from "./roster.js";
@@ -34,9 +35,12 @@ const leastOfExcerpt = 3;
 function rejections(evidence: ClusterEvidence, reason: Reason): Rejections[] {
   const peerHosts = (member: MemberEvidence): (string | undefined)[] =>
     rosterOf(evidence).flatMap(({ seen, url }) => (seen === member ? [] : [placeOf(url)?.host]));
+  const mayBeOfPeer = (member: MemberEvidence, { fields: { port, source = "" } }: LogEvent): boolean =>
+    port === "unknown" && !source.startsWith("127.") && peerHosts(member).includes(source);
   const eventsOf = (member: MemberEvidence): LogEvent[] =>
     eventsOfLastRun(member, "rejected")
       .filter(({ fields }) => fields["reason"] === reason)
+      .filter((event) => !mayBeOfQuorate(member, event) || mayBeOfPeer(member, event))
       // A client with the wrong scheme says nothing about the members.
       .filter(({ fields }) => reason !== "plaintext" || fields["port"] !== "client");
   // The log of one member must count no less because the others were asked too.
@@ -50,7 +54,7 @@ function rejections(evidence: ClusterEvidence, reason: Reason): Rejections[] {
     if (last === undefined || (member.api !== undefined && !stopsAll) || !goesOn(evidence, member, events)) return [];
     // Only the peer port checks the address from which a certificate comes.
     const { port, source = "" } = last.fields;
-    const isFromPeer = reason === "unnamed" || (!source.startsWith("127.") && peerHosts(member).includes(source));
+    const isFromPeer = reason === "unnamed" || mayBeOfPeer(member, last);
     const isPeer = port === "unknown" ? isFromPeer || undefined : port === "peer";
     const mayBeStray = isPeer === false || (isPeer === undefined && reason === "plaintext");
     const isComplaint = isExcerptOf(member, events) && (!mayBeStray || linesIn(events) >= leastOfExcerpt);

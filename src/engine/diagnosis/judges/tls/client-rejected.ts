@@ -5,6 +5,7 @@ import type { LogEvent } from "../../evidence/log-evidence.js";
 import type { Reason } from "../../evidence/log/patterns/peer-failure.js";
 import type { Judge } from "../../finding.js";
 import { eventsOfLastRun, linesIn, ongoingEvents, spanOf } from "../log-events.js";
+import { mayBeOfQuorate } from "./own-handshakes.js";
 
 type Fault = readonly [what: string, next: string];
 
@@ -55,7 +56,7 @@ function ofClients(evidence: ClusterEvidence, member: MemberEvidence): LogEvent[
   const isAboutTls = ({ fields }: LogEvent): boolean => Object.hasOwn(faults, fields["reason"] ?? "");
   const arePeersFine = !ongoingEvents(evidence, member, ["dial-failed"], recentMs).some(isAboutTls);
   return ongoingEvents(evidence, member, ["rejected"], recentMs)
-    .filter(isAboutTls)
+    .filter((event) => isAboutTls(event) && !mayBeOfQuorate(member, event))
     .filter(({ fields: { port } }) => port === "client" || (port === "unknown" && arePeersFine));
 }
 

@@ -1,0 +1,32 @@
+/** Members that refuse quorate's certificate log each of its attempts. */
+import { expect, test } from "vitest";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
+import type { MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
+import { logOf, withSilent } from "./sample-evidence.js";
+
+function causesOf(port: string, reason: string, code = "ERR_SSL_SSLV3_ALERT_BAD_CERTIFICATE"): string[] {
+  const names = ["a", "b", "c"];
+  const members = names.map((name): MemberEvidence => ({
+    name,
+    api: { state: "silent", url: `https://${name}:2379`, why: "TLS failed", kind: "tls", code },
+    log: logOf({ kind: "rejected", count: 14, fields: { port, reason, source: "172.18.0.1", error: "tls" } }),
+  }));
+  const { findings, notes, obstacles } = diagnose({ ...withSilent(names), login: {}, members });
+  return [...findings, ...notes, ...obstacles].map(({ id }) => id);
+}
+
+test.each([
+  ["client", "key-usage"],
+  ["client", "authority"],
+  ["unknown", "no-certificate"],
+])("these lines blame no other client: port %s, %s", (port, reason) => {
+  expect(causesOf(port, reason)).toEqual(["client-certificate"]);
+});
+
+test("a rejected peer is still a fault", () => {
+  expect(causesOf("peer", "key-usage")).toContain("key-usage");
+});
+
+test("so is a rejected client, where quorate was not refused", () => {
+  expect(causesOf("client", "key-usage", "ECONNRESET")).toContain("key-usage");
+});
