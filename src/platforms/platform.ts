@@ -6,7 +6,7 @@ import type { Site } from "./site.js";
 export interface Platform {
   /** As in JSON and bundles, such as "kubeadm". */
   readonly id: string;
-  /** In a sentence, such as "Bitnami's chart". */
+  /** In a sentence, such as "a StatefulSet". */
   readonly name: string;
   /** What it sets up and changes itself, so that quorate only reads it. */
   readonly keeps?: readonly Kept[];

@@ -32,7 +32,7 @@ function isInStartScript(lines: readonly string[]): boolean {
 export const bitnamiChart: Platform = {
   ...statefulSet,
   id: "bitnami-chart",
-  name: "Bitnami's chart",
+  name: "a StatefulSet with Bitnami's image",
   isInStartScript,
   recognizes: (site) => hasImage(site) && statefulSet.recognizes(site),
   translate: (remedy, site) => inChart(remedy, site) ?? statefulSet.translate(remedy, site),
@@ -135,7 +135,7 @@ function newRelease(site: Site): Remedy[] {
   const release = [{ blank: "NEW_RELEASE" }, { blank: "CHART" }, "-n", namespaceOf(site)];
   return [
     say`copy the snapshot, as snapshot.db, to a new claim that all pods can mount`,
-    say`run ${line("helm", "install", ...release, "--values", { blank: "OLD_VALUES" }, ...set)}, with the old root password`,
+    say`run ${line("helm", "install", ...release, "--values", { blank: "OLD_VALUES" }, ...set)}, with the old root password; these values are only for Bitnami's own chart`,
     say`give the clients the new release's address, and keep the old claims`,
   ];
 }
