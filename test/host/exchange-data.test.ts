@@ -1,6 +1,6 @@
 /** The real scripts that exchange and return a member's data, from each state in which a power loss can leave it. */
 import { spawnSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { chmodSync, mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
@@ -57,4 +57,20 @@ it.each([
 it("returns old data that was only partly moved aside", () => {
   const files = ["aside/old1", "data/old2", "staged/new/new1"];
   expect(exchanged(files, "data", undo)).toEqual([0, ["data/old1", "data/old2", "staged/new/new1"]]);
+});
+
+it.runIf(process.getuid?.() === 0).each([
+  ["the owner's, and etcd can write to it", true, 0o770, 0],
+  ["the owner's, and closed to etcd", true, 0o750, 1001],
+  ["quorate's", false, 0o770, 1001],
+])("gives a WAL directory to etcd's user only where it must: it is %s", (_, isOwners, mode, user) => {
+  const root = mkdtempSync(join(tmpdir(), "quorate-exchange-"));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  const paths = { path: join(root, "wal"), staged: join(root, "staged"), aside: join(root, "aside") };
+  mkdirSync(join(paths.staged, "new"), { recursive: true });
+  mkdirSync(paths.path);
+  chmodSync(paths.path, mode);
+  const { script } = exchangeData({ do: "exchange-data", ...paths, isOwners, owner: "1001", group: "0" });
+  const { status } = spawnSync("sh", ["-c", `user_id=0; ${script}`]);
+  expect([status, statSync(paths.path).uid]).toEqual([0, user]);
 });

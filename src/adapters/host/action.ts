@@ -21,6 +21,8 @@ export interface DataDirectory {
   readonly path: string;
   /** The names in it that are etcd's. Absent: all are. */
   readonly entries?: readonly string[] | undefined;
+  /** quorate has not created it, although all its entries are etcd's. */
+  readonly isOwners?: boolean | undefined;
 }
 
 /** One action on a host. File contents are fetched only when they are sent, and are never logged. */

@@ -18,7 +18,8 @@ export function restoreFolders(member: MemberSpec, host: Reachable | undefined, 
   });
   const ofData = { ...of(data, `${stemOf(data)}.aside-`), ...(entries && { entries }) };
   if (wal === undefined || walDir === undefined) return [ofData];
-  return [ofData, of(walDir, movesWithData(member) ? `${stemOf(data)}.aside-wal-` : `${stemOf(wal)}.aside-`)];
+  const ofWal = of(walDir, movesWithData(member) ? `${stemOf(data)}.aside-wal-` : `${stemOf(wal)}.aside-`);
+  return [ofData, { ...ofWal, ...(entries && { isOwners: true }) }];
 }
 
 /** Whether a separate WAL directory lies in `member`, so that nothing beside it stays in place. */

@@ -32,6 +32,7 @@ export function exchangeData(action: Extract<HostAction, { do: "exchange-data" }
     quoteOwnPath(aside),
     quoteOwnership(action),
     quoteEntries(action),
+    quote(action.isOwners === true ? "yes" : ""),
   ];
   return { intent: `move the restored data to ${path}`, script: shellScript("host/scripts/exchange-data.sh", args) };
 }

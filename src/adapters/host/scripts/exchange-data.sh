@@ -4,8 +4,9 @@
 # It moves entries and not the folder, which may be a link or a mount point. STAGED/new is renamed to STAGED/moving when
 # the old entries have left, so a repeated script never takes new ones for old.
 #
-# Arguments: DATA STAGED ASIDE OWNER:GROUP ENTRIES
+# Arguments: DATA STAGED ASIDE OWNER:GROUP ENTRIES OWNERS
 #   ENTRIES  the names in DATA that are etcd's, separated by spaces; empty for all
+#   OWNERS   not empty if DATA is the owner's directory, as it always is with ENTRIES
 # Output: none
 # Exit codes: 0 the restored data is in place; 82 it is gone, other data is in the way, or etcd runs;
 #   84 untrusted link; 85 no permission; otherwise that of what failed
@@ -20,6 +21,7 @@ staged=$2
 aside=$3
 ownership=$4
 data_entries=$5
+is_owners=${6:-$data_entries}
 
 held_staged=/proc/self/fd/8
 held_aside=/proc/self/fd/9
@@ -42,8 +44,7 @@ exec 8<.
 if [ -d new.part ]; then mv -T -- new.part moving; fi
 [ -d new ] || [ -d moving ] || fail_in_the_way "the restored data in $staged is gone"
 create_and_enter_folder "$data"
-# A directory of which only some entries are etcd's is the owner's.
-if [ -z "$data_entries" ] || ! is_writable_for_etcd; then set_owner "$ownership" .; fi
+if [ -z "$is_owners" ] || ! is_writable_for_etcd; then set_owner "$ownership" .; fi
 
 if [ -d "$held_staged/new" ]; then
   if has_data_entries; then
