@@ -3,6 +3,7 @@ import { inWords } from "../base/errors/instructions.js";
 import type { Command, Instructions, Remedy } from "../base/errors/remedy.js";
 import { platformAt } from "./every-platform.js";
 import { byVerbs } from "./own/platform.js";
+import { inConfigFile } from "./plain/config-file.js";
 import { plainWay } from "./plain/platform.js";
 import { keeps, type Platform } from "./platform.js";
 import { certificateFlags } from "./signs.js";
@@ -21,7 +22,9 @@ export const instructionsFor = (
       const byRepair = site.canRepair === true ? byRepairVerb(remedy, site) : undefined;
       if (byRepair !== undefined) return byRepair;
       const own = platform.translate(remedy, site);
-      if (own === undefined) return plainWay(remedy, site);
+      // Such a platform writes etcd's configuration file anew at each start.
+      const inFile = platform.repairsItself === true ? undefined : inConfigFile(remedy, site);
+      if (own === undefined) return inFile ?? plainWay(remedy, site);
       return remedy.kind === "start" && remedy.isAwaited === true ? [...own, say`wait until it serves`] : own;
     },
     complete: (command) => withSudo(completed(command, site, platform), site),

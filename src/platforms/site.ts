@@ -57,7 +57,14 @@ export interface SiteMember {
   readonly dataDir?: string | undefined;
   /** Its flags, without dashes. */
   readonly settings?: Readonly<Record<string, string>> | undefined;
+  readonly configFile?: ConfigFile | undefined;
   readonly origin?: Origin | undefined;
+}
+
+/** The file of --config-file, from which a member takes all its settings. */
+export interface ConfigFile {
+  /** As etcd sees it. */
+  readonly path?: string | undefined;
 }
 
 /** What a member's log or host tells of where it runs. All of it is outside text. */

@@ -14,8 +14,9 @@ function unused(): never {
 async function examine(
   state: Partial<ContainerState>,
   api?: MemberEvidence["api"],
+  found: Parameters<typeof pod>[1] = {},
 ): ReturnType<typeof examineContainers> {
-  const starts = [await readStart(pod("etcd-0", { volumes: [] }))] as const;
+  const starts = [await readStart(pod("etcd-0", { volumes: [], ...found }))] as const;
   const { workload } = await connectionOf({ name: "etcd", starts }, {}, { HOME: "/home/me" });
   const container: Container = {
     state: async () => ({ state: "running", restarts: 0, notes: [], memoryLimitBytes: undefined, ...state }),
@@ -45,4 +46,10 @@ test.each([
 test("a pod that no node takes has no host that could be reached", async () => {
   const { members } = await examine({ state: "starting", whyUnscheduled: "0/2 nodes are available" });
   expect(members[0]?.host).toEqual({ state: "unreachable", why: "no node takes its pod: 0/2 nodes are available" });
+});
+
+test("the evidence says whether a member's settings are in a configuration file", async () => {
+  const withFile = { command: ["etcd", "--config-file=/etc/etcd.yml"], readFile: async () => "name: etcd-0" };
+  expect((await examine({}, undefined, withFile)).members[0]?.configFile).toEqual({});
+  expect((await examine({})).members[0]?.configFile).toBeUndefined();
 });

@@ -113,3 +113,42 @@ test("a branch has its condition on every step, and once in the sentence", () =>
     ["otherwise", "four"],
   ]);
 });
+
+describe("a member with a configuration file", () => {
+  const withFile = (site: Site, path?: string): Site => ({
+    ...site,
+    members: site.members.map((member, index) => (index === 2 ? { ...member, configFile: { path } } : member)),
+  });
+  const set: Remedy = { kind: "set-flags", members: ["c"], flags: { "force-new-cluster": "true" } };
+
+  test.each(["plain", "systemd", "docker", "compose"] as const)("gets a key in it, and no flag: %s", (id) => {
+    expect(instructionsFor([set], withFile(sites[id], "/etc/etcd.yml")).next).toBe(
+      'in the configuration file /etc/etcd.yml of c, set "force-new-cluster: true"',
+    );
+  });
+
+  test("has the keys of TLS in sections", () => {
+    const remove: Remedy = { kind: "remove-flags", members: ["c"], flags: ["cert-file", "peer-key-file"] };
+    expect(instructionsFor([remove], withFile(sites.plain)).next).toBe(
+      'in the configuration file of c, remove "cert-file" under client-transport-security and "key-file" under peer-transport-security',
+    );
+  });
+
+  test("leaves the flag to the other members", () => {
+    expect(instructionsFor([{ ...set, members: [] }], withFile(sites.plain)).next).toMatch(
+      /file of c, set "force-new-cluster: true".*of a and b, set --force-new-cluster=true/,
+    );
+  });
+
+  test("is not sent to the file that RKE2 writes at each start", () => {
+    expect(instructionsFor([{ ...set, members: [] }], withFile(sites.rke2))).toEqual(
+      instructionsFor([{ ...set, members: [] }], sites.rke2),
+    );
+  });
+});
+
+test("Bitnami's image does not show whose chart has made the StatefulSet", () => {
+  const site = sites["bitnami-chart"];
+  expect(platformAt(site).name).toBe("a StatefulSet with Bitnami's image");
+  expect(instructionsFor([{ kind: "restore" }], site).next).toContain("only for Bitnami's own chart");
+});

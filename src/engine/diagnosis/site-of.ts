@@ -44,7 +44,8 @@ function withProcessAt({ seen, url }: Peer, unlisted: readonly MemberEvidence[])
       settings["name"] === seen.name || (url !== undefined && settings["initial-advertise-peer-urls"] === url),
   );
   if (dataDirOf(seen) !== undefined || process === undefined) return seen;
-  return { ...seen, settings: process.settings, log: process.log, data: process.data, host: process.host };
+  const { settings, configFile, log, data, host } = process;
+  return { ...seen, settings, configFile, log, data, host };
 }
 
 function siteMember({ listed }: ClusterEvidence, member: MemberEvidence, peer?: Peer): SiteMember {
@@ -52,6 +53,7 @@ function siteMember({ listed }: ClusterEvidence, member: MemberEvidence, peer?: 
   const id = peer?.id ?? member.id;
   const entry = listed?.find((one) => one.id === id);
   const stored = member.data?.files?.voters.find((one) => one.id === member.id);
+  const loggedFile = settings?.["config-file"] || undefined;
   const isOfCluster = listed === undefined || listed.some((one) => one.id === member.id);
   return {
     name,
@@ -67,6 +69,7 @@ function siteMember({ listed }: ClusterEvidence, member: MemberEvidence, peer?: 
     servingUrl: api?.state === "serving" && api.leaderId !== undefined && isOfCluster ? api.url : undefined,
     dataDir: dataDirOf(member),
     settings,
+    configFile: loggedFile === undefined ? member.configFile : { path: loggedFile },
     origin: originOf(member),
   };
 }

@@ -1,6 +1,7 @@
 /** Reads etcd's --config-file. Keys are flag names, and shorter in the two TLS parts (server/embed/config.go). */
 import { goDuration } from "../../cluster-file/quantities.js";
 import { settingKind } from "../../cluster-file/flags/kinds.js";
+import { tlsKeys } from "../../cluster-file/flags/tls-keys.js";
 import { withLineFeeds } from "../../base/files/user-text.js";
 import { syntaxErrorIn, yamlIn } from "../../base/files/yaml.js";
 import type { Flag } from "./flags.js";
@@ -10,11 +11,6 @@ const visitorKeys: Readonly<Record<string, string>> = {
   "allowed-cn": "cert-allowed-cn",
   "allowed-hostname": "cert-allowed-hostname",
 };
-
-const tlsKeys: readonly string[] = [
-  ...["cert-file", "key-file", "client-cert-file", "client-key-file", "trusted-ca-file"],
-  ...["client-cert-auth", "auto-tls", "skip-client-san-verification"],
-];
 
 /** @returns undefined when the text is not a mapping */
 export function configurationFlags(text: string): Record<string, Flag> | undefined {

@@ -197,6 +197,7 @@ const member = object({
   clusterId: text.optional(),
   version: text.optional(),
   settings: z.record(text, text).optional(),
+  configFile: optional({ path: text }).optional(),
   service: object({
     user: text,
     group: text,

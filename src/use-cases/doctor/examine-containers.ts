@@ -21,6 +21,7 @@ import type { Containers } from "../../world/world.js";
 import { collectedOnHosts } from "./host-members.js";
 import { unreachedHost, type ExaminedHost } from "./hosts/examine-host.js";
 import { readHostData } from "./hosts/host-data.js";
+import { areFromFile } from "./hosts/settings.js";
 import { logWindow } from "./hosts/log-window.js";
 import { startOf } from "../../engine/observe/member-start.js";
 
@@ -91,6 +92,7 @@ async function examineMember(
     name,
     settings,
     hasAllSettings,
+    ...(areFromFile(member.settingSources) && { configFile: {} }),
     host: { ...hostOf(member.place, state, events, log.isInStartScript), disk },
     logLines: log.lines,
     ...data,

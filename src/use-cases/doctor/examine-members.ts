@@ -12,7 +12,7 @@ import type {
   MemberEvidence,
   SourceReport,
 } from "../../engine/diagnosis/evidence/cluster-evidence.js";
-import { commandLineFlags } from "../../engine/observe/flags.js";
+import { commandLineFlags, configurationFileOf } from "../../engine/observe/flags.js";
 import type { ConnectionWorld } from "../../world/world.js";
 import { settingsOf } from "./hosts/settings.js";
 import { withLoss } from "./lost-members.js";
@@ -89,7 +89,8 @@ export function withDetails(evidence: ClusterEvidence, details: Details): Cluste
     const detailed = details.members.find(({ name }) => name === member.name);
     if (detailed === undefined) return member;
     const { metrics, served, lost, peerPortAnswers } = detailed;
-    const known = { ...member, metrics, served, lost, peerPortAnswers, settings: member.settings ?? detailed.settings };
+    const { settings = detailed.settings, configFile = detailed.configFile } = member;
+    const known = { ...member, metrics, served, lost, peerPortAnswers, settings, configFile };
     if (member.api?.state !== "serving" || detailed.api?.state !== "serving") return known;
     const { read, connectedTo } = member.api;
     return {
@@ -194,7 +195,12 @@ async function withPorts(
       : undefined,
   ]);
   const settings = member.settings ?? settingsIn(words, name);
-  return withStatus({ ...member, served, settings }, { v2, gateway, isAuthEnabled: isAuthEnabled(gateway) });
+  const path = configurationFileOf(words ?? [], {});
+  const configFile = path === undefined ? member.configFile : { path };
+  return withStatus(
+    { ...member, served, settings, configFile },
+    { v2, gateway, isAuthEnabled: isAuthEnabled(gateway) },
+  );
 }
 
 /** Behind a balancer, another member may have answered. A configuration file replaces all flags. */

@@ -6,7 +6,7 @@
 import type { MemberList } from "../../../cluster-file/member-list.js";
 import type { Sudo } from "../../../base/errors/remedy.js";
 import type { ReleasedAccess } from "../../../platforms/kubeadm/released.js";
-import type { Issuer, Origin } from "../../../platforms/site.js";
+import type { ConfigFile, Issuer, Origin } from "../../../platforms/site.js";
 import type { ClusterVerdict } from "../../observe/verdict.js";
 import type { Wreck } from "../../triage/wreck.js";
 import type {
@@ -147,6 +147,7 @@ export interface MemberEvidence {
    */
   readonly settings?: Readonly<Record<string, string>> | undefined;
   readonly hasAllSettings?: boolean | undefined;
+  readonly configFile?: ConfigFile | undefined;
   readonly api?: ApiEvidence | undefined;
   /** How it was lost after it had given its status, as a clause. The verdict and `api` do not show that. */
   readonly lost?: string | undefined;

@@ -11,8 +11,9 @@ import { diskOf, limitsOf, loadOf, processOf, type Samples } from "../../../engi
 import type { Peer } from "../../../engine/observe/peer-routes.js";
 import type { Answers, ExaminedHost, HostSubject } from "./examine-host.js";
 import { logWindow, type LogWindow } from "./log-window.js";
-import { settingsOf } from "./settings.js";
+import { areFromFile, settingsOf } from "./settings.js";
 import { changesOf } from "./start-files.js";
+import { configurationFileOf } from "../../../engine/observe/flags.js";
 import { flagsOfStart } from "../../../engine/observe/member-start.js";
 
 export function examinedHostOf(subject: HostSubject, answers: Answers, windowMs: number, now: number): ExaminedHost {
@@ -21,12 +22,14 @@ export function examinedHostOf(subject: HostSubject, answers: Answers, windowMs:
   const start = first?.process?.start;
   const running = start && flagsOfStart(start);
   const flags = running ?? subject.flags;
+  const path = start && configurationFileOf(start.arguments, start.environment);
   const log = logs && logWindow(logs, windowMs, pid === undefined ? undefined : now + (observed.clockSkew ?? 0));
   return {
     name,
     host: reachedHostOf(subject, answers),
     settings: flags && settingsOf(flags),
     hasAllSettings: running !== undefined || (flags !== undefined && subject.lacksFlags !== true),
+    ...((path !== undefined || areFromFile(flags)) && { configFile: { path } }),
     logLines: log?.lines.length === 0 ? undefined : log?.lines,
     sources: [
       { kind: "host", of: name, state: "read", why: failure },

@@ -11,6 +11,9 @@ export const settingsOf = (flags: Flags): Settings =>
       .map(([name, { value }]) => [name, value.replace(/\/\/[^/@,]*@/g, "//")]),
   );
 
+export const areFromFile = (flags: Readonly<Record<string, { readonly source: string }>> = {}): boolean =>
+  Object.values(flags).some(({ source }) => source === "configuration file");
+
 /** The file to which etcd writes its log, unless it also writes to its supervisor. */
 export function logFileOf(flags: Flags): string | undefined {
   const outputs = flags["log-outputs"]?.value.split(",") ?? [];
