@@ -1,4 +1,6 @@
 /** Keys of the v2 API, which etcd's snapshots do not have, go through a backup and a restore. Judged over HTTP. */
+import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { request } from "node:https";
 import { join } from "node:path";
@@ -7,6 +9,8 @@ import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import { expect, onTestFinished, test } from "vitest";
 import { ChangingSite } from "../changes/site.js";
 import { said } from "../cli/quorate.js";
+import { etcdFolder } from "../support/etcd-binaries.js";
+import { freePorts } from "../support/free-ports.js";
 import { until } from "../support/until.js";
 import { flipByte } from "./site.js";
 
@@ -80,3 +84,44 @@ test("a cluster without the v2 API is restored only with --drop-v2", { timeout: 
   // etcd 3.4 now runs on pages that quorate has written.
   expect((await site.must("backup")).stdout).toMatch(/with the keys of the v2 API.*restore-tested from/s);
 });
+
+test.each(["3.4.23", "3.5.30"])(
+  "--to-dir gives the keys to members of %s with two peer URLs",
+  { timeout: 300_000 },
+  async (version) => {
+    const { site } = await backedUp(version, ["m0"]);
+    // etcd sorts a member's URLs for its ID, so these come in the other order.
+    const urls = (await freePorts(6)).map((port) => `http://127.0.0.1:${port}`).toReversed();
+    const members = ["a", "b"].map((name) => ({ name, client: urls.pop(), peers: urls.splice(0, 2) }));
+    const cluster = members.flatMap(({ name, peers }) => peers.map((url) => `${name}=${url}`));
+    await site.must("restore", "--to-dir", "out", "--initial-cluster", cluster.join());
+    for (const { name, client, peers } of members) {
+      const flags = [
+        `--name=${name}`,
+        `--data-dir=${join(site.folder, "out", name)}`,
+        "--enable-v2",
+        `--listen-peer-urls=${peers.join()}`,
+        `--listen-client-urls=${client}`,
+        `--advertise-client-urls=${client}`,
+      ];
+      const etcd = spawn(join(etcdFolder(version), "etcd"), flags, { stdio: "ignore" });
+      const exited = once(etcd, "exit");
+      onTestFinished(async () => {
+        etcd.kill("SIGKILL");
+        await exited;
+      });
+    }
+    const read = (url: string) =>
+      fetch(url).then(
+        (answer) => answer.text(),
+        () => "",
+      );
+    for (const { client } of members) {
+      await until(async () =>
+        (await read(`${client}/v2/keys/kubernetes/network/config?quorum=true`)).includes("vxlan"),
+      );
+      const listed = await read(`${client}/v2/members`);
+      for (const url of members.flatMap(({ peers }) => peers)) expect(listed).toContain(url);
+    }
+  },
+);

@@ -70,7 +70,7 @@ function initialClusterOf(saved: readonly ListedMember[]): string {
   });
 }
 
-/** @param now milliseconds since the epoch @throws DamagedDatabase; QuorateError E_USAGE, E_FILE_EXISTS */
+/** @param now milliseconds since the epoch @throws DamagedDatabase; QuorateError E_FILE_EXISTS */
 export async function writeFolders(
   plan: FolderPlan,
   fetched: FetchedSnapshot,
@@ -79,10 +79,6 @@ export async function writeFolders(
 ): Promise<RestoredFolders> {
   const { folder, token, members, written, bumpRevision } = plan;
   const storedV2Keys = plan.dropV2 === true || fetched.v2Keys?.length === 0 ? undefined : fetched.v2Keys;
-  if (storedV2Keys !== undefined && members.some(({ peerUrls }) => peerUrls.length > 1))
-    throw new QuorateError("E_USAGE", "keys of the v2 API are restored only for members with one peer URL", {
-      next: "name one URL for each member, or add --drop-v2",
-    });
   const { revision, clusterVersion } = snapshotContent(fetched.file);
   const known = [{ revision, at: fetched.at }, ...fetched.others];
   const bumpedTo = bumpRevision === undefined ? revisionAfter(known, now) : revision + bumpRevision;
