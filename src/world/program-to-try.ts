@@ -6,7 +6,7 @@ import { openRelease } from "../adapters/release/open-release.js";
 import { chosenRelease } from "../cluster-file/connection-backup.js";
 import type { Connection } from "../cluster-file/connection.js";
 import type { Spec } from "../cluster-file/spec.js";
-import type { Program } from "../data/salvage/throw-away.js";
+import type { Program } from "../data/backup/throw-away.js";
 
 /** @param version exact, or a minor version @throws QuorateError E_RELEASE_* */
 export async function programToTry(

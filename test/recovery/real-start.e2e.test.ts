@@ -4,7 +4,7 @@ import { dirname, join } from "node:path";
 import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
 import { ShellHost } from "../../src/adapters/host/shell-host.js";
 import { startScratchEtcd } from "../../src/data/backup/scratch-etcd.js";
-import { runUntil } from "../../src/data/salvage/throw-away.js";
+import { runUntil } from "../../src/data/backup/throw-away.js";
 import { checkSurvivor } from "../../src/engine/steps/check-survivor.js";
 import { open, QuorateError } from "../../src/index.js";
 import type { JobEvent } from "../../src/library/events.js";
@@ -12,7 +12,7 @@ import { harm } from "../truth/catalogue/harms.js";
 import { BrokenCluster } from "./broken-cluster.js";
 
 vi.mock("../../src/data/backup/scratch-etcd.js", { spy: true });
-vi.mock("../../src/data/salvage/throw-away.js", { spy: true });
+vi.mock("../../src/data/backup/throw-away.js", { spy: true });
 
 const cluster = new BrokenCluster("3.5.30");
 const all = ["etcd-0", "etcd-1", "etcd-2"];

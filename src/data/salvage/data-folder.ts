@@ -12,6 +12,7 @@ import type { LogPosition } from "../../adapters/etcd/wal/raft-log.js";
 import { snapshotFile, snapshotName, type RaftSnapshot } from "../../adapters/etcd/wal/raft-snapshot.js";
 import type { Membership } from "../../adapters/etcd/wal/v2-store.js";
 import { firstSegment, segmentFrames, type EntryContent } from "../../adapters/etcd/wal/write-log.js";
+import { KeyValue } from "../../adapters/etcd/proto/kv.js";
 
 export const partOf = (data: string, part: "snap" | "wal"): string => join(data, "member", part);
 
@@ -41,15 +42,22 @@ export interface DatabaseState extends LogPosition {
   readonly clearsAlarms?: boolean;
   /** The new revision. As after etcdutl's bump, etcd compacts up to it when it starts. */
   readonly bumpTo?: bigint | undefined;
+  /** They follow all other changes, so their revision is `bumpTo` or a later one. */
+  readonly puts?: readonly KeyValue[] | undefined;
 }
 
 /** Make the database that of these members at this entry. @throws DamagedDatabase */
-export function setDatabaseState(path: string, { index, term, membership, clearsAlarms, bumpTo }: DatabaseState): void {
+export function setDatabaseState(path: string, state: DatabaseState): void {
+  const { index, term, membership, clearsAlarms, bumpTo, puts = [] } = state;
   const meta = metaAt(path, index);
   // etcd tells the version of the file by these two, which came with 3.5.
   if (meta.has("term")) meta.set("term", eightBytes(term));
   if (meta.has("confState")) meta.set("confState", Buffer.from(confStateJson(membership.members)));
   if (bumpTo !== undefined) meta.set("scheduledCompactRev", revisionKey(bumpTo));
+  const changes = [
+    ...(bumpTo === undefined ? [] : [{ key: revisionKey(bumpTo), value: Buffer.alloc(0) }]),
+    ...puts.map((put, at) => ({ key: revisionKey(put.modRevision, at + 1), value: encoded(put) })),
+  ];
   patchBoltFile(path, {
     replaced: {
       meta: bucketOf([...meta]),
@@ -57,9 +65,11 @@ export function setDatabaseState(path: string, { index, term, membership, clears
       members_removed: bucketOf(membership.removed.map((id) => [id, "removed"])),
       ...(clearsAlarms === true && { alarm: [] }),
     },
-    appended: bumpTo === undefined ? {} : { key: { key: revisionKey(bumpTo), value: Buffer.alloc(0) } },
+    appended: changes.length === 0 ? {} : { key: changes },
   });
 }
+
+export const encoded = (change: KeyValue): Buffer => Buffer.from(KeyValue.encode(change).finish());
 
 /** Changes only the index of the last applied entry. @throws DamagedDatabase */
 export function setAppliedIndex(path: string, index: bigint): void {

@@ -15,7 +15,7 @@ import type { MemberFiles } from "./member-files.js";
 import { mendDatabase } from "./mend-database.js";
 import type { SalvageOrder } from "./order.js";
 import { replayV2, replayV3, type Replaying } from "./replay.js";
-import type { Program } from "./throw-away.js";
+import type { Program } from "../backup/throw-away.js";
 
 export interface Gathering {
   readonly files: MemberFiles;

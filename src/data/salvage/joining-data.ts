@@ -1,7 +1,6 @@
 /** The data of a new member, as if the leader had just sent it a snapshot. So it knows the others by their listed URLs. */
 import type { Member } from "../../adapters/etcd/cluster.js";
 import { withBoltFile } from "../../adapters/etcd/database/bolt-file.js";
-import { emptyV2Store, v2StoreJson, withMembership } from "../../adapters/etcd/wal/v2-store.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { inWorkFolder } from "../../base/files/work-folder.js";
 import { databaseIn, makeDataFolder, setAppliedIndex, writeRaftFiles } from "./data-folder.js";
@@ -9,6 +8,7 @@ import { contentOf } from "./gather.js";
 import type { Joining, SalvagedFile } from "./order.js";
 import { filesOf } from "./salvage.js";
 import { saveDatabase } from "./served-database.js";
+import { snapshotAt } from "../../adapters/etcd/wal/raft-snapshot.js";
 
 const deadlineMs = 10_000;
 
@@ -27,10 +27,7 @@ export const withJoiningData = (
     const stored = withBoltFile(database, (file) => Array.from(file.entries("members"), ({ key }) => key.toString()));
     if (members.some(({ id }) => !stored.includes(id)))
       throw new QuorateError("E_CHANGED", "the snapshot for the new member does not have the present member list");
-    const idsOf = (areLearners: boolean): string[] =>
-      members.filter(({ isLearner }) => isLearner === areLearners).map(({ id }) => id);
-    const v2Store = v2StoreJson(withMembership(emptyV2Store, { members, removed, clusterVersion }));
-    await writeRaftFiles(data, joining, { index, term, voters: idsOf(false), learners: idsOf(true), v2Store });
+    await writeRaftFiles(data, joining, snapshotAt({ index, term }, { members, removed, clusterVersion }));
     await use(await filesOf(data, true));
   });
 

@@ -1,6 +1,6 @@
-/** Takes keys out of a survivor's database on this machine. */
+/** Takes keys out of a database on this machine. */
 import { rename } from "node:fs/promises";
-import { openBoltFile } from "../../adapters/etcd/database/bolt-file.js";
+import { openBoltFile, type BoltOptions } from "../../adapters/etcd/database/bolt-file.js";
 import { patchBoltFile } from "../../adapters/etcd/database/bolt-patch.js";
 import { revisionKey } from "../../adapters/etcd/database/mvcc.js";
 import { writeDatabase } from "../../adapters/etcd/database/snapshot-writer.js";
@@ -8,8 +8,9 @@ import { KeyValue } from "../../adapters/etcd/proto/kv.js";
 import { changesWithout } from "../coordination/old-data.js";
 import { parseKey } from "../keys/key-text.js";
 import { contentOf } from "./gather.js";
+import { encoded } from "./data-folder.js";
 
-/** Each deletion adds a few pages. */
+/** They all go into the last leaf. */
 const mostDeletions = 200;
 
 /**
@@ -20,16 +21,24 @@ const mostDeletions = 200;
 export async function leaveOut(database: string, names: ReadonlySet<string>, bumpTo: bigint): Promise<void> {
   if (names.size === 0) return;
   const revision = contentOf(database).revision + 1n;
-  if (revision >= bumpTo || names.size > mostDeletions) return rewriteWithout(database, names);
-  for (const [index, name] of [...names].entries()) {
-    const value = Buffer.from(KeyValue.encode(KeyValue.create({ key: parseKey(name) })).finish());
-    patchBoltFile(database, { replaced: {}, appended: { key: { key: revisionKey(revision, index, true), value } } });
+  if (revision >= bumpTo || names.size > mostDeletions) {
+    await copyWithout(database, `${database}-edited`, names, { mayBeCut: true });
+    return rename(`${database}-edited`, database);
   }
+  const deletions = [...names].map((name, index) => ({
+    key: revisionKey(revision, index, true),
+    value: encoded(KeyValue.create({ key: parseKey(name) })),
+  }));
+  patchBoltFile(database, { replaced: {}, appended: { key: deletions } });
 }
 
-async function rewriteWithout(database: string, names: ReadonlySet<string>): Promise<void> {
-  const edited = `${database}-edited`;
-  const file = openBoltFile(database, { mayBeCut: true });
-  await writeDatabase(edited, file, { key: changesWithout(file, names) }).finally(() => file.close());
-  await rename(edited, database);
+/** Writes a defragmented copy that has no change of these keys. @throws DamagedDatabase */
+export async function copyWithout(
+  from: string,
+  to: string,
+  names: ReadonlySet<string>,
+  options: BoltOptions,
+): Promise<void> {
+  const file = openBoltFile(from, options);
+  await writeDatabase(to, file, { key: changesWithout(file, names) }).finally(() => file.close());
 }

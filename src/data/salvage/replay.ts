@@ -6,15 +6,8 @@ import { readdir, readFile, rename } from "node:fs/promises";
 import { join } from "node:path";
 import { asAnsweredBy } from "../../adapters/etcd/wal/as-answered.js";
 import type { WalIdentity } from "../../adapters/etcd/wal-identity.js";
-import { parseSnapshot, snapshotsAmong, type RaftSnapshot } from "../../adapters/etcd/wal/raft-snapshot.js";
-import {
-  emptyV2Store,
-  parseV2Store,
-  v2StoreJson,
-  withMembership,
-  type Membership,
-  type V2Store,
-} from "../../adapters/etcd/wal/v2-store.js";
+import { parseSnapshot, snapshotAt, snapshotsAmong, type RaftSnapshot } from "../../adapters/etcd/wal/raft-snapshot.js";
+import { parseV2Store, type Membership, type V2Store } from "../../adapters/etcd/wal/v2-store.js";
 import type { EntryContent } from "../../adapters/etcd/wal/write-log.js";
 import { cutOffEntry, cutOffMembers, cutOffSnapshot } from "./cut-off.js";
 import {
@@ -25,7 +18,7 @@ import {
   writeEmptyDatabase,
   writeRaftFiles,
 } from "./data-folder.js";
-import { nowhere, runUntil, type Program } from "./throw-away.js";
+import { nowhere, runUntil, type Program } from "../backup/throw-away.js";
 
 export interface Replaying {
   readonly program: Program;
@@ -44,8 +37,7 @@ export async function replayV3(
   const { data, identity } = replaying;
   const self = { id: identity.memberId, name: "replay", peerUrls: [nowhere], clientUrls: [], isLearner: false };
   const membership: Membership = { members: [self], removed: [], clusterVersion };
-  const v2Store = v2StoreJson(withMembership(emptyV2Store, membership));
-  const start: RaftSnapshot = { index: 1n, term: 1n, voters: [self.id], learners: [], v2Store };
+  const start = snapshotAt({ index: 1n, term: 1n }, membership);
   await makeDataFolder(data);
   await rename(database, databaseIn(data));
   setDatabaseState(databaseIn(data), { index: start.index, term: start.term, membership });

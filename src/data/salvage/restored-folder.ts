@@ -1,20 +1,23 @@
-/** Writes the data folder that `etcdutl snapshot restore` would, without any program of etcd. */
+/**
+ * Writes the data folder that `etcdutl snapshot restore` would, without any program of etcd. etcdctl 3.4 would leave the
+ * old members in the database, where they break a later upgrade to 3.6 (etcd-io/etcd#20967).
+ */
 import { constants } from "node:fs";
-import { copyFile, rename, writeFile } from "node:fs/promises";
-import { join } from "node:path";
+import { copyFile, rename } from "node:fs/promises";
 import type { ListedMember, V2Key } from "../../adapters/etcd/cluster.js";
 import { patchBoltFile } from "../../adapters/etcd/database/bolt-patch.js";
 import { clusterIdOf } from "../../adapters/etcd/identity.js";
-import { raftSnapshotWith } from "../../adapters/etcd/v2/raft-snapshot.js";
-import { emptyV2Store, v2StoreJson, withMembership, type Membership } from "../../adapters/etcd/wal/v2-store.js";
+import { v2StoreOf } from "../../adapters/etcd/v2/store-of-keys.js";
+import { snapshotAt } from "../../adapters/etcd/wal/raft-snapshot.js";
+import type { Membership } from "../../adapters/etcd/wal/v2-store.js";
 import type { Transfer } from "../backup/fetch.js";
-import { writeCleanDatabase, type DatabaseEdits } from "../backup/restore-edits.js";
-import { databaseIn, makeDataFolder, partOf, setDatabaseState, writeRaftFiles } from "./data-folder.js";
+import { databaseIn, makeDataFolder, setDatabaseState, writeRaftFiles, type DatabaseState } from "./data-folder.js";
+import { copyWithout } from "./leave-out.js";
 
-export interface RestoredCluster extends DatabaseEdits {
+export interface RestoredCluster extends Pick<DatabaseState, "bumpTo" | "puts"> {
+  /** The keys that are left out with their history, as `keyText` writes them. */
+  readonly leftOut?: ReadonlySet<string>;
   readonly members: readonly ListedMember[];
-  readonly token: string;
-  /** Only for members with one peer URL each. */
   readonly v2Keys: readonly V2Key[] | undefined;
   /** Milliseconds since the epoch, from which the TTLs of `v2Keys` run. */
   readonly now: number;
@@ -27,38 +30,28 @@ export interface RestoredCluster extends DatabaseEdits {
 /** Nothing is synced. @param folders by member; they are replaced @throws DamagedDatabase */
 export async function writeRestoredFolders(
   snapshot: string,
-  { members, token, bumpTo, leftOut, puts = [], v2Keys, now, hasOneDatabase, takesSnapshot = false }: RestoredCluster,
+  { members, bumpTo, leftOut = new Set(), puts, v2Keys, now, hasOneDatabase, takesSnapshot = false }: RestoredCluster,
   folders: ReadonlyMap<ListedMember, string>,
   progress?: Transfer["progress"],
 ): Promise<void> {
   const membership: Membership = { members, removed: [], clusterVersion: undefined };
-  const voters = members.map(({ id }) => id);
   // As if each member had been added by one entry, and a snapshot had been taken then.
-  const position = { term: 1n, index: BigInt(members.length) };
-  const v2Store = v2StoreJson(withMembership(emptyV2Store, membership));
-  const peerUrls = members.map((member) => member.peerUrls);
-  const withV2Keys = v2Keys && raftSnapshotWith(v2Keys, { peerUrls, token }, now);
+  const start = snapshotAt({ term: 1n, index: BigInt(members.length) }, membership, v2Keys && v2StoreOf(v2Keys, now));
+  const onWritten = (done: number, total: number): void => progress?.(done, total, "writing the database");
   let database: string | undefined;
   for (const [{ id, name }, folder] of folders) {
     await makeDataFolder(folder);
     if (database === undefined) {
       database = databaseIn(folder);
-      const isTaken = takesSnapshot && (leftOut?.size ?? 0) === 0 && puts.length === 0;
-      if (isTaken) await takeAsDatabase(snapshot, database);
-      else await writeCleanDatabase(snapshot, database, { bumpTo, leftOut, puts }, progress);
-      setDatabaseState(database, { ...position, membership, ...(isTaken && { bumpTo }) });
+      if (takesSnapshot && leftOut.size === 0) await rename(snapshot, database);
+      else await copyWithout(snapshot, database, leftOut, { progress: onWritten });
+      // A patch also cuts the snapshot's digest off.
+      patchBoltFile(database, { replaced: { cluster: [] } });
+      setDatabaseState(database, { ...start, membership, clearsAlarms: true, bumpTo, puts });
     } else if (hasOneDatabase !== true) {
       progress?.(0, undefined, `copying the database for ${name}`);
       await copyFile(database, databaseIn(folder), constants.COPYFILE_FICLONE);
     }
-    const identity = { clusterId: clusterIdOf(voters), memberId: id };
-    await writeRaftFiles(folder, identity, { ...position, voters, learners: [], v2Store });
-    if (withV2Keys !== undefined) await writeFile(join(partOf(folder, "snap"), withV2Keys.name), withV2Keys.bytes);
+    await writeRaftFiles(folder, { clusterId: clusterIdOf(start.voters), memberId: id }, start);
   }
-}
-
-/** The patch also cuts the snapshot's digest off. */
-async function takeAsDatabase(snapshot: string, database: string): Promise<void> {
-  await rename(snapshot, database);
-  patchBoltFile(database, { replaced: { cluster: [], alarm: [] } });
 }

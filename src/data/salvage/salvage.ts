@@ -11,14 +11,7 @@ import type { MemberSpec } from "../../cluster-file/spec.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { ifEtcdFails, type Member } from "../../adapters/etcd/cluster.js";
 import { DamagedDatabase } from "../../adapters/etcd/database/bolt-meta.js";
-import type { RaftSnapshot } from "../../adapters/etcd/wal/raft-snapshot.js";
-import {
-  membershipIn,
-  v2StoreJson,
-  withMembership,
-  withSkippedIndexes,
-  type V2Store,
-} from "../../adapters/etcd/wal/v2-store.js";
+import { membershipIn, withSkippedIndexes, type V2Store } from "../../adapters/etcd/wal/v2-store.js";
 import { workFolder } from "../../base/files/work-folder.js";
 import type { Host } from "../../adapters/host/host.js";
 import { coordinationIn, v2KeysIn, v2StoreWithout } from "../coordination/old-data.js";
@@ -30,8 +23,9 @@ import { contentOf, completeDatabase, fetchDatabase, gatherV2Store, type Gatheri
 import { leaveOut } from "./leave-out.js";
 import { MemberFiles } from "./member-files.js";
 import type { DatabaseCopies, Salvaged, SalvagedFile, SalvageOrder } from "./order.js";
-import { runUntil, type Program } from "./throw-away.js";
+import { quickElection, runUntil, type Program } from "../backup/throw-away.js";
 import { withBoltFile } from "../../adapters/etcd/database/bolt-file.js";
+import { snapshotAt } from "../../adapters/etcd/wal/raft-snapshot.js";
 
 /** As many as `restore` skips of revisions at the least. */
 const skippedV2Indexes = 1_000_000_000;
@@ -124,17 +118,10 @@ async function makeAlone(data: string, member: MemberSpec, order: SalvageOrder, 
   removed.delete(id);
   const membership = { members: [self], removed: [...removed], clusterVersion: content.clusterVersion };
   const bumpTo = BigInt(order.bumpTo) > content.revision ? BigInt(order.bumpTo) : undefined;
-  const alone = withMembership(v2, membership);
-  const snapshot: RaftSnapshot = {
-    index: BigInt(order.keep) + 1n,
-    term: BigInt(order.term),
-    voters: [id],
-    learners: [],
-    v2Store: v2StoreJson(bumpTo === undefined ? alone : withSkippedIndexes(alone, skippedV2Indexes)),
-  };
-  const { index, term } = snapshot;
-  setDatabaseState(databaseIn(data), { index, term, membership, clearsAlarms: true, bumpTo });
-  await writeRaftFiles(data, order, snapshot);
+  const position = { index: BigInt(order.keep) + 1n, term: BigInt(order.term) };
+  const store = bumpTo === undefined ? v2 : withSkippedIndexes(v2, skippedV2Indexes);
+  setDatabaseState(databaseIn(data), { ...position, membership, clearsAlarms: true, bumpTo });
+  await writeRaftFiles(data, order, snapshotAt(position, membership, store));
   return bumpTo ?? content.revision;
 }
 
@@ -163,8 +150,8 @@ async function tryOut({ program, order, folder }: Gathering, made: string, revis
   await cp(made, data, { recursive: true, mode: constants.COPYFILE_FICLONE }).catch((error: Error) => {
     throw new QuorateError("E_SCRATCH_ETCD", `the new data cannot be copied: ${error.message}`, { where: data });
   });
-  const flags = ["--heartbeat-interval=10", "--election-timeout=100"];
-  const faults = await runUntil(await program(), { data, flags, purpose: "serve the new data" }, (member) =>
+  const throwAway = { data, flags: quickElection, purpose: "serve the new data" };
+  const faults = await runUntil(await program(), throwAway, (member) =>
     faultsOf(member, revision, BigInt(order.term)).catch(ifEtcdFails(undefined)),
   );
   if (faults.length > 0) throw new QuorateError("E_SCRATCH_ETCD", `on the new data, etcd has ${faults.join(", ")}`);

@@ -14,7 +14,7 @@ import { milliseconds } from "../../base/time/monotonic.js";
 import { within } from "../../base/time/within.js";
 import { isIpHost, addressIn } from "../../cluster-file/any-address.js";
 import { flagsOf } from "../../cluster-file/flags/lines.js";
-import type { Program } from "../salvage/throw-away.js";
+import type { Program } from "../backup/throw-away.js";
 import type { MemberTls, PeerTrial } from "./member-tls.js";
 import { outcomeIn, type PeerLog } from "./peer-logs.js";
 

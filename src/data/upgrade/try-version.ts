@@ -2,7 +2,7 @@
 import { QuorateError } from "../../base/errors/errors.js";
 import { membershipIn, parseV2Store } from "../../adapters/etcd/wal/v2-store.js";
 import { snapshotAfter } from "../salvage/replay.js";
-import { runUntil, type Program } from "../salvage/throw-away.js";
+import { runUntil, type Program } from "../backup/throw-away.js";
 import type { MemberCopy } from "./copy-member.js";
 import type { TrialOutcome } from "./member-data.js";
 

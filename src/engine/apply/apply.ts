@@ -28,8 +28,7 @@ import { Silence } from "./silence.js";
 import { failureOf, emitRest, type Begun } from "./step-events.js";
 import { Watcher } from "./watcher.js";
 import { putControlPlanesBack } from "./restore-member.js";
-import type { FailedRun } from "./old-data.js";
-import type { WayBack } from "./way-back.js";
+import type { FailedRun, WayBack } from "./way-back.js";
 import type { NewData } from "../../data/salvage/order.js";
 import type { Step } from "../steps/kinds.js";
 
@@ -55,8 +54,8 @@ export interface ApplyOptions<C extends Connection = Spec, W extends RunWorld = 
   /** Has the last word on how the run ends, before the journal records that. */
   readonly conclude?: (ended: Ending & Pick<Report, "run" | "deviations">) => Promise<Ending>;
   readonly newData?: NewData | undefined;
-  /** A restore that fails returns to the old data where that loses no write. A recovery always does. */
-  readonly undoesRestore?: boolean;
+  /** With this, a failed restore returns to the old data where that loses no write. A recovery always does. */
+  readonly planUndo?: FailedRun["planUndo"];
   /** Take over the lock if another run holds it. */
   readonly steal?: boolean;
 }
@@ -149,7 +148,7 @@ export async function apply(options: AnyRun): Promise<Report> {
           keepsQuorum: goals[plan.goal].fences !== true && keepsQuorum(plan),
         },
         silence,
-        { lock, signal, earlier: { observation, formed }, undoesRestore: options.undoesRestore },
+        { lock, signal, observation, formed, planUndo: options.planUndo },
       );
     const result = await (options.around?.(stages, run, emit) ?? stages());
     // The final check and the health after it must not rest on connections from before the change.
@@ -190,11 +189,9 @@ export async function apply(options: AnyRun): Promise<Report> {
   }
 }
 
-interface Run {
+interface Run extends Pick<FailedRun, "observation" | "formed" | "planUndo"> {
   readonly lock: RunLock;
   readonly signal: AbortSignal | undefined;
-  readonly earlier: Pick<FailedRun, "observation" | "formed">;
-  readonly undoesRestore: boolean | undefined;
 }
 
 async function runStages(plan: Plan, stageContext: StageContext, silence: Silence, run: Run): Promise<StagesResult> {
@@ -247,10 +244,10 @@ async function putBack(
 ): Promise<WayBack> {
   if (!hasHosts(context)) return { error };
   if (plan.goal === "running") return { error: await putControlPlanesBack(plan, failed, error, context) };
-  if (plan.goal !== "recovered" && !(plan.goal === "restored" && run.undoesRestore === true)) return { error };
+  if (plan.goal !== "recovered" && run.planUndo === undefined) return { error };
   const stepsBefore = (end: number): Step[] => plan.stages.slice(0, end).flatMap(({ steps }) => steps);
   const { goBack } = await import("./way-back.js");
-  return goBack({ plan, ...run.earlier, done: stepsBefore(failed), steps: stepsBefore(failed + 1) }, error, context);
+  return goBack({ ...run, plan, done: stepsBefore(failed), steps: stepsBefore(failed + 1) }, error, context);
 }
 
 /** Names sort by time; the random suffix separates runs that start at the same time. */

@@ -189,7 +189,7 @@ function emitStarted({ id, step }: Begun, { emit }: StageContext): void {
   emit({ type: "step-started", step: id, member: step.member, title: kindOf(step).title(step) });
 }
 
-function doingOf({ id, step }: Begun, stageContext: StageContext): RequestContext {
+function doingOf({ id, step }: Pick<Begun, "id" | "step">, stageContext: StageContext): RequestContext {
   const { spec, world, emit, watcher } = stageContext;
   const quorumWatch = new QuorumWatch(step.member, stageContext);
   // A step that polls the cluster sleeps between its requests; the quorum is checked at these moments.
@@ -257,6 +257,10 @@ function sendJournal(step: Step, { spec, world, journal, watcher }: HostStageCon
     member === undefined || !isWritable || kindOf(step).clearsHost === true ? [] : journal.outstanding(member);
   return lines.length === 0 ? undefined : world.host(step.member).act(lines);
 }
+
+/** For a step outside of the plan. Nothing reports it, or waits for its effect. */
+export const runUnobserved = (step: Step, stageContext: StageContext): Promise<void> =>
+  runStep(step, doingOf({ id: "", step }, { ...stageContext, emit: () => undefined }), undefined);
 
 function runStep(step: Step, context: RequestContext, prefetched: unknown): Promise<void> {
   const kind = kindOf(step);

@@ -1,13 +1,38 @@
 /** After a failed restore or recovery, the members get their old data back, unless that could lose a client's write. */
 import { isWrite, requestIn } from "../../adapters/etcd/wal/requests.js";
+import type { HostAction } from "../../adapters/host/host.js";
+import type { Formed } from "../../adapters/records/ledger.js";
 import { ifQuorateError, QuorateError, type ErrorCode } from "../../base/errors/errors.js";
 import { memberNamed } from "../../cluster-file/spec.js";
 import { MemberFiles } from "../../data/salvage/member-files.js";
+import { platformKeeps } from "../../platforms/of-cluster.js";
+import type { Observation } from "../observe/observation.js";
+import { progressOf } from "../observe/recovery-record.js";
 import type { Plan } from "../plan/plan.js";
 import { shortGraceSeconds } from "../plan/rules/restore-exchange.js";
-import { oldDataOfRecovery, oldDataOfRestore, type FailedRun } from "./old-data.js";
-import type { HostStageContext } from "./perform-stage.js";
+import type { Step } from "../steps/kinds.js";
+import { runUnobserved, type HostStageContext } from "./perform-stage.js";
 import { withOutcome } from "./restore-member.js";
+import { withdrawRecovery } from "./withdraw-recovery.js";
+import type { CopyData } from "../steps/copy-data.js";
+
+export interface FailedRun {
+  readonly plan: Plan;
+  /** The steps of the stages that have ended, and the same with those of the stage that has failed. */
+  readonly done: readonly Step[];
+  readonly steps: readonly Step[];
+  /** The hosts and the operator's record at the start of the run. */
+  readonly observation: Observation;
+  readonly formed: Formed | undefined;
+  /** Gives the plan of `restore --undo`, if there is one. */
+  readonly planUndo: (() => Promise<Plan | undefined>) | undefined;
+}
+
+interface OldData {
+  /** A host records that the new data may serve clients. */
+  readonly mayHaveServed: boolean;
+  putBack(): Promise<void>;
+}
 
 export interface WayBack {
   /** The run's error, with what was done about it. */
@@ -26,7 +51,7 @@ export async function goBack(run: FailedRun, error: QuorateError, context: HostS
   try {
     await Promise.all(members.map((name) => context.watcher.look(name, "host")));
     if (members.some((name) => context.watcher.host(name)?.reach !== "reachable")) return { error };
-    const old = run.plan.goal === "restored" ? await oldDataOfRestore(run, context) : oldDataOfRecovery(run, context);
+    const old = oldDataOfRecovery(run, context) ?? (await oldDataOfRestore(run, context));
     if (old === undefined) return { error };
     if (old.mayHaveServed) {
       const wasTrial = stagings.some(({ startIsTrial }) => startIsTrial === true);
@@ -42,6 +67,56 @@ export async function goBack(run: FailedRun, error: QuorateError, context: HostS
     if (!(failure instanceof QuorateError)) throw failure;
     return { error: withOutcome(error, `The way back to the old data has failed too: ${failure.message}`) };
   }
+}
+
+/** @returns undefined unless this run has begun a recovery */
+function oldDataOfRecovery(run: FailedRun, context: HostStageContext): OldData | undefined {
+  const begun = run.steps.find((step) => step.kind === "note-recovery")?.record;
+  const staging = run.steps.find((step) => step.kind === "copy-data");
+  if (begun?.phase !== "begun" || staging === undefined) return undefined;
+  // The survivor's record changes before its data does.
+  const mayHaveServed = (context.watcher.facts().members[staging.member]?.recoveryNoted ?? 0) > progressOf(begun);
+  async function putBack(staged: CopyData): Promise<void> {
+    await withdrawRecovery(run, staged, mayHaveServed, context.world);
+    await Promise.all(Object.keys(run.plan.before.members).map((name) => startAsBefore(name, run, context)));
+  }
+  return { mayHaveServed, putBack: () => putBack(staging) };
+}
+
+/** @returns undefined unless this run has begun a restore, and the old cluster is worth returning to */
+async function oldDataOfRestore(
+  { plan, planUndo }: FailedRun,
+  context: HostStageContext,
+): Promise<OldData | undefined> {
+  const before = Object.values(plan.before.members);
+  if (before.some(({ restore }) => restore !== undefined)) return undefined;
+  const mayHaveServed = Object.values(context.watcher.facts().members).some((one) => one.restore?.phase === "checked");
+  const undo = mayHaveServed || before.some(({ serving }) => serving === "yes") ? await planUndo?.() : undefined;
+  const asFound = (step: Step): Step =>
+    step.kind === "return-data" ? { ...step, starts: startsAgain(step.member, plan, context) } : step;
+  async function putBack({ stages }: Plan): Promise<void> {
+    for (const { steps } of stages) await Promise.all(steps.map((step) => runUnobserved(asFound(step), context)));
+  }
+  return undo && { mayHaveServed, putBack: () => putBack(undo) };
+}
+
+/**
+ * One that crash-looped is started too: its supervisor kept trying, and may succeed once the others are back. Without
+ * data, a member of quorate's own would bootstrap an empty cluster. An owner's is left as it was found.
+ */
+function startsAgain(name: string, { before }: Plan, { spec }: HostStageContext): boolean {
+  const { process, data } = before.members[name] ?? {};
+  return process !== "stopped" && (data !== "absent" || platformKeeps(spec, "settings"));
+}
+
+async function startAsBefore(name: string, { steps, plan }: FailedRun, context: HostStageContext): Promise<void> {
+  const own = steps.filter(({ member }) => member === name);
+  const unit = own.find((step) => step.kind === "disable-member")?.unit;
+  const actions: HostAction[] = [];
+  if (unit !== undefined && plan.before.members[name]?.enabled === "yes") actions.push({ do: "enable", unit });
+  if (unit !== undefined && startsAgain(name, plan, context)) actions.push({ do: "start", unit });
+  if (own.some(({ kind }) => kind === "stop-control-plane")) actions.push({ do: "start-control-plane" });
+  if (actions.length > 0) await context.world.host(name).act(actions);
 }
 
 /** A cluster that only does not answer this machine, or that serves without one member, is better than the old one. */

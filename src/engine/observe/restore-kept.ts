@@ -1,14 +1,10 @@
 /** What a host had before a restore, so that any operator can undo the restore while it is unfinished. */
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
+import type { MemberSpec } from "../../cluster-file/spec.js";
 import { parseRecord } from "../../base/files/record-format.js";
-import type { Host, OwnedPath, Reachable } from "../../adapters/host/host.js";
+import type { Host, OwnedPath } from "../../adapters/host/host.js";
 import type { Formed } from "../../adapters/records/ledger.js";
 import type { RestoreFolder } from "./restore-folders.js";
-import { keptPath, restoreOn, type PhasedRecord } from "./restore-record.js";
-import { byHand, quorate } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { World } from "../../world/world.js";
-import { reachableHost, type Observation } from "./observation.js";
+import { keptPath } from "./restore-record.js";
 
 export interface KeptFile extends OwnedPath {
   /** undefined when there was no such file. */
@@ -46,40 +42,4 @@ export async function readKept(host: Host, member: MemberSpec): Promise<Kept | u
   await host.act([{ do: "read-file", path: keptPath(member), answer: (found) => (text = found) }]);
   const { value } = parseRecord("restore.before.json", text, `${keptPath(member)} on ${member.name}`);
   return value as Kept | undefined;
-}
-
-export const dataOn = ({ data }: Reachable): string => (data.kind === "member" ? data.clusterId : data.kind);
-
-/** A host that records an unfinished restore. */
-export interface ChangedHost {
-  readonly member: MemberSpec;
-  readonly record: PhasedRecord;
-  readonly kept: Kept;
-  /** It has its old data. */
-  readonly isInPlace: boolean;
-  /** A process that runs there is the old one. */
-  readonly keepsRunning: boolean;
-}
-
-/** @throws QuorateError E_RESTORE_UNDO */
-export async function changedHosts(spec: Spec, observation: Observation, world: World): Promise<ChangedHost[]> {
-  async function changedOn(member: MemberSpec): Promise<ChangedHost[]> {
-    const host = reachableHost(observation, member.name);
-    const record = restoreOn(observation, member);
-    if (host === undefined || record === undefined || record.phase === "done") return [];
-    const kept = await readKept(world.host(member.name), member);
-    if (kept === undefined)
-      throw new QuorateError(
-        "E_RESTORE_UNDO",
-        `${member.name} has no record of its old unit; earlier releases of quorate kept none`,
-        {
-          remedies: [
-            byHand`${quorate("restore")} finishes the restore; the old data stays in the directories *.aside-restore-*`,
-          ],
-        },
-      );
-    const isInPlace = dataOn(host) === kept.data;
-    return [{ member, record, kept, isInPlace, keepsRunning: record.phase === "begun" && isInPlace }];
-  }
-  return (await Promise.all(spec.members.map(changedOn))).flat();
 }

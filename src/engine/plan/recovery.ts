@@ -27,6 +27,11 @@ export const leadingTo = (phase: Phase, title: string, ...rules: RecoveryRule[])
     return rule({ ...request, spec }, now, record, memberNamed(spec, record.survivor));
   });
 
+/** Keeps the record from a rule whose third argument would choose some of the members. */
+export function forAllMembers(rule: Rule): Rule {
+  return (request, now) => rule(request, now);
+}
+
 export const noting = (spec: Spec, member: MemberSpec, record: RecoveryRecord): NoteRecovery => ({
   kind: "note-recovery",
   member: member.name,

@@ -13,7 +13,7 @@ import { lowestRevision, restoreRecordPath, type RestorePhase, type RestoreRecor
 import type { RecordFile } from "../steps/note-restore.js";
 import { desiredOf, stateOwnerOf, type Desired } from "./desired.js";
 import type { Problem } from "./plan.js";
-import type { PlanRequest } from "./request.js";
+import type { PlanRequest, Rule } from "./request.js";
 
 export interface Restoration {
   readonly record: RestoreRecord;
@@ -120,7 +120,12 @@ export const membersAt = (request: PlanRequest, now: Facts, phase: RestorePhase 
     return (restore?.token === restorationOf(request).record.token ? restore.phase : undefined) === phase;
   });
 
-export const isChecked = (request: PlanRequest, now: Facts): boolean =>
+/** Once a host records that clients may return, they may write, so such a rule never applies again. */
+export function unlessChecked(rule: Rule): Rule {
+  return (request, now) => (isChecked(request, now) ? undefined : rule(request, now));
+}
+
+const isChecked = (request: PlanRequest, now: Facts): boolean =>
   restorationOf(request).isChecked ||
   now.found?.restored !== undefined ||
   membersAt(request, now, "checked").length > 0;

@@ -7,7 +7,7 @@ import { isInPlace } from "../observe/in-place.js";
 import { readMarker } from "../observe/member-marker.js";
 import { dataFolders, questionFor, trustPaths } from "../observe/question.js";
 import { recoveryPath } from "../observe/recovery-record.js";
-import { dataOn, readKept, type Kept, type KeptFile } from "../observe/restore-kept.js";
+import { readKept, type Kept, type KeptFile } from "../observe/restore-kept.js";
 import { keptPath, type RestoreRecord } from "../observe/restore-record.js";
 import { configIn } from "../observe/unit-command.js";
 import { putText } from "./put-text.js";
@@ -46,6 +46,8 @@ export async function keepOld(step: Beginning, keeping: Keeping, context: StepCo
   if (kept === undefined) return [];
   return [putText({ ...step, path: keptPath(member), mode: "0600", text: recordText("restore.before.json", kept) })];
 }
+
+export const dataOn = ({ data }: Reachable): string => (data.kind === "member" ? data.clusterId : data.kind);
 
 /** The way back leads to the state before the first of the unfinished restores. */
 const carriedOver = (earlier: Kept, { folders }: Keeping, host: Reachable): Kept =>

@@ -8,7 +8,7 @@ import { keptPath, stagedPath } from "../observe/restore-record.js";
 import { bringBack } from "./drop-ins.js";
 import { putRecord, withPhase, type RecordFile } from "./note-restore.js";
 import { putText } from "./put-text.js";
-import type { StepBase, StepContext, StepKind } from "./step.js";
+import type { StepBase, StepKind } from "./step.js";
 
 /** Undo a restore on one host: its old data, unit, marker and certificates return. The new data is kept beside them. */
 export interface ReturnData extends StepBase<"return-data">, RecordFile {
@@ -33,40 +33,35 @@ export const returnData: StepKind<ReturnData> = {
       staged: undefined,
       ...(starts && { process: "up" }),
     }),
-  run: returnOnHost,
+  async run(step, { spec, world }) {
+    const member = memberNamed(spec, step.member);
+    const host = world.host(step.member);
+    const kept = await readKept(host, member);
+    if (kept === undefined)
+      throw new QuorateError("E_RESTORE_UNDO", `${keptPath(member)} is gone`, { where: step.member });
+    const { unit, paths } = member;
+    const hasUnit = kept.files.some(({ path, text }) => path === paths.unit && text !== undefined);
+    if (kept.replaces !== "no")
+      await world.ledger.recordFormed(
+        kept.formed ?? { clusterId: kept.replaces, at: new Date(world.clock.now()).toISOString() },
+      );
+    await host.act([
+      { do: "remove", path: stagedPath(member) },
+      ...returningActions(kept),
+      ...(kept.live === undefined ? [] : [{ do: "link" as const, ...kept.live }]),
+      ...kept.files.map(putOrRemove),
+      ...(kept.notes ?? []).map(({ path, text }): HostAction => ({ do: "put-note", path, text })),
+      ...bringBack(paths.unit, kept.dropIns),
+      { do: "reload-units" },
+      // An adopted member may have its unit in another folder of systemd.
+      ...(kept.enabled && (hasUnit || kept.ran) ? [{ do: "enable" as const, unit }] : []),
+      ...(step.starts ? [{ do: "start" as const, unit }] : []),
+      ...(platformOfCluster(spec).hasControlPlane === true ? [{ do: "start-control-plane" as const }] : []),
+      putRecord(step),
+      { do: "remove", path: keptPath(member) },
+    ]);
+  },
 };
-
-export async function returnOnHost(
-  step: Omit<ReturnData, "kind" | "from">,
-  { spec, world }: Pick<StepContext, "spec" | "world">,
-): Promise<void> {
-  const member = memberNamed(spec, step.member);
-  const host = world.host(step.member);
-  const kept = await readKept(host, member);
-  if (kept === undefined)
-    throw new QuorateError("E_RESTORE_UNDO", `${keptPath(member)} is gone`, { where: step.member });
-  const { unit, paths } = member;
-  const hasUnit = kept.files.some(({ path, text }) => path === paths.unit && text !== undefined);
-  if (kept.replaces !== "no")
-    await world.ledger.recordFormed(
-      kept.formed ?? { clusterId: kept.replaces, at: new Date(world.clock.now()).toISOString() },
-    );
-  await host.act([
-    { do: "remove", path: stagedPath(member) },
-    ...returningActions(kept),
-    ...(kept.live === undefined ? [] : [{ do: "link" as const, ...kept.live }]),
-    ...kept.files.map(putOrRemove),
-    ...(kept.notes ?? []).map(({ path, text }): HostAction => ({ do: "put-note", path, text })),
-    ...bringBack(paths.unit, kept.dropIns),
-    { do: "reload-units" },
-    // An adopted member may have its unit in another folder of systemd.
-    ...(kept.enabled && (hasUnit || kept.ran) ? [{ do: "enable" as const, unit }] : []),
-    ...(step.starts ? [{ do: "start" as const, unit }] : []),
-    ...(platformOfCluster(spec).hasControlPlane === true ? [{ do: "start-control-plane" as const }] : []),
-    putRecord(step),
-    { do: "remove", path: keptPath(member) },
-  ]);
-}
 
 /** The WAL first, since its directory may lie in the data. */
 export const returningActions = ({

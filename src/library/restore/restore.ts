@@ -25,7 +25,7 @@ import { inPhase, inTransfer } from "../job.js";
 import { inheritRecords } from "./inherit-records.js";
 import type { LostNodes } from "./lost-nodes.js";
 import { sourceOf, type SourceChoice } from "./source.js";
-import { canUndoRestore } from "./undo-restore.js";
+import { planUndo } from "./undo-restore.js";
 import { withoutGone } from "./without-gone.js";
 
 export interface RestoreOptions
@@ -131,7 +131,7 @@ async function restoreIn(
     question: questionOf(spec, chosen),
     async apply(applying) {
       if (chosen !== undefined) await demandSameDefinitions(first, world, chosen);
-      return applyPlan({ ...applying, undoesRestore: true });
+      return applyPlan({ ...applying, planUndo: () => planUndo(spec, world) });
     },
   };
   const result = await changeAndCheck(context, change, options, planned);
@@ -142,7 +142,7 @@ async function restoreIn(
     await surveyor.conclude().then(() => nodes?.conclude());
   }
   const isUnfinished = result.outcome === "failed" && result.undone !== true;
-  return { ...result, record, undoable: isUnfinished && (await canUndoRestore(spec, world)) };
+  return { ...result, record, undoable: isUnfinished && (await planUndo(spec, world)) !== undefined };
 }
 
 /** A long plan stands between the first mention of the source and the question. */

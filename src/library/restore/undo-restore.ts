@@ -1,6 +1,6 @@
-import { QuorateError } from "../../base/errors/errors.js";
+import { ifQuorateError } from "../../base/errors/errors.js";
 import type { Spec } from "../../cluster-file/spec.js";
-import { refused } from "../../engine/plan/plan.js";
+import { refused, type Plan } from "../../engine/plan/plan.js";
 import { settledPlan } from "../../use-cases/change/settled-plan.js";
 import { withWayBack } from "../../use-cases/restore/undo-restore.js";
 import type { World } from "../../world/world.js";
@@ -21,13 +21,9 @@ const changeOf = (spec: Spec, world: World): Change => ({
 export const undoRestore = (context: Context, options: ChangeOptions = {}): Promise<ChangeResult> =>
   context.inWorld({}, (spec, world) => makeChange(context, changeOf(spec, world), options));
 
-/** Whether the way back can be planned now. */
-export async function canUndoRestore(spec: Spec, world: World): Promise<boolean> {
+/** @returns undefined when no plan leads back now */
+export async function planUndo(spec: Spec, world: World): Promise<Plan | undefined> {
   const { planning, closer } = changeOf(spec, world);
-  try {
-    return !refused((await settledPlan(spec, world, planning, closer)).plan);
-  } catch (error) {
-    if (error instanceof QuorateError) return false;
-    throw error;
-  }
+  const planned = await settledPlan(spec, world, planning, closer).catch(ifQuorateError);
+  return planned === undefined || refused(planned.plan) ? undefined : planned.plan;
 }

@@ -5,7 +5,7 @@ import type { ListedMember } from "../../adapters/etcd/cluster.js";
 import { clusterIdOf } from "../../adapters/etcd/identity.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { Transfer } from "../../data/backup/fetch.js";
-import { snapshotContent } from "../../data/backup/restore-edits.js";
+import { snapshotContent } from "../../data/backup/snapshot-content.js";
 import { createFolders, demandAbsent } from "../../data/salvage/new-folders.js";
 import { newMembers } from "../../data/salvage/new-members.js";
 import { writeRestoredFolders } from "../../data/salvage/restored-folder.js";

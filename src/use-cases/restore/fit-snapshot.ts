@@ -5,8 +5,8 @@ import { etcdErrorName } from "../../adapters/etcd/keys/error-names.js";
 import { awaitedLater } from "../../base/files/write-stream.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { QuorateError } from "../../base/errors/errors.js";
-import { snapshotContent, type DatabaseEdits, type SnapshotContent } from "../../data/backup/restore-edits.js";
-import { databaseIn } from "../../data/salvage/data-folder.js";
+import { snapshotContent, type SnapshotContent } from "../../data/backup/snapshot-content.js";
+import { databaseIn, type DatabaseState } from "../../data/salvage/data-folder.js";
 import { commonNameIn } from "../../engine/observe/auth.js";
 import { quotaOf } from "../../engine/observe/database.js";
 import type { PreparedRestore } from "../../engine/plan/restoration.js";
@@ -20,7 +20,7 @@ import { makeMembers } from "./make-members.js";
 import type { RestoreChoices } from "./prepare-restore.js";
 import type { FetchedSnapshot } from "./restore-source.js";
 
-interface Fitting extends Pick<DatabaseEdits, "puts">, Pick<RestoreChoices, "onTrial" | "defersTrial"> {
+interface Fitting extends Pick<DatabaseState, "puts">, Pick<RestoreChoices, "onTrial" | "defersTrial"> {
   readonly spec: Spec;
   readonly world: World;
   readonly fetched: FetchedSnapshot;

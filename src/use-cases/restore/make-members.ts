@@ -22,7 +22,7 @@ export interface MadeMembers {
 export async function makeMembers(
   spec: Spec,
   snapshot: string,
-  cluster: Omit<RestoredCluster, "members" | "hasOneDatabase">,
+  cluster: Omit<RestoredCluster, "members" | "hasOneDatabase"> & { readonly token: string },
   folder: string,
 ): Promise<MadeMembers> {
   const members = spec.members.map(({ name, peer, peerUrls = [peer.url] }): ListedMember => {

@@ -2,14 +2,24 @@
 import { byHand, quorate } from "../../base/errors/advice.js";
 import type { Remedy } from "../../base/errors/remedy.js";
 import { hasClusterFile } from "../../cluster-file/connection.js";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import { QuorateError } from "../../base/errors/errors.js";
-import { changedHosts, type ChangedHost } from "../../engine/observe/restore-kept.js";
-import { latestRestore } from "../../engine/observe/restore-record.js";
+import type { Reachable } from "../../adapters/host/host.js";
+import { reachableHost } from "../../engine/observe/observation.js";
+import { readKept, type Kept } from "../../engine/observe/restore-kept.js";
+import { latestRestore, restoreOn, type RestorePhase } from "../../engine/observe/restore-record.js";
 import type { Undoing } from "../../engine/plan/restoration.js";
+import { dataOn } from "../../engine/steps/restore-kept.js";
 import type { World } from "../../world/world.js";
 import type { Survey } from "../change/survey.js";
-import type { Spec } from "../../cluster-file/spec.js";
 import { platformKeeps } from "../../platforms/of-cluster.js";
+
+interface Changed {
+  readonly member: MemberSpec;
+  readonly host: Reachable;
+  readonly phase: RestorePhase;
+  readonly kept: Kept;
+}
 
 const refusal = (message: string, remedy?: Remedy): QuorateError =>
   new QuorateError("E_RESTORE_UNDO", message, { remedies: remedy && [remedy] });
@@ -26,7 +36,7 @@ export async function withWayBack(surveyed: Survey, world: World): Promise<Surve
   const { record, phases } = latest;
   if (record.undone !== true && phases.includes("done"))
     throw refusal("the restore has ended on some hosts already", byHand`${quorate("restore")} finishes it`);
-  const changed = await changedHosts(spec, observation, world);
+  const changed = (await Promise.all(spec.members.map((member) => changedOn(surveyed, world, member)))).flat();
   const { replaces = record.replaces } = changed[0]?.kept ?? {};
   if (record.undone !== true && changed.every(({ kept }) => kept.data !== replaces))
     throw refusal(
@@ -49,11 +59,24 @@ export async function withWayBack(surveyed: Survey, world: World): Promise<Surve
   };
 }
 
-function undoingOf({ isInPlace, keepsRunning, kept }: ChangedHost, spec: Spec): Undoing {
+async function changedOn({ observation }: Survey, world: World, member: MemberSpec): Promise<Changed[]> {
+  const host = reachableHost(observation, member.name);
+  const { phase = "done" } = restoreOn(observation, member) ?? {};
+  if (host === undefined || phase === "done") return [];
+  const kept = await readKept(world.host(member.name), member);
+  if (kept !== undefined) return [{ member, host, phase, kept }];
+  throw refusal(
+    `${member.name} has no record of its old unit; earlier releases of quorate kept none`,
+    byHand`${quorate("restore")} finishes the restore; the old data stays in the directories *.aside-restore-*`,
+  );
+}
+
+function undoingOf({ host, phase, kept }: Changed, spec: Spec): Undoing {
+  const isInPlace = dataOn(host) === kept.data;
   const hadData = kept.data !== "absent" && kept.data !== "empty";
   return {
     from: isInPlace || !hadData ? [] : kept.folders.map(({ aside }) => aside),
-    keepsRunning,
+    keepsRunning: phase === "begun" && isInPlace,
     // Without data, a member of quorate's own would bootstrap an empty cluster.
     starts: kept.ran && (hadData || platformKeeps(spec, "settings")),
     served: kept.served,

@@ -5,7 +5,7 @@ import { QuorateError } from "../../base/errors/errors.js";
 import { inWorkFolder } from "../../base/files/work-folder.js";
 import { newestKnownLine } from "../../base/versions/known-versions.js";
 import { isExactVersion, minorsApart, oldestFirst } from "../../base/versions/versions.js";
-import type { Program } from "../../data/salvage/throw-away.js";
+import type { Program } from "../../data/backup/throw-away.js";
 import { copyDatabaseAlone, copyMember, type MemberCopy } from "../../data/upgrade/copy-member.js";
 import type { TrialOutcome } from "../../data/upgrade/member-data.js";
 import type { Programs } from "../../data/upgrade/try-peers.js";

@@ -13,8 +13,8 @@ import { bucketFlag, elementBytes, headerBytes, magic, pageKind, u16, u32, u64 }
 export interface BoltPatch {
   /** The new content of small buckets, sorted by key. */
   readonly replaced: Readonly<Record<string, readonly Pair[]>>;
-  /** By bucket: an entry whose key is higher than all keys in it. */
-  readonly appended?: Readonly<Record<string, Pair>>;
+  /** By bucket: a few sorted entries whose keys are higher than all keys in it. */
+  readonly appended?: Readonly<Record<string, Pair | readonly Pair[]>>;
 }
 
 /** In a branch, `value` is the number of the child's page. */
@@ -36,8 +36,8 @@ export function patchBoltFile(path: string, { replaced, appended = {} }: BoltPat
     };
     for (const [name, pairs] of Object.entries(replaced))
       setBucket(name, file.addNode(pageKind.leaf, pairs.map(plain)));
-    for (const [name, pair] of Object.entries(appended))
-      setBucket(name, file.addToLastLeaf(file.rootOf(buckets.get(name)), plain(pair)));
+    for (const [name, pairs] of Object.entries(appended))
+      setBucket(name, file.addToLastLeaf(file.rootOf(buckets.get(name)), [pairs].flat().map(plain)));
     const sorted = [...buckets.values()].sort((one, other) => one.key.compare(other.key));
     file.commit(file.addNode(pageKind.leaf, sorted));
   } finally {
@@ -81,10 +81,10 @@ class GrowingFile {
   }
 
   /** Writes the pages from this one to its last leaf anew. @returns the page that replaces this one */
-  addToLastLeaf(page: Buffer, added: Element): Buffer {
+  addToLastLeaf(page: Buffer, added: readonly Element[]): Buffer {
     const elements = this.#elementsOf(page);
     const last = elements.at(-1);
-    if (!this.#isBranch(page) || last === undefined) return this.addNode(pageKind.leaf, [...elements, added]);
+    if (!this.#isBranch(page) || last === undefined) return this.addNode(pageKind.leaf, [...elements, ...added]);
     const value = this.addToLastLeaf(this.#childOf(last), added);
     return this.addNode(pageKind.branch, [...elements.slice(0, -1), { ...last, value }]);
   }

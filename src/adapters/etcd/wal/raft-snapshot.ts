@@ -3,6 +3,7 @@ import { crc32c } from "./crc32c.js";
 import { bytesAt, fieldsOf, messageOf, numberAt, numbersIn } from "./fields.js";
 import type { LogPosition } from "./raft-log.js";
 import { BinaryWriter, WireType } from "@bufbuild/protobuf/wire";
+import { emptyV2Store, v2StoreJson, withMembership, type Membership, type V2Store } from "./v2-store.js";
 
 export interface RaftSnapshot extends LogPosition {
   /** Member IDs. */
@@ -10,6 +11,18 @@ export interface RaftSnapshot extends LogPosition {
   readonly learners: readonly string[];
   /** JSON. */
   readonly v2Store: Uint8Array;
+}
+
+/** The snapshot of these members at this entry. */
+export function snapshotAt(
+  { index, term }: LogPosition,
+  membership: Membership,
+  v2: V2Store = emptyV2Store,
+): RaftSnapshot {
+  const idsOf = (areLearners: boolean): string[] =>
+    membership.members.filter(({ isLearner }) => isLearner === areLearners).map(({ id }) => id);
+  const v2Store = v2StoreJson(withMembership(v2, membership));
+  return { index, term, voters: idsOf(false), learners: idsOf(true), v2Store };
 }
 
 export const sixteenDigits = (number: bigint): string => number.toString(16).padStart(16, "0");

@@ -4,7 +4,7 @@ import { hashKvOf } from "../../../adapters/etcd/database/hash-kv.js";
 import { storeState } from "../../../adapters/etcd/database/mvcc.js";
 import { keyColumn, keyTableOf } from "../../keys/key-table.js";
 import type { Fingerprint } from "../fingerprint.js";
-import { snapshotContent, type SnapshotContent } from "../restore-edits.js";
+import { snapshotContent, type SnapshotContent } from "../snapshot-content.js";
 import { demandEtcdBuckets } from "./database-file.js";
 
 /** Reads every key. @throws DamagedDatabase */

@@ -1,7 +1,6 @@
 import { diagnosisHazards } from "../hazards/recovery.js";
 import { sharedFileHazards } from "../hazards/shared-files.js";
-import { leadingTo } from "../recovery.js";
-import type { Rule } from "../request.js";
+import { forAllMembers, leadingTo } from "../recovery.js";
 import { join } from "../rules/add-members.js";
 import { mark } from "../rules/mark.js";
 import {
@@ -27,11 +26,7 @@ import { listNext } from "../rules/revoke.js";
 import { startRest } from "../rules/start.js";
 import type { GoalKind } from "./goal.js";
 
-const rejoin = [startRest, join, mark].map(
-  (rule): Rule =>
-    (request, now) =>
-      rule(request, now),
-);
+const rejoin = [startRest, join, mark].map(forAllMembers);
 
 /** The cluster has a quorum again, with the data of one survivor. The request's diagnosis says which. */
 export const recovered: GoalKind<"recovered"> = {

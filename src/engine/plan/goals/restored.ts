@@ -7,8 +7,7 @@ import { oldClusterHazards, otherDataHazards } from "../hazards/restore-old.js";
 import { continuationHazards, everyHostHazards, roomHazards } from "../hazards/restore.js";
 import { listHazards } from "../hazards/trust.js";
 import { sharedFileHazards } from "../hazards/shared-files.js";
-import type { Rule } from "../request.js";
-import { isChecked } from "../restoration.js";
+import { unlessChecked } from "../restoration.js";
 import {
   beginRestore,
   correctCertificates,
@@ -23,7 +22,6 @@ import { tryHosts } from "../rules/restore-trial.js";
 import { listNext } from "../rules/revoke.js";
 import type { GoalKind } from "./goal.js";
 
-/** Once a host records that clients may return, they may write, so nothing of this is ever done again. */
 const untilChecked = [
   installTools,
   tryHosts,
@@ -36,11 +34,7 @@ const untilChecked = [
   exchangeEverywhere,
   startFenced,
   checkFenced,
-].map(
-  (rule): Rule =>
-    (request, now) =>
-      isChecked(request, now) ? undefined : rule(request, now),
-);
+].map(unlessChecked);
 
 /** The members of the file are a new cluster with the data of a snapshot. */
 export const restored: GoalKind<"restored"> = {

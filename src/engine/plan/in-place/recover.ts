@@ -1,6 +1,6 @@
 /** The rules of a recovery for members that their owner runs. */
 import { everyone } from "../../../cluster-file/spec.js";
-import { leadingTo, reachable, type RecoveryRule } from "../recovery.js";
+import { forAllMembers, leadingTo, reachable, type RecoveryRule } from "../recovery.js";
 import type { Rule } from "../request.js";
 import { join } from "../rules/add-members.js";
 import { checkAlone, exchangeSurvivor, stageSurvivor, startAlone, stopAll } from "../rules/recover-alone.js";
@@ -19,11 +19,7 @@ import { ownDeniedData } from "./own-data.js";
 const stopEveryControlPlane: RecoveryRule = ({ spec, diagnosis }, now) =>
   diagnosis?.choice && stopControlPlanes(reachable(everyone(spec), now), now);
 
-const rejoin = [createDataFolders, withDefinitions(startRest), withDefinitions(join)].map(
-  (rule): Rule =>
-    (request, now) =>
-      rule(request, now),
-);
+const rejoin = [createDataFolders, withDefinitions(startRest), withDefinitions(join)].map(forAllMembers);
 
 /** Old members are stopped because clients must not use them. */
 const awaitUnlessOld: Rule = (request, now) =>

@@ -2,7 +2,7 @@
 import { factsAbout } from "../../observe/facts.js";
 import type { Step } from "../../steps/kinds.js";
 import type { Rule } from "../request.js";
-import { isChecked, membersAt, restorationOf } from "../restoration.js";
+import { unlessChecked, membersAt, restorationOf } from "../restoration.js";
 import { beginRestore, exchangeEverywhere, stopOld } from "../rules/restore-exchange.js";
 import { checkOpen, endRestore, noteChecked } from "../rules/restore-open.js";
 import { desiredNext } from "../goal-version.js";
@@ -42,11 +42,7 @@ const untilChecked = [
   stopEveryControlPlane,
   stopOld,
   exchangeEverywhere,
-].map(
-  (rule): Rule =>
-    (request, now) =>
-      isChecked(request, now) ? undefined : rule(request, now),
-);
+].map(unlessChecked);
 
 export const restoreRules: readonly Rule[] = [
   ...untilChecked,

@@ -1,19 +1,19 @@
 /** Runs etcd on a data folder of this machine, where no client and no peer of the cluster can reach it. */
 import { stat } from "node:fs/promises";
-import { dirname } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
-import { onFreePort } from "../backup/free-port.js";
-import { scratchTls } from "../backup/scratch-tls.js";
-import { tethered } from "../backup/tethered.js";
+import { onFreePort } from "./free-port.js";
+import { scratchTls } from "./scratch-tls.js";
+import { tethered } from "./tethered.js";
 import type { Member } from "../../adapters/etcd/cluster.js";
 import { openCluster } from "../../adapters/etcd/grpc-cluster.js";
 import { compareVersions } from "../../base/versions/versions.js";
 import { milliseconds } from "../../base/time/monotonic.js";
-import { databaseIn } from "./data-folder.js";
 
 /** A port that nobody can listen on. */
 export const nowhere = "https://127.0.0.1:0";
-const timeoutMs = 30 * 60_000;
+export const timeoutMs = 30 * 60_000;
+export const quickElection: readonly string[] = ["--heartbeat-interval=10", "--election-timeout=100"];
 
 export interface Program {
   /** Path of the binary. */
@@ -29,45 +29,60 @@ export interface ThrowAway {
   readonly purpose: string;
 }
 
-/** Kills etcd as soon as `attempt` returns something. @throws QuorateError E_SCRATCH_ETCD when etcd ends before */
-export const runUntil = <T>(
-  program: Program,
-  throwAway: ThrowAway,
-  attempt: (member: Member) => Promise<T | undefined>,
-): Promise<T> => onFreePort((url) => runAt(url, program, throwAway, attempt));
+type Attempt<T> = (member: Member) => Promise<T | undefined>;
 
-async function runAt<T>(
+interface Started<T> {
+  readonly member: Member;
+  readonly result: T;
+  readonly stop: () => Promise<void>;
+}
+
+/** Waits until `attempt` returns something. @throws QuorateError E_SCRATCH_ETCD when etcd ends before */
+export const startUntil = <T>(program: Program, throwAway: ThrowAway, attempt: Attempt<T>): Promise<Started<T>> =>
+  onFreePort((url) => startAt(url, program, throwAway, attempt));
+
+/** The same, and kills etcd then. */
+export async function runUntil<T>(program: Program, throwAway: ThrowAway, attempt: Attempt<T>): Promise<T> {
+  const { result, stop } = await startUntil(program, throwAway, attempt);
+  await stop();
+  return result;
+}
+
+async function startAt<T>(
   url: string,
   { etcd, version }: Program,
   { data, flags, purpose }: ThrowAway,
-  attempt: (member: Member) => Promise<T | undefined>,
-): Promise<T> {
+  attempt: Attempt<T>,
+): Promise<Started<T>> {
   const tls = await scratchTls(dirname(data));
   const argv = [
-    `--data-dir=${data}`,
+    `--data-dir=${basename(data)}`,
     `--listen-peer-urls=${nowhere}`,
     `--listen-client-urls=${url}`,
     `--advertise-client-urls=${url}`,
-    `--quota-backend-bytes=${(await stat(databaseIn(data))).size + 8 * 2 ** 30}`,
+    `--quota-backend-bytes=${(await stat(join(data, "member/snap/db"))).size + 8 * 2 ** 30}`,
     "--logger=zap",
     "--log-level=error",
     "--enable-grpc-gateway=false",
+    // etcd would otherwise write the whole copy to the disk at its start.
     ...(compareVersions(version, "3.4.9") >= 0 ? ["--unsafe-no-fsync"] : []),
     ...tls.flags,
     ...flags,
   ];
   const child = tethered(etcd, argv, dirname(data));
   const cluster = openCluster({ tls: async () => tls.material });
+  const member = cluster.member(url);
+  const stop = (): Promise<void> => cluster.close().finally(child.end);
   const deadline = milliseconds() + timeoutMs;
   try {
     for (;;) {
-      const result = await attempt(cluster.member(url));
-      if (result !== undefined) return result;
+      const result = await attempt(member);
+      if (result !== undefined) return { member, result, stop };
       if (!child.runs() || milliseconds() > deadline) throw child.failure(`etcd ${version} did not ${purpose}`);
       await pause(20);
     }
-  } finally {
-    await cluster.close();
-    await child.end();
+  } catch (error) {
+    await stop();
+    throw error;
   }
 }
