@@ -9,7 +9,7 @@ import { QuorateError } from "../base/errors/errors.js";
 import { isLoopback } from "../cluster-file/address.js";
 import { addressIn, isAnyAddress } from "../cluster-file/any-address.js";
 import type { MachineMember, Machines } from "../cluster-file/machines.js";
-import { closeAfterAnswer, isOther, whoAnswers } from "./strangers.js";
+import { isOther, whoAnswers } from "./strangers.js";
 
 type Routed = ClusterOptions & { readonly through: Through };
 
@@ -78,7 +78,7 @@ async function answers({ clientUrl }: MachineMember, options: Routed): Promise<b
   try {
     return (await cluster.member(clientUrl).status(deadlineMs).catch(ifEtcdFails(undefined))) !== undefined;
   } finally {
-    await closeAfterAnswer(cluster);
+    await cluster.close();
   }
 }
 

@@ -2,8 +2,7 @@
  * A port that should lead into a container may be another etcd's: the engine may be on a machine that nothing names,
  * or that etcd may have taken the port of the host's network. It must not be judged, backed up or changed instead.
  */
-import { setImmediate as nextTurn } from "node:timers/promises";
-import { ifEtcdFails, type Cluster, type ListedMember, type Through } from "../adapters/etcd/cluster.js";
+import { ifEtcdFails, type ListedMember, type Through } from "../adapters/etcd/cluster.js";
 import { openCluster, type ClusterOptions } from "../adapters/etcd/grpc-cluster.js";
 import { addressIn } from "../cluster-file/any-address.js";
 import type { WorkloadMember } from "../cluster-file/workload.js";
@@ -42,21 +41,13 @@ export async function whoAnswers(clientUrl: string, options: ClusterOptions): Pr
   const cluster = openCluster(options);
   try {
     const api = cluster.member(clientUrl);
-    // A learner refuses the list. In turn, that leaves no call open when the session is closed.
-    const { memberId } = await api.status(deadline);
-    const { members } = await api.memberList(deadline);
+    const [{ memberId }, { members }] = await Promise.all([api.status(deadline), api.memberList(deadline)]);
     return members.find(({ id }) => id === memberId);
   } catch (error) {
     return ifEtcdFails(undefined)(error);
   } finally {
-    await closeAfterAnswer(cluster);
+    await cluster.close();
   }
-}
-
-/** An answer is delivered while Node still reads from its HTTP/2 session, so that is destroyed one turn later. */
-export async function closeAfterAnswer(cluster: Cluster): Promise<void> {
-  await nextTurn();
-  await cluster.close();
 }
 
 /**

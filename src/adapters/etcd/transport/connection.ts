@@ -10,7 +10,7 @@ import { defaultTimeoutMs, type Timeouts, Session } from "./session.js";
 import { connect, type ClientHttp2Session } from "node:http2";
 import type { Socket } from "node:net";
 import { isAbsolute } from "node:path";
-import { setTimeout as pause } from "node:timers/promises";
+import { setImmediate as nextTurn, setTimeout as pause } from "node:timers/promises";
 import type { TLSSocket } from "node:tls";
 
 export interface ConnectionOptions {
@@ -145,7 +145,10 @@ export class Connection {
   /** Closes the connection: open calls and all later ones fail. */
   async close(): Promise<void> {
     this.#closing.abort();
-    for (const session of [this.#session, ...this.#retired.splice(0)]) session?.close();
+    this.retire();
+    // An answer is delivered while Node still reads from its session. Destroying that now can corrupt Node's heap.
+    if (this.#retired.length > 0) await nextTurn();
+    for (const session of this.#retired.splice(0)) session.close();
     await this.#opening?.catch(() => undefined);
   }
 }
