@@ -8,6 +8,7 @@ import { etcdFolder } from "../test/support/etcd-binaries.js";
 import { isProcess, startOf } from "../test/lab/process.js";
 import { freePorts } from "../test/support/free-ports.js";
 import type { Identity } from "./anchors/raw-read.js";
+import { peakMegabytes, reportingMemory } from "./peak-memory.js";
 
 export const version = "3.5.30";
 export const main = join(project, "dist", "cli", "main.js");
@@ -49,8 +50,20 @@ export class LocalCluster {
   }
 
   /** Runs `quorate ARGS`. @throws Error when it fails */
-  async quorate(...args: readonly string[]): Promise<Ended> {
-    const ended = await execute([process.execPath, main, ...args], { cwd: this.folder, env: { QUORATE_CACHE: cache } });
+  quorate(...args: readonly string[]): Promise<Ended> {
+    return this.#run([], args);
+  }
+
+  /** The same, and adds the peak memory of the process, in MB, to `peaks`. */
+  async measured(peaks: number[], ...args: readonly string[]): Promise<Ended> {
+    const ended = await this.#run(reportingMemory, args);
+    peaks.push(peakMegabytes(ended.stderr));
+    return ended;
+  }
+
+  async #run(ofNode: readonly string[], args: readonly string[]): Promise<Ended> {
+    const argv = [process.execPath, ...ofNode, main, ...args];
+    const ended = await execute(argv, { cwd: this.folder, env: { QUORATE_CACHE: cache } });
     if (ended.code !== 0)
       throw new Error(`quorate ${args.join(" ")} ended with ${ended.code}\n${ended.stdout}${ended.stderr}`);
     return ended;

@@ -26,15 +26,10 @@ export async function forceNewCluster(cluster: BareCluster): Promise<number> {
   });
 }
 
-/** All members but the first lose their data. @returns milliseconds from a cluster of one until all serve as voters */
-export async function recoverBare(cluster: BareCluster): Promise<number> {
+/** After `forceNewCluster`. @returns milliseconds from a cluster of one until all serve as voters */
+export async function rejoinBare(cluster: BareCluster): Promise<number> {
   const [first, ...rest] = cluster.members;
   if (first === undefined) throw new Error("a cluster has at least one member");
-  await Promise.all(rest.map((member) => cluster.exit(member, "SIGKILL")));
-  await cluster.exit(first, "SIGTERM");
-  for (const { data } of rest) rmSync(data, { recursive: true });
-  cluster.exec(first, "existing", ["--force-new-cluster"]);
-  await cluster.serving(first);
   const client = openClient(first.client, { tls: async () => cluster.identity, deadline: 20_000 });
   return timed(async () => {
     for (const [index, member] of rest.entries()) {

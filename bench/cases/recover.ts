@@ -4,9 +4,8 @@ import { setTimeout as pause } from "node:timers/promises";
 import { etcdFolder } from "../../test/support/etcd-binaries.js";
 import { BareCluster } from "../anchors/bare-cluster.js";
 import type { Identity } from "../anchors/raw-read.js";
-import { forceNewCluster, leaderNoticedMs, recoverBare } from "../anchors/recovery.js";
+import { forceNewCluster, leaderNoticedMs, rejoinBare } from "../anchors/recovery.js";
 import type { Case } from "../cases.js";
-import { fill } from "../fill.js";
 import { fillLikeKubernetes, keyCounts } from "../kubernetes-keys.js";
 import { LocalCluster, version } from "../local-cluster.js";
 import { takeTurns, type Figure } from "../measure.js";
@@ -26,28 +25,51 @@ export const recover: Case = {
   runs: 5,
   async measure(runs) {
     const figures: Figure[] = [];
-    for (const count of keyCounts) figures.push(...(await firstWrite(runs, count)));
-    return [...figures, await rejoining(runs)];
+    for (const count of keyCounts) figures.push(...(await recoveries(runs, count)));
+    return figures;
   },
 };
 
-async function firstWrite(runs: number, count: number): Promise<Figure[]> {
+async function recoveries(runs: number, count: number): Promise<Figure[]> {
   const filler: Filler = (url, identity) => fillLikeKubernetes(url, identity, count);
+  const isJudged = count >= judgedFrom;
+  const peaks: number[] = [];
+  const joins: Record<"ours" | "anchor", number[]> = { ours: [], anchor: [] };
   const untilWrite = async (cluster: LocalCluster): Promise<number> =>
-    untilFirstWrite(cluster.clientUrls.slice(0, 1), await cluster.identity(), () => cluster.quorate(...command));
+    untilFirstWrite(cluster.clientUrls.slice(0, 1), await cluster.identity(), async () => {
+      const { stdout } = await cluster.measured(peaks, ...command);
+      joins.ours.push(startOf(stdout, "compare the members") - startOf(stdout, "check the cluster of one"));
+    });
+  async function byHand(bare: BareCluster): Promise<number> {
+    const time = await forceNewCluster(bare);
+    if (isJudged) joins.anchor.push(await rejoinBare(bare));
+    return time;
+  }
   const ours = (): Promise<number> => afterLoss(filler, untilWrite);
   const idle: Figure = {
     name: `recover-write-${count / 1_000}k`,
     kind: "ratio",
-    limit: count >= judgedFrom ? 1.3 : Infinity,
-    ...(await takeTurns(runs, ours, () => onBare(filler, forceNewCluster))),
+    limit: isJudged ? 1.3 : Infinity,
+    ...(await takeTurns(runs, ours, () => onBare(filler, byHand))),
     what: `start of recover → first write, ${count} keys ÷ copy of the data folder, --force-new-cluster, first write`,
   };
-  if (count < judgedFrom) return [idle];
+  if (!isJudged) return [idle];
+  const rejoining: Figure = {
+    name: "recover",
+    kind: "ratio",
+    limit: 1.2,
+    ...structuredClone(joins),
+    what: "cluster of one → three voters ÷ two learners that etcd adds, fills and promotes as soon as it can",
+  };
   const times: number[] = [];
   while (times.length < runs) times.push(await afterLoss(filler, untilWrite, crashWhileBusy));
   const what = "the same for a survivor that crashed during writes, so that its WAL is replayed ÷ the same baseline";
-  return [idle, { ...idle, name: "recover-write-busy", limit: Infinity, ours: times, what }];
+  return [
+    idle,
+    { ...idle, name: "recover-write-busy", limit: Infinity, ours: times, what },
+    rejoining,
+    { name: "recover-memory", kind: "count", limit: 256, ours: peaks, anchor: [], what: "peak memory in MB" },
+  ];
 }
 
 async function crashWhileBusy(cluster: LocalCluster): Promise<void> {
@@ -57,21 +79,6 @@ async function crashWhileBusy(cluster: LocalCluster): Promise<void> {
   for (let write = 0; write < 500; write += 1) await client.kv.put("bench/busy", `${write}`);
   await cluster.kill("m1");
   await client.close();
-}
-
-async function rejoining(runs: number): Promise<Figure> {
-  const ours = (): Promise<number> =>
-    afterLoss(fill, async (cluster) => {
-      const { stdout } = await cluster.quorate(...command);
-      return startOf(stdout, "compare the members") - startOf(stdout, "prepare the hosts");
-    });
-  return {
-    name: "recover",
-    kind: "ratio",
-    limit: 1.2,
-    ...(await takeTurns(runs, ours, () => onBare(fill, recoverBare))),
-    what: "cluster of one → three voters ÷ two learners that etcd adds, fills and promotes as soon as it can",
-  };
 }
 
 /** Each run has a new cluster, since a recovery changes what learners receive. */

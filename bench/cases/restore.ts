@@ -33,7 +33,7 @@ export const restore: Case = {
         await cluster.quorate("backup");
         figures.push(...(await whileServing(cluster, count, runs)));
       }
-      figures.push(await whileDead(cluster, runs));
+      figures.push(...(await whileDead(cluster, runs)));
       figures.push({
         name: "restore-hosts",
         kind: "time",
@@ -87,21 +87,26 @@ async function whileServing(cluster: LocalCluster, count: number, runs: number):
   return isLargest ? [outage, { ...outage, name: "restore-local", limit: 1.8, ours: wholes, what }] : [outage];
 }
 
-async function whileDead(cluster: LocalCluster, runs: number): Promise<Figure> {
+async function whileDead(cluster: LocalCluster, runs: number): Promise<Figure[]> {
+  const peaks: number[] = [];
   const identity = await cluster.identity();
   const ours = async (): Promise<number> => {
     await Promise.all(cluster.names.map((name) => cluster.lose(name)));
-    const time = await untilFirstWrite(cluster.clientUrls, identity, () => cluster.quorate("restore", "--yes"));
+    const time = await untilFirstWrite(cluster.clientUrls, identity, () => cluster.measured(peaks, "restore", "--yes"));
     await untilIdle();
     return time;
   };
-  return {
+  const dead: Figure = {
     name: "restore-dead",
     kind: "ratio",
     limit: 1,
     ...(await takeTurns(runs, ours, () => byHand(latestSnapshot(cluster)))),
     what: `start of \`quorate restore\` → first write, when all members have lost their data ÷ ${anchor}`,
   };
+  return [
+    dead,
+    { name: "restore-memory", kind: "count", limit: 256, ours: peaks, anchor: [], what: "peak memory in MB" },
+  ];
 }
 
 async function byHand(snapshot: string): Promise<number> {
