@@ -3,13 +3,13 @@ import { isWrite, requestIn } from "../../adapters/etcd/wal/requests.js";
 import type { HostAction } from "../../adapters/host/host.js";
 import type { Formed } from "../../adapters/records/ledger.js";
 import { ifQuorateError, QuorateError, type ErrorCode } from "../../base/errors/errors.js";
-import { memberNamed } from "../../cluster-file/spec.js";
+import { memberNamed, type MemberSpec } from "../../cluster-file/spec.js";
 import { MemberFiles } from "../../data/salvage/member-files.js";
 import { platformKeeps } from "../../platforms/of-cluster.js";
 import type { Observation } from "../observe/observation.js";
 import { progressOf } from "../observe/recovery-record.js";
 import type { Plan } from "../plan/plan.js";
-import { shortGraceSeconds } from "../plan/rules/restore-exchange.js";
+import { quickStop } from "../plan/rules/restore-exchange.js";
 import type { Step } from "../steps/kinds.js";
 import { runUnobserved, type HostStageContext } from "./perform-stage.js";
 import { withOutcome } from "./restore-member.js";
@@ -134,23 +134,22 @@ async function hasFailedTrial(
 /** The WALs are read before the stop too, so that a cluster which clients use is not disturbed. */
 async function stopUnlessWritten(members: readonly string[], context: HostStageContext): Promise<boolean> {
   const { spec, world, watcher } = context;
-  const forAll = <T>(act: (name: string, unit: string) => Promise<T>): Promise<T[]> =>
-    Promise.all(members.map((name) => act(name, memberNamed(spec, name).unit)));
-  const areUnwritten = async (): Promise<boolean> =>
-    (await forAll((name) => isUnwritten(name, context))).every(Boolean);
+  const forAll = <T>(act: (member: MemberSpec) => Promise<T>): Promise<T[]> =>
+    Promise.all(members.map((name) => act(memberNamed(spec, name))));
+  const areUnwritten = async (): Promise<boolean> => (await forAll((one) => isUnwritten(one, context))).every(Boolean);
   if (!(await areUnwritten())) return false;
-  await forAll((name, unit) => world.host(name).act([{ do: "stop", unit, graceSeconds: shortGraceSeconds }]));
-  await forAll((name) => watcher.look(name, "host"));
+  await forAll((member) => runUnobserved(quickStop(member), context));
+  await forAll(({ name }) => watcher.look(name, "host"));
   const areStopped = members.every((name) => watcher.facts().members[name]?.process === "stopped");
   if (areStopped && (await areUnwritten())) return true;
-  await forAll((name, unit) => world.host(name).act([{ do: "start", unit }]));
+  await forAll(({ name, unit }) => world.host(name).act([{ do: "start", unit }]));
   return false;
 }
 
 /** New data begins with an empty WAL. One that cannot be read whole may have any write. */
-async function isUnwritten(name: string, { spec, world }: HostStageContext): Promise<boolean> {
+async function isUnwritten(member: MemberSpec, { world }: HostStageContext): Promise<boolean> {
   let writes = 0;
-  const log = await new MemberFiles(world.host(name), memberNamed(spec, name))
+  const log = await new MemberFiles(world.host(member.name), member)
     .readLog(0n, (entry) => void (writes += Number(isWrite(entry) || requestIn(entry).what === "lease grant")))
     .catch(ifQuorateError);
   return writes === 0 && log !== undefined && log.end.segment !== "" && log.damage?.torn !== false;

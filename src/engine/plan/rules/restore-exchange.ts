@@ -1,6 +1,6 @@
 /** The second part of a restore: the old members stop, and the new data takes the place of theirs. */
 import { join } from "node:path";
-import { everyone, memberNamed } from "../../../cluster-file/spec.js";
+import { everyone, memberNamed, type MemberSpec } from "../../../cluster-file/spec.js";
 import { factsAbout, withMember } from "../../observe/facts.js";
 import { bootstrapPath, keptUnitPath } from "../../observe/question.js";
 import { inPlaceOf } from "../../steps/install-unit.js";
@@ -32,21 +32,17 @@ export const beginRestore: Rule = (request, now) => ({
  * Seconds from SIGTERM to SIGKILL. etcd would wait seven seconds for its watchers, and a leader as long for another
  * member to take over. What a member has acknowledged is in its log, and within 100 ms in its database too.
  */
-export const shortGraceSeconds = 0.3;
+const shortGraceSeconds = 0.3;
+
+export function quickStop({ name, unit }: MemberSpec): Step {
+  return { kind: "stop-member", member: name, unit, graceSeconds: shortGraceSeconds };
+}
 
 /** Members with the new data stop too: a reboot starts them, and the exchange expects a cluster in which none serves. */
 export const stopOld: Rule = (request, now) => {
   if (membersAt(request, now, "begun").length === 0) return undefined;
   const running = everyone(request.spec).filter((member) => factsAbout(now, member).process !== "stopped");
-  return {
-    title: "stop the old members",
-    steps: running.map(({ name, unit }) => ({
-      kind: "stop-member",
-      member: name,
-      unit,
-      graceSeconds: shortGraceSeconds,
-    })),
-  };
+  return { title: "stop the old members", steps: running.map(quickStop) };
 };
 
 /** The member list of the new cluster has none of the former members. */

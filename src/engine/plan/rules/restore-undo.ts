@@ -3,7 +3,7 @@ import type { MemberSpec } from "../../../cluster-file/spec.js";
 import { factsAbout, type Facts } from "../../observe/facts.js";
 import type { PlanRequest, Rule } from "../request.js";
 import { recordFile, restorationOf, type Undoing } from "../restoration.js";
-import { shortGraceSeconds } from "./restore-exchange.js";
+import { quickStop } from "./restore-exchange.js";
 import { supervisorOf } from "../../../adapters/host/places/supervisors.js";
 
 /** The members on whose hosts the restore is not undone yet. */
@@ -27,12 +27,7 @@ export const stopRestored: Rule = (request, now) => ({
   title: "stop the restored members",
   steps: pending(request, now)
     .filter(({ member, keepsRunning }) => !keepsRunning && factsAbout(now, member).process !== "stopped")
-    .map(({ member }) => ({
-      kind: "stop-member",
-      member: member.name,
-      unit: member.unit,
-      graceSeconds: shortGraceSeconds,
-    })),
+    .map(({ member }) => quickStop(member)),
 });
 
 export const returnEverywhere: Rule = (request, now) => ({
