@@ -19,7 +19,7 @@ import {
   type KeysByApi,
 } from "./coordination.js";
 import { changedValue, type DefinitionValues } from "./definitions.js";
-import { readingsOf } from "./patroni.js";
+import { mayHaveReadings, readingsOf } from "./patroni.js";
 
 type V2Entry = Pick<V2Key, "path" | "value">;
 
@@ -56,7 +56,10 @@ const column = { position: 0, length: 1, isLeased: 2 } as const;
 function* keysToJudge(file: BoltFile): Generator<JudgedKey> {
   const table = new NameTable(Object.keys(column).length);
   scanChanges(file, (change) => {
-    const row = table.rowOf(change.bytes, change.keyAt, change.keyEnd);
+    const { bytes, keyAt, keyEnd } = change;
+    const mayMatter = change.isLeased || mayHaveReadings(bytes, keyAt, keyEnd);
+    const row = mayMatter ? table.rowOf(bytes, keyAt, keyEnd) : table.findAt(bytes, keyAt, keyEnd);
+    if (row === undefined) return;
     const numbers = table.numbersOf(row);
     const at = table.numbersAt(row);
     numbers[at + column.position] = change.position;

@@ -1,3 +1,5 @@
+import { compareAt, viewOf } from "../../adapters/etcd/database/byte-view.js";
+
 /**
  * Patroni's keys, and what an old value of each does to a running Patroni. The sources are patroni/ha.py and
  * patroni/dcs of Patroni 4.1. This module is pure.
@@ -59,6 +61,21 @@ export function readingsOf(name: string): PatroniName[] {
   const role = plainRoles.find((one) => one === last);
   if (role !== undefined) readings.push({ scope: directory, role });
   return readings;
+}
+
+const roleEndings = plainRoles.map((role) => viewOf(Buffer.from(`/${role}`)));
+const membersEnding = viewOf(Buffer.from("/members"));
+
+/** Says without making a string whether the name from `start` to before `end` is worth `readingsOf`. */
+export function mayHaveReadings(bytes: DataView, start: number, end: number): boolean {
+  let slash = end - 1;
+  while (slash > start && bytes.getUint8(slash) !== 0x2f) slash -= 1;
+  const standsAt = (at: number, part: DataView): boolean =>
+    at >= start && compareAt(bytes, at, part, 0, part.byteLength) === 0;
+  return (
+    standsAt(slash - membersEnding.byteLength, membersEnding) ||
+    roleEndings.some((ending) => ending.byteLength === end - slash && standsAt(slash, ending))
+  );
 }
 
 /** Says whether only Patroni writes such a value. One such key shows that its whole scope is Patroni's. */

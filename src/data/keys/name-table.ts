@@ -50,8 +50,12 @@ export class NameTable {
   }
 
   find(name: Uint8Array): number | undefined {
-    const bytes = viewOf(name);
-    return this.#slots[this.#slotOf(this.#hash(bytes, 0, name.length), bytes, 0, name.length) + 1] || undefined;
+    return this.findAt(viewOf(name), 0, name.length);
+  }
+
+  findAt(bytes: DataView, start: number, end: number): number | undefined {
+    if (this.size === 0) return undefined;
+    return this.#slots[this.#slotOf(this.#hash(bytes, start, end), bytes, start, end) + 1] || undefined;
   }
 
   /** The numbers of a row are in this array, from `numbersAt` on. */

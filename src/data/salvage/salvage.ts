@@ -3,8 +3,7 @@
  * The result has the keys, leases and users of the member, a higher revision and term, and a log without entries, so
  * that members who join get the whole database.
  */
-import { createHash } from "node:crypto";
-import { constants, createReadStream } from "node:fs";
+import { constants } from "node:fs";
 import { cp, readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
 import type { MemberSpec } from "../../cluster-file/spec.js";
@@ -26,6 +25,8 @@ import type { DatabaseCopies, Salvaged, SalvagedFile, SalvageOrder } from "./ord
 import { quickElection, runUntil, type Program } from "../backup/throw-away.js";
 import { withBoltFile } from "../../adapters/etcd/database/bolt-file.js";
 import { snapshotAt } from "../../adapters/etcd/wal/raft-snapshot.js";
+import { checkDatabase } from "../../adapters/etcd/database/scan-changes.js";
+import { digestOf } from "../../adapters/release/digest.js";
 
 /** As many as `restore` skips of revisions at the least. */
 const skippedV2Indexes = 1_000_000_000;
@@ -81,7 +82,7 @@ export async function salvage(
 /** The survey has not read the file of a member that runs. */
 function hasSoundPages(database: string): boolean {
   try {
-    withBoltFile(database, (file) => file.check());
+    withBoltFile(database, checkDatabase);
     return true;
   } catch (error) {
     if (error instanceof RangeError) return false;
@@ -138,11 +139,7 @@ export async function filesOf(data: string, areSent: boolean): Promise<SalvagedF
   return files;
 }
 
-export async function digestOfFile(file: string): Promise<string> {
-  const hash = createHash("sha256");
-  for await (const chunk of createReadStream(file, { highWaterMark: 1 << 20 })) hash.update(chunk as Buffer);
-  return hash.digest("hex");
-}
+export const digestOfFile = async (file: string): Promise<string> => (await digestOf(file)).sha256;
 
 /** At its start, etcd visits every page of the database and decodes every key. */
 async function tryOut({ program, order, folder }: Gathering, made: string, revision: bigint): Promise<void> {

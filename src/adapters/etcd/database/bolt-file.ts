@@ -32,13 +32,13 @@ export interface BoltFile {
   /** Like `entries`, but a page that is missing or overwritten is left out, with all that is below it. */
   readableEntries(bucket: string, onGap: () => void): Generator<Entry, void>;
   /** The leaves of a bucket in order, for a fast scan. Each is overwritten when the next is read. */
-  leaves(bucket: string): Generator<Leaf, void>;
+  leaves(bucket: string, claims?: PageClaims): Generator<Leaf, void>;
   read(position: number, length: number): Buffer;
   /**
    * Reads every page in use. bbolt has no checksums for data, so only a hash can show a changed bit in a value.
    * @param except a bucket that the caller checks in another way
    */
-  check(except?: string): void;
+  check(except?: string, claims?: PageClaims): void;
   close(): void;
 }
 
@@ -131,14 +131,13 @@ function boltFile(descriptor: number, { mayBeCut = false, progress }: BoltOption
       };
       for (const leaf of leavesBelow({ ...meta, page }, root)) yield* entriesIn(source, leaf, false);
     },
-    *leaves(bucket) {
+    *leaves(bucket, claims) {
       const root = rootOf(source, bucket);
       if (root === undefined) return;
       const readAhead = readingAhead(descriptor);
-      yield* leavesBelow({ ...meta, page: (number) => pageBy(readAhead, number) }, root);
+      yield* leavesBelow({ ...meta, page: (number) => pageBy(readAhead, number) }, root, false, claims);
     },
-    check(except) {
-      const claims = new PageClaims();
+    check(except, claims = new PageClaims()) {
       for (const bucket of buckets().filter((name) => name !== except)) {
         let before: Buffer | undefined;
         for (const { key, position, isBucket } of entriesOf(source, bucket, false, claims)) {

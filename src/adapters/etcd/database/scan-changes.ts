@@ -5,6 +5,7 @@ import { compareAt, copyAt, viewOf } from "./byte-view.js";
 import { EncodedKeyValue } from "./encoded-key-value.js";
 import { revisionBytes, revisionKey } from "./mvcc.js";
 import { bucketFlag, elementBytes, headerBytes } from "./pages.js";
+import { PageClaims } from "./page-claims.js";
 
 /** A put or a deletion. The scan changes this object and its `bytes` for the next one. */
 export class ScannedChange extends EncodedKeyValue {
@@ -46,4 +47,11 @@ export function scanChanges(file: BoltFile, visit: (change: ScannedChange) => vo
     return true;
   };
   for (const { view, position } of file.leaves("key")) if (!scanLeaf(view, position)) return;
+}
+
+/** Reads every page in use, and decodes every change as etcd does at its start. @throws DamagedDatabase */
+export function checkDatabase(file: BoltFile): void {
+  const claims = new PageClaims();
+  file.check("key", claims);
+  scanChanges({ ...file, leaves: (bucket) => file.leaves(bucket, claims) }, () => undefined);
 }
