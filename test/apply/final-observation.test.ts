@@ -19,6 +19,7 @@ type Observed = { readonly world: FakeWorld; readonly session: FakeSession; read
 async function finalObservation(
   expected: Partial<Expectation>,
   prepare: (observed: Observed) => Observation | void = () => undefined,
+  leftDown: readonly string[] = [],
 ): Promise<{ deviations: string[]; took: number }> {
   const world = new FakeWorld(sampleSpec());
   await attempt(world);
@@ -29,7 +30,7 @@ async function finalObservation(
   const { versions } = surveyed;
   const whole = { ...expectationOf(surveyed, { goal: "running" }), ...expected };
   const watcher = new Watcher({ spec: world.spec, world: session, versions, observation: before, ...unformed });
-  const found = await observeFinally({ world: session, watcher, expected: whole, versions, before });
+  const found = await observeFinally({ world: session, watcher, expected: whole, versions, before, leftDown });
   const format = ({ member, found }: Deviation): string => `${member}: ${found}`;
   return { deviations: found.map(format), took: world.clock.elapsed() - started };
 }
@@ -59,6 +60,15 @@ describe("the final observation", () => {
     const never = await finalObservation({ goal: "writable" }, ({ world }) => world.machine("c").supervisor.stop());
     expect(never.deviations).toEqual(["c: no answer"]);
     expect([never.took >= 60_000, never.took < 62_000]).toEqual([true, true]);
+  });
+
+  it.each([
+    ["c", false],
+    ["b", true],
+  ])("reports the stopped member c; with a plan that leaves %s down, it waits first: %s", async (left, waits) => {
+    const stop = ({ world }: Observed) => world.machine("c").supervisor.stop();
+    const { deviations, took } = await finalObservation({ goal: "rebuilt" }, stop, [left]);
+    expect([deviations, took >= 60_000]).toEqual([["c: no answer"], waits]);
   });
 
   it("does not wait when there is also a permanent deviation", async () => {

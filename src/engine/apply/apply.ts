@@ -21,7 +21,7 @@ import { Journal } from "./journal.js";
 import type { Keeper, RunLock } from "./keeper.js";
 import { ListWatch } from "./list-watch.js";
 import { holderOf } from "./lock.js";
-import { observeFinally } from "./final-observation.js";
+import { leftDownBy, observeFinally } from "./final-observation.js";
 import { confirm, performStage, type StageContext } from "./perform-stage.js";
 import { keepsQuorum, reportRestoredQuorum } from "./quorum-watch.js";
 import { Silence } from "./silence.js";
@@ -154,7 +154,7 @@ export async function apply(options: AnyRun): Promise<Report> {
     // The final check and the health after it must not rest on connections from before the change.
     if (hasClusterFile(spec)) world.cluster.dialAnew?.();
     const { versions, expected } = options;
-    const look = { world, watcher, expected, versions, before: observation };
+    const look = { world, watcher, expected, versions, before: observation, leftDown: leftDownBy(plan) };
     const finalCheck = { title: `compare the cluster with its ${isOnHosts(options) ? "file" : "goal"}`, steps: [] };
     const deviations = result.outcome === "done" ? await silence.during(finalCheck, () => observeFinally(look)) : [];
     const isShort = deviations.length > 0 || plan.problems.some(({ severity }) => severity === "degraded");

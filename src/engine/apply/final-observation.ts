@@ -13,6 +13,7 @@ import { hasHosts, type RunWorld } from "../../world/upkeep-world.js";
 import { unreadable } from "./read-back.js";
 import type { Watcher } from "./watcher.js";
 import { differingAfterRebuild, failedReads, survivorsClusterId } from "./prove-repair.js";
+import type { Plan } from "../plan/plan.js";
 
 /** Milliseconds for elections, for connections and for members to catch up. */
 const settlingTime = 60_000;
@@ -29,7 +30,13 @@ export interface FinalObservation {
   readonly versions: readonly string[];
   /** Observation from the start of the run; needed for unexpected members when etcd no longer serves at the end. */
   readonly before: Observation;
+  /** Members that the plan leaves down. They are reported, and nobody waits for them. */
+  readonly leftDown?: readonly string[];
 }
+
+/** A rebuild repairs one member, while others may wait for their turn. */
+export const leftDownBy = ({ goal, after: { members } }: Plan): string[] =>
+  goal === "rebuilt" ? Object.keys(members).filter((name) => members[name]?.serving === "no") : [];
 
 /** @returns the deviations: at once when one is not transient, or else when none is left or at the timeout */
 export async function observeFinally(look: FinalObservation): Promise<Deviation[]> {
@@ -47,7 +54,8 @@ export async function observeFinally(look: FinalObservation): Promise<Deviation[
       return deviationsFrom(look.expected, { ...evidence, unreadable: failed, differing });
     }
     const mayPass = look.watcher.awaitsProof() || deviations.every(({ transient }) => transient === true);
-    if (!mayPass || clock.elapsed() >= until) return deviations;
+    const isAsPlanned = deviations.every(({ member = "" }) => look.leftDown?.includes(member) === true);
+    if (!mayPass || isAsPlanned || clock.elapsed() >= until) return deviations;
     await clock.sleep(pauseAfter(clock.elapsed() - begun));
   }
 }
