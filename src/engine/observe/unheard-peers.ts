@@ -40,6 +40,10 @@ function wouldHaveHeard(traffic: Traffic): boolean {
   return intervalMs >= votesMs || !counters.some((series) => hasGrown(traffic, series));
 }
 
+/** Whether these readings are too close together to miss any peer. */
+export const isTooShort = (all: readonly Traffic[]): boolean =>
+  all.length > 0 && all.every(({ intervalMs }) => intervalMs < heartbeatsMs);
+
 /** @returns those of the IDs from which nothing has arrived, although something was due */
 export const unheardIn = (all: readonly Traffic[], ids: readonly string[]): string[] =>
   all.some(wouldHaveHeard) ? ids.filter((id) => !isHeard(id, all)) : [];

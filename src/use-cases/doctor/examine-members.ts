@@ -21,7 +21,7 @@ import { readHashes } from "./read-hashes.js";
 import { readRewrites } from "./read-rewrites.js";
 import { readUsage } from "./read-usage.js";
 import { metricsMs, type Sample, type SampleOptions, type Sampler } from "./sample.js";
-import { activePeersIn, unheardIn, type Traffic } from "../../engine/observe/unheard-peers.js";
+import { activePeersIn, findUnheard, isTooShort, unheardIn, type Traffic } from "../../engine/observe/unheard-peers.js";
 
 export interface ExamineOptions extends SampleOptions {
   /** Also a large database is hashed, however long that takes. */
@@ -48,7 +48,8 @@ export async function examineMembers(
   options: ExamineOptions & { readonly sampler: Sampler },
 ): Promise<Details> {
   const samples = await Promise.all(evidence.members.map((member) => sampleFor(member, options.sampler)));
-  const members = withoutUnheard(evidence.members.map((member, index) => withSample(member, samples[index])));
+  const withSamples = evidence.members.map((member, index) => withSample(member, samples[index]));
+  const members = await withoutUnheard(withSamples, world, options.signal);
   const sampled = { ...evidence, members };
   const sources = members.flatMap((member, index) => reportsOn(member, samples[index]));
   if (options.signal?.aborted === true) return { members, sources };
@@ -124,9 +125,17 @@ function withSample(member: MemberEvidence, { id, metrics, timings, hasRestarted
   return withStatus({ ...member, metrics, lost }, { timings, connectedTo, ...(quotaBytes > 0 && { quotaBytes }) });
 }
 
-function withoutUnheard(members: readonly MemberEvidence[]): MemberEvidence[] {
+/** After a short sample, it listens on for peers that give no answer and that etcd still calls connected. */
+async function withoutUnheard(
+  members: readonly MemberEvidence[],
+  world: ConnectionWorld,
+  signal: AbortSignal | undefined,
+): Promise<MemberEvidence[]> {
   const unanswered = members.flatMap(({ id, api }) => (api?.state === "serving" ? [] : (id ?? [])));
-  const unheard = unheardIn(members.flatMap(trafficOf), unanswered);
+  const traffic = members.flatMap(trafficOf);
+  const urls = members.filter((member) => trafficOf(member).length > 0).flatMap((member) => urlOf(member) ?? []);
+  const listensOn = isTooShort(traffic) && signal?.aborted !== true;
+  const unheard = listensOn ? await findUnheard(world, urls, unanswered) : unheardIn(traffic, unanswered);
   return members.map((member) => {
     const peers = member.api?.state === "serving" ? member.api.connectedTo : undefined;
     return withStatus(member, { connectedTo: peers?.filter((id) => !unheard.includes(id)) });
