@@ -81,7 +81,14 @@ async function crashWhileBusy(cluster: LocalCluster): Promise<void> {
   await client.close();
 }
 
-/** Each run has a new cluster, since a recovery changes what learners receive. */
+/** As `endpoint health` does. That puts an entry into the WAL which the database does not record. */
+async function askForAlarms(cluster: LocalCluster): Promise<void> {
+  const identity = await cluster.identity();
+  const client = openClient(cluster.clientUrls[0] ?? "", { tls: async () => identity, deadline: 60_000 });
+  await client.maintenance.alarms().finally(() => client.close());
+}
+
+/** Each run has a new cluster, since a recovery changes what learners receive. Two members are filled sooner. */
 async function afterLoss(
   filler: Filler,
   measure: (cluster: LocalCluster) => Promise<number>,
@@ -90,10 +97,11 @@ async function afterLoss(
   const cluster = await LocalCluster.of(3);
   try {
     await cluster.quorate("up", "--yes");
+    await cluster.lose("m3");
     await filler(cluster.clientUrls[0] ?? "", await cluster.identity());
-    await cluster.quorate("health");
+    await askForAlarms(cluster);
     await beforeLoss?.(cluster);
-    await Promise.all([cluster.lose("m2"), cluster.lose("m3")]);
+    await cluster.lose("m2");
     await pause(leaderNoticedMs);
     return await measure(cluster);
   } finally {
@@ -105,6 +113,7 @@ async function onBare(filler: Filler, measure: (cluster: BareCluster) => Promise
   const bare = await BareCluster.of(join(etcdFolder(version), "etcd"), 3);
   try {
     await bare.form();
+    await Promise.all(bare.members.slice(2).map((member) => bare.exit(member, "SIGKILL")));
     await filler(bare.members[0]?.client ?? "", bare.identity);
     return await measure(bare);
   } finally {
