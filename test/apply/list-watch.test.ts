@@ -24,8 +24,8 @@ function answer(members: (typeof a)[], { memberId = 1n, leader = 1n, version = "
   return { state: "serving", status, listing: { clusterId: "9", members }, alarms: [] };
 }
 
-function withLearner() {
-  const watch = new ListWatch("9", { b: script });
+function withLearner(ofB = script) {
+  const watch = new ListWatch("9", { b: ofB });
   watch.see({ a: answer([a]) });
   watch.expect({ kind: "add-member", member: "b", peerUrl });
   watch.see({ a: answer([a, b("2", true)]) });
@@ -49,4 +49,25 @@ test("neither the run's own promotion nor the list of a removed member stops it"
   watch.expect({ kind: "promote-member", member: "b", peerUrl });
   watch.see({ a: answer([a, b("2", false)]), old: answer([b("7", false)], { memberId: 7n, leader: 7n }) });
   expect(() => watch.demandUnchanged()).not.toThrow();
+});
+
+const rejoining: StartScript = {
+  ...script,
+  changes: ["member remove", "member add"],
+  joinsByItself: true,
+  updatesMember: "no",
+};
+
+test("a script that was foreseen to replace its own entry may do so once", () => {
+  const watch = withLearner(rejoining);
+  watch.see({ a: answer([a, b("3", false)]) });
+  expect(() => watch.demandUnchanged()).not.toThrow();
+  watch.see({ a: answer([a, b("4", false)]) });
+  expect(() => watch.demandUnchanged()).toThrow("has gained the voter 4");
+});
+
+test("such a script may add no entry at another URL", () => {
+  const watch = withLearner(rejoining);
+  watch.see({ a: answer([a, { ...b("3", false), peerUrls: ["http://c:2380"] }]) });
+  expect(() => watch.demandUnchanged()).toThrow("has gained the voter 3");
 });

@@ -6,4 +6,5 @@ fixedCases("units", {
   "a lost quorum whose script updates its member": "script=updates,victims=majority,version=3.5.30",
   "a lost quorum whose script counts the healthy members": "script=updates-if-healthy,victims=majority,version=3.5.30",
   "a member whose script would spoil a learner": "script=updates-if-healthy,version=3.5.30",
+  "a lost quorum whose script replaces each joining member": "script=asks-list,victims=majority,version=3.5.30",
 });

@@ -34,6 +34,7 @@ export function fixedCases(place: PlaceName, cases: Readonly<Record<string, stri
     const transcript = new Transcript(join(project, ".cache", "repairs", "fixed", one.id));
     const site = await lab().open(one);
     const { outcome, rehearsal = "would work" } = await runCase(site, one, transcript).finally(() => site.remove());
-    expect([rehearsal, outcome], readFileSync(transcript.path, "utf8")).toEqual(["would work", "passed"]);
+    const foretold = one.script === "asks-list" ? "not fully tried" : "would work";
+    expect([rehearsal, outcome], readFileSync(transcript.path, "utf8")).toEqual([foretold, "passed"]);
   });
 }

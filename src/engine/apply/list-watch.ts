@@ -15,6 +15,8 @@ export class ListWatch {
   readonly #awaited = new Set<string>();
   /** By peer URL: the members that the run has added as learners, and not yet promoted. */
   readonly #learners = new Map<string, string>();
+  /** The plan has warned that the member's own script may replace the run's entry at these URLs. It may do so once. */
+  readonly #replaceable = new Set<string>();
   #error: QuorateError | undefined;
 
   /** @param clusterId that of the cluster at the end of the run */
@@ -29,7 +31,10 @@ export class ListWatch {
     if (step.kind === "promote-member") this.#learners.delete(step.peerUrl);
     if (step.kind !== "add-member") return;
     this.#awaited.add(step.peerUrl);
-    if (step.asVoter !== true) this.#learners.set(step.peerUrl, step.member);
+    const script = this.scripts?.[step.member];
+    if (script?.changes.includes("member add") === true && script.updatesMember === "no")
+      this.#replaceable.add(step.peerUrl);
+    else if (step.asVoter !== true) this.#learners.set(step.peerUrl, step.member);
   }
 
   see(etcd: Observation["etcd"]): void {
@@ -40,7 +45,9 @@ export class ListWatch {
         this.#leaders.add(status.memberId);
       if (!this.#leaders.has(status.memberId)) continue;
       for (const entry of listing.members) {
-        const isAwaited = !this.#ids.has(entry.id) && entry.peerUrls.some((url) => this.#awaited.delete(url));
+        const isAwaited =
+          !this.#ids.has(entry.id) &&
+          entry.peerUrls.some((url) => this.#awaited.delete(url) || this.#replaceable.delete(url));
         if (isFirst || isAwaited) this.#ids.add(entry.id);
         this.#error ??= this.#ids.has(entry.id) ? this.#spoiled(entry, status.version) : foreign(entry);
       }
