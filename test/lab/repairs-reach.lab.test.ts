@@ -59,3 +59,11 @@ test("a container on one of three hosts is rehearsed only while no unit stops it
   const { code, output } = await rehearse().finally(() => host.must("docker rm -f etcd"));
   expect(code, output).toBe(0);
 });
+
+test("`doctor --fix` repairs a lost quorum where sshd forwards nothing, and allows five logins", async () => {
+  const { one, site, quorate } = await built("victims=majority,forwarding=disabled,logins=limited,version=3.5.30");
+  const keys = await writeBeforeBackup(site, one);
+  await stageFault(site, one);
+  const { code, output } = await quorate("doctor", "--fix", ...site.shell.target(), "--yes", "--name", "etcd");
+  expect([code, await judgeMembers(site, one, [keys], 15_000)], output).toEqual([0, undefined]);
+});
