@@ -1,5 +1,5 @@
 /** The pods whose image a run has not left as their owner wrote it. */
-import type { ContainerState } from "../../adapters/host/places/container/container.js";
+import type { ContainerState } from "../../adapters/host/host.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { asFailure } from "../../data/backup/failure.js";
 import type { Problem } from "../../engine/plan/plan.js";

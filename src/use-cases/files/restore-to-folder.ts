@@ -85,7 +85,7 @@ export async function writeFolders(
   const coordination = coordinationIn(fetched.file, storedV2Keys ?? [], plan);
   const leftOut = leftOutOf(coordination, "v3");
   const v2Keys = storedV2Keys && v2KeysWithout(storedV2Keys, coordination);
-  const cluster = { members, token, bumpTo: bumpedTo === revision ? undefined : bumpedTo, leftOut, v2Keys, now };
+  const cluster = { members, bumpTo: bumpedTo === revision ? undefined : bumpedTo, leftOut, v2Keys, now };
   const names = written.map(({ name }) => name);
   await createFolders(folder, names, async (pathOf) => {
     const folders = new Map(written.map((member) => [member, pathOf(member.name)]));
