@@ -31,6 +31,7 @@ import { rolling } from "./cases/rolling.js";
 import { upgradeCheck } from "./cases/upgrade-check.js";
 import { serve } from "./cases/serve.js";
 import { scaling } from "./cases/scaling.js";
+import { allLost } from "./cases/all-lost.js";
 
 export interface Case {
   readonly name: string;
@@ -62,6 +63,7 @@ export const cases: readonly Case[] = [
   copy,
   listing,
   restore,
+  allLost,
   large,
   upgradeCheck,
   drills,

@@ -2,8 +2,6 @@
 import { appendFileSync, readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { must } from "../../test/lab/execute.js";
-import { createLab } from "../../test/lab/lab.js";
-import { Operator, said } from "../../test/lab/operator.js";
 import { etcdFolder } from "../../test/support/etcd-binaries.js";
 import { BareCluster } from "../anchors/bare-cluster.js";
 import type { Case } from "../cases.js";
@@ -13,14 +11,14 @@ import { takeTurns, type Figure } from "../measure.js";
 import { outageDuring, untilFirstWrite } from "../outage.js";
 import { untilIdle } from "../until-idle.js";
 
-const backupIn = (folder: string): string => `backup: { to: [${join(folder, "vault")}], compress: none }\n`;
+export const backupIn = (folder: string): string => `backup: { to: [${join(folder, "vault")}], compress: none }\n`;
 
 const anchor = "`etcdutl snapshot restore` three times in parallel, a start and the first write";
 
 export const restore: Case = {
   name: "restore",
   title: "three members are restored from a backup",
-  needsLab: true,
+  needsLab: false,
   runs: 5,
   async measure(runs) {
     const cluster = await LocalCluster.of(3);
@@ -34,14 +32,6 @@ export const restore: Case = {
         figures.push(...(await whileServing(cluster, count, runs)));
       }
       figures.push(...(await whileDead(cluster, runs)));
-      figures.push({
-        name: "restore-hosts",
-        kind: "time",
-        limit: 120_000,
-        ours: await onHosts(latestSnapshot(cluster), runs),
-        anchor: [],
-        what: "`quorate restore` on three hosts that have lost all data, until their health is checked",
-      });
       return figures;
     } finally {
       await cluster.discard();
@@ -127,26 +117,4 @@ async function byHand(snapshot: string): Promise<number> {
     );
   const urls = bare.members.map(({ client }) => client);
   return untilFirstWrite(urls, bare.identity, restoreAll).finally(() => bare.remove());
-}
-
-async function onHosts(snapshot: string, runs: number): Promise<number[]> {
-  const lab = await createLab();
-  try {
-    const operator = await Operator.of(lab, { more: backupIn(lab.folder) });
-    const run = async (...args: string[]): Promise<number> => {
-      const ended = await operator.quorate(args);
-      if (ended.code !== 0) throw new Error(said(ended));
-      return ended.took;
-    };
-    await run("restore", "--snapshot", snapshot, "--yes");
-    await run("backup");
-    const times: number[] = [];
-    while (times.length < runs) {
-      for (const host of lab.hosts) await host.must("systemctl stop etcd; rm -r /var/lib/etcd/member");
-      times.push(await run("restore", "--yes"));
-    }
-    return times;
-  } finally {
-    await lab.destroy();
-  }
 }
