@@ -4,7 +4,7 @@ import { exportClient, forgetExport } from "../library/clients/export-client.js"
 import { writeFlannelNetwork } from "../library/clients/write-flannel-network.js";
 import type { Context } from "../library/context.js";
 import { hanging } from "../render/wrap.js";
-import type { ClientName } from "../use-cases/export/clients/client-kind.js";
+import type { ClientName } from "../cluster-file/clients/client-kind.js";
 import type { ClientExport, ExportedClient } from "../use-cases/export/clients/client-request.js";
 import { flannelNetwork } from "../use-cases/export/clients/flannel-network.js";
 import { followChange } from "./follow-change.js";

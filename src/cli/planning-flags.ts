@@ -23,6 +23,7 @@ export function declarePlanning(command: Command, ca: "use" | "make" = "use"): v
     .option("--accept-downtime", "restart members although the cluster is unavailable meanwhile (one or two members)")
     .option("--drop-old-ca", "drop the old CA although clients are known to have certificates of it")
     .option("--close-plaintext", "stop serving clients without TLS, on a cluster that had `tls: off`")
+    .option("--balancer-updated", "the balancers of `clients` have the new members, so the last old one may go")
     .option("--new-password <user>", "ask for a new password of this user (`password: prompt`); repeatable", collect);
   declareSecrets(command, { ca });
 }

@@ -21,6 +21,7 @@ import { settings } from "./rules/settings.js";
 import { sharedPaths } from "./rules/shared-paths.js";
 import { tls } from "./rules/tls.js";
 import { acceptance, version } from "./rules/version.js";
+import { listedClients } from "./rules/clients.js";
 
 /** A problem or several; undefined in place of one that the file does not have. */
 type Found = Problem | undefined | readonly (Problem | undefined)[];
@@ -52,6 +53,7 @@ const rules: readonly Rule[] = [
   heal,
   release,
   consumers,
+  listedClients,
 ];
 
 export function judge(candidate: Candidate): Problem[] {

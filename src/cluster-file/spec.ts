@@ -11,6 +11,7 @@ import type { Connection, Login } from "./connection.js";
 import type { DrillSpec } from "./drill.js";
 import type { Replacement } from "./replacements.js";
 import type { StartScript } from "./start-script.js";
+import type { ListedClient } from "./clients/listed-client.js";
 
 export interface Spec extends Connection {
   /** By member. A survey adds them for members that were found. */
@@ -63,6 +64,8 @@ export interface Spec extends Connection {
   readonly release: ReleaseSpec;
   /** For `export env`: values of the tutorial's environment.sh that etcd itself does not need. */
   readonly consumers: ConsumersSpec;
+  /** The clients that `up` delivers to, one for each host; absent when there are none. */
+  readonly clients?: readonly ListedClient[] | undefined;
   /** Absent: drills run only on request. */
   readonly drill?: DrillSpec | undefined;
 }

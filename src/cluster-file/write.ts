@@ -18,6 +18,7 @@ const remarks: Readonly<Record<keyof Draft, string>> = {
   release: "Where etcd's binaries come from.",
   backup: "Backups: where they go, how often, and how long they are kept.",
   drill: "Drills that `quorate serve` starts.",
+  clients: "Programs whose endpoints and certificates `quorate up` keeps current.",
   consumers: "For `quorate export env`.",
   maintenance: "What `quorate serve` may do by itself, and when.",
   heal: "Whether `quorate serve` repairs members by itself.",

@@ -6,7 +6,7 @@ export type { Amounts, NamedAmounts, Usage, UsageChoice } from "../data/keys/usa
 export type { Deletion } from "../data/undo/deletion-report.js";
 export type { UpgradeCheck, UpgradeFinding } from "../engine/upgrade/check.js";
 export type { Measurement } from "../use-cases/doctor/measure/measurement.js";
-export type { ClientName } from "../use-cases/export/clients/client-kind.js";
+export type { ClientName } from "../cluster-file/clients/client-kind.js";
 export type { ClientExport, ExportChoice, ExportedClient } from "../use-cases/export/clients/client-request.js";
 export type { FolderChoice } from "../use-cases/files/restore-to-folder.js";
 export type { RestoredFolders } from "../use-cases/files/restored-folders.js";

@@ -2,8 +2,8 @@
 import { observedQuorum, formatQuorum } from "../engine/observe/quorum.js";
 import { goals } from "../engine/plan/goals/goals.js";
 import { isEmpty, refused, type Plan, type Stage } from "../engine/plan/plan.js";
-import { kindOf, type Step } from "../engine/steps/kinds.js";
-import type { Risk } from "../engine/steps/step.js";
+import { kindOf, isClientStep, type Step } from "../engine/steps/kinds.js";
+import type { Risk, TextEdit } from "../engine/steps/step.js";
 import { unifiedDiff } from "./diff.js";
 import { memberDiffs, type MemberDiffs } from "./diff-text.js";
 import { equalSteps, forAnyMember, type EqualSteps } from "./equal-steps.js";
@@ -81,12 +81,12 @@ function groupLines(group: EqualSteps, layout: PlanLayout, diffs: MemberDiffs): 
     return group.size > 1 ? forAnyMember(near, member) : near;
   }
   function changeLines(step: Step | undefined): string[] {
-    if (step === undefined || textOf === undefined) return [];
+    if (step === undefined) return [];
     const { member } = step;
-    const files = kindOf(step).writes?.(step) ?? [];
+    const edits = editsOf(step, textOf && ((path) => textOf(member, path)));
     const lines = diffs(
       member,
-      files.flatMap(({ path, text }) => unifiedDiff(textOf(member, path), text)),
+      edits.flatMap(({ before, after }) => unifiedDiff(before, after)),
     );
     return group.size > 1 && lines.length > 0 ? [`       ${style.cyan(`on ${member}:`)}`, ...lines] : lines;
   }
@@ -97,6 +97,13 @@ function groupLines(group: EqualSteps, layout: PlanLayout, diffs: MemberDiffs): 
       ...[...group.values()].flatMap((own) => changeLines(own[at])),
     ]),
   ];
+}
+
+/** @param textOf gives the present text of a file; without it, the files of members are left out */
+export function editsOf(step: Step, textOf: ((path: string) => string | undefined) | undefined): TextEdit[] {
+  const { writes, edits } = kindOf(step);
+  const written = textOf && writes?.(step).map(({ path, text }) => ({ path, before: textOf(path), after: text }));
+  return [...(written ?? []), ...(edits?.(step) ?? [])];
 }
 
 export function signOf(step: Step): "+" | "~" | "-" | "!" {
@@ -123,8 +130,13 @@ export function summary({ stages }: Plan): string {
     const some = steps.filter((step) => kindOf(step).risk === risk).length;
     return some === 0 ? [] : [`${some} ${sums[risk][some === 1 ? 0 : 1]}`];
   });
-  const members = new Set(steps.map(({ member }) => member)).size;
-  const all = `${count(steps.length, "step")} in ${count(stages.length, "stage")} on ${count(members, "member")}`;
+  const clients = new Set(steps.filter(isClientStep).map(({ member }) => member)).size;
+  const members = new Set(steps.map(({ member }) => member)).size - clients;
+  const touched = [
+    ...(members > 0 || clients === 0 ? [count(members, "member")] : []),
+    ...(clients > 0 ? [count(clients, "client")] : []),
+  ];
+  const all = `${count(steps.length, "step")} in ${count(stages.length, "stage")} on ${touched.join(" and ")}`;
   return `${[all, ...counts].join("; ")}.`;
 }
 

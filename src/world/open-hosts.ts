@@ -12,10 +12,19 @@ import type { HostSpec } from "../cluster-file/spec.js";
  * @param name stands for the host in messages
  * @throws QuorateError E_HOST_VALUE for a name that must not be passed to ssh
  */
-export function openBareHost(name: string, host: HostSpec, sudoPassword?: (name: string) => Promise<Secret>): Host {
+export function openBareHost(
+  name: string,
+  host: HostSpec,
+  sudoPassword?: (name: string) => Promise<Secret>,
+  connectSeconds?: number,
+): Host {
   if (host.kind === "local") demandLinux("work on this machine as a host");
   else demandLinuxOrMac("work on hosts");
   const options = { state: "/var/lib/quorate", readIdentity: readWalIdentity };
   if (host.kind === "local") return openLocalHost(name, options);
-  return openSshHost(name, host, { ...options, sudoPassword: sudoPassword && (() => sudoPassword(name)) });
+  return openSshHost(name, host, {
+    ...options,
+    connectSeconds,
+    sudoPassword: sudoPassword && (() => sudoPassword(name)),
+  });
 }

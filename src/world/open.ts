@@ -160,6 +160,7 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
   const ofMembers = wasFound(spec)
     ? (await import("./member-programs.js")).openMemberPrograms(spec, options.sudoPassword)
     : undefined;
+  const clients = spec.clients && (await import("./open-clients.js")).openListedClients(spec, api.authority, options);
   const hosts = new Map<string, Host>();
   const salvageNow: NonNullable<World["salvage"]> = async (member, order, copyDatabase, kept) => {
     const { salvage } = await import("../data/salvage/salvage.js");
@@ -185,6 +186,7 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
       hosts.set(name, opened);
       return opened;
     },
+    ...(clients && { clients }),
     dialPort,
     salvage: salvageNow,
     withJoiningData: async (...given) => (await import("../data/salvage/joining-data.js")).withJoiningData(...given),
@@ -192,7 +194,7 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
     ledger,
     passwords: openPasswords(spec, { ask: options.userPassword, anew: options.newPasswords }),
     async close() {
-      await Promise.allSettled([...hosts.values(), vaults, ofMembers].map(async (opened) => opened?.close()));
+      await Promise.allSettled([...hosts.values(), vaults, ofMembers, clients].map(async (opened) => opened?.close()));
       await api.close();
     },
   };

@@ -5,13 +5,14 @@
 import type { ScratchEtcd, Store } from "../data/backup/store.js";
 import type { Cluster, Member, Through, V2Key } from "../adapters/etcd/cluster.js";
 import type { Container, Host, Route } from "../adapters/host/host.js";
-import type { Authority, ClientIdentity } from "../adapters/pki/authority.js";
+import type { Authority, ClientIdentity, ClientIssuer } from "../adapters/pki/authority.js";
 import type { OwnProgram, Release } from "../adapters/release/release.js";
 import type { Passwords } from "../adapters/pki/passwords.js";
 import type { Ledger } from "../adapters/records/ledger.js";
 import type { MemberSpec } from "../cluster-file/spec.js";
 import type { DatabaseCopies, Joining, Salvaged, SalvagedFile, SalvageOrder } from "../data/salvage/order.js";
 import type { Clock } from "../base/time/clock.js";
+import type { ListedClient } from "../cluster-file/clients/listed-client.js";
 
 /** The part of the world that is needed to read and prove backups. */
 export type BackupWorld = Pick<World, "backups" | "scratchEtcd" | "clock">;
@@ -105,6 +106,8 @@ export interface World {
   checkFence?(member: string): Promise<void>;
   /** Only for a cluster of kubeadm: a connection of its own to a node, which the caller closes. */
   openNode?: (member: MemberSpec) => Promise<Host>;
+  /** Only where the cluster file lists clients. */
+  clients?: ListedClients;
   /** Only for members in containers or pods. */
   containers?: Containers;
   /** Only while a cluster of kubeadm is restored. */
@@ -117,6 +120,11 @@ export interface World {
   lookout?: Lookout;
   clock: Clock;
   close(): Promise<void>;
+}
+
+export interface ListedClients extends ClientIssuer {
+  /** Connects on first use. */
+  hostOf(client: ListedClient): Host;
 }
 
 /** Watches the other members while one has the fault of a drill. */

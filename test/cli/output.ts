@@ -58,6 +58,14 @@ const plan = {
   after: facts,
 };
 
+const clientHost = z.strictObject({
+  name: text,
+  state: z.enum(["ready", "running", "not-ready", "stopped", "not-installed", "unknown"]),
+  why: text.optional(),
+  endpoints: texts.optional(),
+  notAfter: text.optional(),
+});
+
 const exportedClient = { files: texts, hostDir: text, certificate: text.optional(), authLines: texts, warnings: texts };
 
 const status = {
@@ -79,7 +87,9 @@ const status = {
   verdict,
   backup: z.strictObject(backupAnswers.status).optional(),
   healing,
-  clients: z.strictObject({ problems: z.array(problem), unknown: texts }).optional(),
+  clients: z
+    .strictObject({ problems: z.array(problem), unknown: texts, hosts: z.array(clientHost).optional() })
+    .optional(),
   unexpected: z.array(z.strictObject({ member: text, memberId: text, started: z.boolean() })),
 };
 

@@ -28,6 +28,7 @@ export const notEdited: Readonly<Record<string, string>> = {
   maintenance: serving,
   backup: "each backup reads it, and no member does",
   release: "it is read when a version has to be fetched",
+  clients: "it needs hosts with clients, as in test/scenarios/clients and test/lab/listed-*",
   consumers: "only `quorate export env` reads it",
   state: "other records make another operator, as in test/scenarios/other-folder.test.ts",
 };

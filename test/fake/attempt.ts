@@ -27,6 +27,7 @@ export interface AttemptOptions {
   /** Members to remove (`--remove`). */
   readonly remove?: readonly string[];
   readonly downtime?: boolean;
+  readonly choices?: Pick<PlanOptions, "clients" | "balancerUpdated">;
   /** Members that are to be restarted. */
   readonly only?: readonly string[];
   /** For a drill. */
@@ -100,7 +101,7 @@ export async function attempt(world: FakeWorld, options: AttemptOptions = {}): P
   try {
     const found = await survey(spec, session, goal);
     const surveyed = (await options.closer?.(found, session)) ?? found;
-    plan = planOf(surveyed, { goal, moveAside, replaceData, remove, downtime, only, fault });
+    plan = planOf(surveyed, { ...options.choices, goal, moveAside, replaceData, remove, downtime, only, fault });
     if (refused(plan) || isEmpty(plan)) {
       if (plan.problems.every(({ severity }) => severity === "warn"))
         await expectNoDeviations(session, surveyed, { goal, remove, only });
@@ -112,6 +113,7 @@ export async function attempt(world: FakeWorld, options: AttemptOptions = {}): P
       options.atBoundary?.(boundaries, session);
     };
     const plannedSteps: ApplyPlanOptions = {
+      ...options.choices,
       spec,
       world: session,
       survey: surveyed,

@@ -6,7 +6,7 @@ import { sha256Of } from "../../src/base/files/digest.js";
 import { faultActions } from "./fake-faults.js";
 import type { FakeFiles } from "./fake-files.js";
 import { placeOf, readIdentity } from "./fake-identity.js";
-import { kubeadmActions } from "./fake-kubeadm.js";
+import { kubeadmActions, clientActions } from "./fake-kubeadm.js";
 import type { FakeMachine } from "./fake-machine.js";
 import { exchangeData, returnData, unpackSnapshot } from "./fake-restore.js";
 import { Killed } from "./killed.js";
@@ -45,6 +45,7 @@ type Perform<K extends HostAction["do"]> = (
 
 const actions: { readonly [K in HostAction["do"]]: Perform<K> } = {
   ...kubeadmActions,
+  ...clientActions,
   ...faultActions((machine, action) => actions[action.do](machine, action as never, new Uint8Array())),
   "stop-control-plane": ({ kubelet }) => kubelet?.stopControlPlane(),
   "start-control-plane": ({ kubelet }) => kubelet?.startControlPlane(),
@@ -280,6 +281,6 @@ export function describeAction(action: HostAction): string {
     case "check-v2-store":
       return `check the v2 store in ${action.data}`;
     default:
-      return `${action.do} ${action.path}`;
+      return "path" in action ? `${action.do} ${action.path}` : action.do;
   }
 }

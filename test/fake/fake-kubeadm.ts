@@ -11,3 +11,16 @@ export const kubeadmActions = {
   "prepare-node": noNode,
   "register-node": noNode,
 };
+
+/** These go to the hosts in `clients/`, and never to a member's. */
+export const clientActions = {
+  "observe-client": noNode,
+  "observe-client-files": noNode,
+  "identify-etcd": noNode,
+  "keep-client-files": noNode,
+  "return-client-files": noNode,
+  "restart-client": noNode,
+  "pause-client": noNode,
+  "resume-client": noNode,
+  "replace-config-map": noNode,
+};

@@ -1,5 +1,5 @@
 import type { DrillReport } from "../../src/adapters/records/drill-report.js";
-import type { ExportRecord, Formed, Ledger, SavedSnapshot } from "../../src/adapters/records/ledger.js";
+import type { ExportRecord, Formed, Ledger, SavedSnapshot, ClientRecord } from "../../src/adapters/records/ledger.js";
 import type { MemberSpec, ListedMember } from "../../src/cluster-file/spec.js";
 import type { Clock } from "../../src/base/time/clock.js";
 
@@ -16,6 +16,16 @@ export class FakeLedger implements Ledger {
   clock: Pick<Clock, "now"> = Date;
   /** The error of `append`, such as a full disk. */
   fault: Error | undefined;
+
+  #clients: readonly ClientRecord[] = [];
+
+  async clients(): Promise<readonly ClientRecord[]> {
+    return this.#clients;
+  }
+
+  async recordClients(clients: readonly ClientRecord[]): Promise<void> {
+    this.#clients = clients;
+  }
 
   async formed(): Promise<Formed | undefined> {
     return this.#formed;

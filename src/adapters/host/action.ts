@@ -2,6 +2,7 @@ import type { ExamineAction } from "./examine/examination.js";
 import type { FaultAction } from "./faults/actions.js";
 import type { KubeadmAction } from "./kubeadm/actions.js";
 import type { LockHolder, OwnedPath, Owner, RaftSnapshotFile } from "./host.js";
+import type { ClientAction } from "./clients/actions.js";
 
 /** The way from a host to a port. What the host has no program to find out is undefined. */
 export interface Route {
@@ -27,6 +28,7 @@ export interface DataDirectory {
 
 /** One action on a host. File contents are fetched only when they are sent, and are never logged. */
 export type HostAction =
+  | ClientAction
   | ExamineAction
   | FaultAction
   | KubeadmAction

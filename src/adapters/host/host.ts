@@ -16,6 +16,7 @@ import type { DataUser, EtcdStart, ProcessFact, UnitFact } from "./process-facts
 export type { FoundFile, NodePrograms } from "./kubeadm/actions.js";
 export type { DataDirectory, Firewall, HostAction, Route };
 export type * from "./places/container/container.js";
+export type * from "./clients/actions.js";
 export type * from "./examine/examination.js";
 export type * from "./faults/actions.js";
 export type * from "./in-place.js";

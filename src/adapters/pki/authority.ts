@@ -1,4 +1,6 @@
 import type { LeafCertificate } from "../../base/tls/certificate.js";
+import type { ListedClient } from "../../cluster-file/clients/listed-client.js";
+import { Secret } from "./secret.js";
 
 /** Issues and checks the certificates of one cluster. The CA key is never copied to a host. */
 export interface Authority {
@@ -66,6 +68,18 @@ export interface Authority {
   upcoming?(sets: Readonly<Record<string, InstalledSet>>, now: number): Promise<UpcomingCertificates>;
   /** Absent when this authority must not write to the records. */
   readonly memory?: TrustMemory;
+}
+
+/** The certificates of the clients that the cluster file lists. */
+export interface ClientIssuer {
+  /** @returns undefined when the PEM text has no certificate */
+  describe(pem: string): Promise<ClientLeaf | undefined>;
+  /** The stored certificate and key of that program while they are fit, otherwise new ones. Both are PEM. */
+  pairFor(client: ListedClient): Promise<{ readonly cert: string; readonly key: Secret }>;
+}
+
+export interface ClientLeaf extends LeafCertificate {
+  readonly state: "fit" | "due" | "expired" | "revoked";
 }
 
 /** Keeps what the members' present certificates show, for the time after the operator has replaced them. */

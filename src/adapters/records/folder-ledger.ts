@@ -22,6 +22,7 @@ const forgotten: readonly RecordKind[] = [
   "rehearsals.json",
   "notes.json",
   "exports.json",
+  "clients.json",
   "users.json",
   "replacements.json",
   "paused.json",
@@ -58,6 +59,8 @@ export function openLedger(stateDir: string): Ledger {
       ),
     exports: async () => withEarlierExports(stateDir, listIn(read("exports.json"))),
     recordExports: (exports) => write("exports.json", exports),
+    clients: async () => listIn(read("clients.json")),
+    recordClients: (clients) => write("clients.json", clients),
     snapshots: () => savedIn(file("snapshots")),
     async saveSnapshot(label, stream) {
       await makeRecordsFolder(stateDir);

@@ -3,6 +3,7 @@ import type { NotesByMember } from "../../cluster-file/start-script.js";
 import type { NeededUser } from "../../cluster-file/needed-user.js";
 import type { PasswordDigest } from "../pki/passwords.js";
 import type { DrillReport } from "./drill-report.js";
+import type { ClientLeaf } from "../pki/authority.js";
 
 /** The operator's durable records of one cluster: its ID, version and members, and the journal of every run. */
 export interface Ledger {
@@ -27,6 +28,8 @@ export interface Ledger {
   /** What `quorate export` has given to clients. */
   exports?(): Promise<readonly ExportRecord[]>;
   recordExports?(exports: readonly ExportRecord[]): Promise<void>;
+  clients?(): Promise<readonly ClientRecord[]>;
+  recordClients?(clients: readonly ClientRecord[]): Promise<void>;
   /** Saved snapshots of the database, oldest first. */
   snapshots(): Promise<readonly SavedSnapshot[]>;
   /**
@@ -94,4 +97,17 @@ export interface Formed {
   readonly recovery?: string;
   /** ISO 8601. */
   readonly at: string;
+}
+
+/** What a listed client used when a run last saw it. CAs are fingerprints, joined with "+". Undefined is unknown. */
+export interface ClientRecord {
+  readonly name: string;
+  /** The members' URLs among its endpoints. */
+  readonly endpoints: readonly string[];
+  /** The members' URLs that it is taken to reach through a balancer, or by settings that are unknown. */
+  readonly presumed: readonly string[];
+  /** The endpoints of each entry of `--etcd-servers-overrides`. */
+  readonly overrides: readonly (readonly string[])[];
+  readonly cas: string | undefined;
+  readonly certificate: (Pick<ClientLeaf, "names" | "state"> & Readonly<Record<"issuer" | "user", string>>) | undefined;
 }

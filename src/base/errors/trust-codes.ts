@@ -89,8 +89,29 @@ export const trustCodes = define({
     next: "export its settings again, or give its user access",
   },
   E_CLIENT_OUTDATED: {
-    title: "a known client needs a new export",
+    title: "a known client is out of date",
     next: "export its settings again, and copy them to its hosts",
+  },
+  E_CLIENT_UNFIT: {
+    title: "quorate must not change a listed client as it is",
+    next: "correct its host, or take it out of `clients`",
+  },
+  E_CLIENT_UNSEEN: { title: "a listed client could not be checked", next: "bring its host back" },
+  E_CLIENT_WAITS: {
+    title: "a change waits, since it would cut off a listed client",
+    next: "update that client, and run the same command again",
+  },
+  E_CLIENT_ROUTE: {
+    title: "a listed client's host cannot connect to a new endpoint",
+    next: "open the members' client port for that host, and run the same command again",
+  },
+  E_CLIENT_FAILED: {
+    title: "a listed client has failed after a change",
+    ...step(byHand`read its log on that host, correct the cause, and run ${quorate("up")}`),
+  },
+  E_LAST_API_SERVER: {
+    title: "only one API server is known to be ready",
+    ...step(byHand`bring another API server back, or accept the pause with ${quorate("up", "--accept-downtime")}`),
   },
   E_CLIENTS_REFUSED: {
     title: "a change will refuse clients that are served now",

@@ -16,6 +16,7 @@ export const recordFormats = {
   "rehearsals.json": 1,
   "notes.json": 1,
   "exports.json": 1,
+  "clients.json": 1,
   "users.json": 2,
   "cas.json": 1,
   "peer-names.json": 1,

@@ -1,6 +1,6 @@
 /** `quorate export WHAT`: settings for other programs, as text to source or as files. */
 import type { Command } from "commander";
-import type { ClientName } from "../../use-cases/export/clients/client-kind.js";
+import type { ClientName } from "../../cluster-file/clients/client-kind.js";
 import { declareConnection } from "../connection/flags.js";
 import { exportEtcdctl, exportTutorial } from "../export-environment.js";
 import { declareMonitoring, exportMonitoring } from "../export-monitoring.js";

@@ -17,7 +17,15 @@ interface UpgradeOptions extends PlanningFlags, CheckFlags {
   readonly check?: boolean;
 }
 
-const changing = ["moveAside", "replaceData", "remove", "dropOldCa", "closePlaintext", "newPassword"];
+const changing = [
+  "moveAside",
+  "replaceData",
+  "remove",
+  "dropOldCa",
+  "closePlaintext",
+  "balancerUpdated",
+  "newPassword",
+];
 
 function declareCheck(command: Command): void {
   command

@@ -48,7 +48,7 @@ export function resolveMember(
   };
 }
 
-function resolveSsh(written: NonNullable<MemberEntry["ssh"]>, address: string, context: FileContext): HostSpec {
+export function resolveSsh(written: NonNullable<MemberEntry["ssh"]>, address: string, context: FileContext): HostSpec {
   const { host = address, user, port, identity, jump } = written;
   return {
     kind: "ssh",

@@ -13,6 +13,7 @@ import { resolveDrill } from "./drill.js";
 import { resolveBackup } from "./backup.js";
 import { localSlots, resolveMember } from "./member.js";
 import { nodeLoginTls, resolveTls, writtenTls } from "./tls.js";
+import { resolveClients } from "./clients.js";
 
 /** What the rules check: the spec, and the file that it was made from. */
 export interface Candidate {
@@ -57,6 +58,7 @@ export function resolveSpec(
   const spares = spareEntries.map((entry) => resolveMember(file, entry, 0, stateDir, context));
   const everyName = [...names, ...spares.map(({ name }) => name)];
   const heal = file.heal === undefined ? undefined : resolveHeal(file.heal, spares);
+  const clients = resolveClients(file, context);
   const spec: Spec = {
     name: file.name,
     ...(file.hosts === "kubeadm" && { platform: file.hosts }),
@@ -78,6 +80,7 @@ export function resolveSpec(
     release: resolveRelease(file.release, context),
     ...(file.drill !== undefined && { drill: resolveDrill(file.drill) }),
     ...(heal !== undefined && { heal }),
+    ...(clients.length > 0 && { clients }),
     consumers: resolveConsumers(file.consumers),
   };
   return { spec, file, entries, spareEntries, context, partial: left.partial };

@@ -2,11 +2,13 @@
 import { quoted, type Problem, type YamlPath } from "../problem.js";
 import type { MemberEntry } from "../resolve/entries.js";
 import type { Candidate } from "../resolve/resolve.js";
+import { listedKinds } from "../clients/listed-client.js";
 
 export function hosts({ file, entries }: Candidate): Problem[] {
   const written: { ssh: MemberEntry["ssh"]; path: YamlPath }[] = [
     { ssh: file.ssh, path: ["ssh"] },
     ...entries.map(({ ssh, at }) => ({ ssh, path: [...at, "ssh"] })),
+    ...listedKinds.map((kind) => ({ ssh: file.clients?.[kind]?.ssh, path: ["clients", kind, "ssh"] })),
   ];
   if (file.hosts === "local") {
     const service = (["unit", "user", "group", "memory-max"] as const)
@@ -25,13 +27,15 @@ export function hosts({ file, entries }: Candidate): Problem[] {
   return written.flatMap(({ ssh = {}, path }) =>
     (["host", "user", "jump"] as const).flatMap((key) => {
       const value = ssh[key];
-      if (value === undefined || (!value.startsWith("-") && !/[\s"'\\$`;&|<>]/.test(value))) return [];
-      return [wrong([...path, key], value)];
+      if (value === undefined || isSshWord(value)) return [];
+      return [unfitForSsh([...path, key], value)];
     }),
   );
 }
 
-const wrong = (path: YamlPath, value: string): Problem => ({
+export const isSshWord = (value: string): boolean => !/^-|^$|[\s"'\\$`;&|<>]/.test(value);
+
+export const unfitForSsh = (path: YamlPath, value: string): Problem => ({
   code: "E_SPEC_NAME",
   path,
   message: `${quoted(value)} cannot go on ssh's command line`,

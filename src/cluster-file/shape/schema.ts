@@ -17,6 +17,7 @@ import { backupShape } from "./backup.js";
 import { healDescription, healFields, healMode } from "../heal.js";
 import { maintenanceShape } from "../maintenance.js";
 import { listOf, one, optional, text } from "./fields.js";
+import { clientsShape } from "./clients.js";
 
 const member = {
   address: text(
@@ -79,6 +80,7 @@ export const clusterFileSchema = z
     service: service("How etcd is run."),
     release: release("Where etcd's binaries come from."),
     drill: optional(drillShape, "Drills that `quorate serve` starts without asking. Default: none."),
+    clients: optional(clientsShape, "Programs whose endpoints and certificates `quorate up` keeps current."),
     consumers: consumers("Values for `quorate export env` that etcd itself does not need."),
     maintenance: optional(maintenanceShape, "What `quorate serve` may do by itself, and when."),
     heal: optional(z.union([healMode(), healShape]), healDescription),

@@ -31,6 +31,7 @@ import { putControlPlanesBack } from "./restore-member.js";
 import type { FailedRun, WayBack } from "./way-back.js";
 import type { NewData } from "../../data/salvage/order.js";
 import type { Step } from "../steps/kinds.js";
+import type { ClientsObservation } from "../observe/clients/client-observation.js";
 
 export interface ApplyOptions<C extends Connection = Spec, W extends RunWorld = World> {
   readonly spec: C;
@@ -54,6 +55,8 @@ export interface ApplyOptions<C extends Connection = Spec, W extends RunWorld = 
   /** Has the last word on how the run ends, before the journal records that. */
   readonly conclude?: (ended: Ending & Pick<Report, "run" | "deviations">) => Promise<Ending>;
   readonly newData?: NewData | undefined;
+  /** The listed clients as the survey saw them. They are observed again under the lock. */
+  readonly seenClients?: ClientsObservation | undefined;
   /** With this, a failed restore returns to the old data where that loses no write. A recovery always does. */
   readonly planUndo?: FailedRun["planUndo"];
   /** Take over the lock if another run holds it. */
@@ -133,6 +136,7 @@ export async function apply(options: AnyRun): Promise<Report> {
       emit,
       list: listWatchOf(options),
     });
+    const shortfalls: Deviation[] = [];
     const stages = (): Promise<StagesResult> =>
       runStages(
         plan,
@@ -143,6 +147,7 @@ export async function apply(options: AnyRun): Promise<Report> {
           journal,
           emit,
           replaced: new Map(),
+          shortfalls,
           newData: options.newData,
           stopsMembers: goals[plan.goal].stopsMembers,
           keepsQuorum: goals[plan.goal].fences !== true && keepsQuorum(plan),
@@ -156,14 +161,19 @@ export async function apply(options: AnyRun): Promise<Report> {
     const { versions, expected } = options;
     const look = { world, watcher, expected, versions, before: observation, leftDown: leftDownBy(plan) };
     const finalCheck = { title: `compare the cluster with its ${isOnHosts(options) ? "file" : "goal"}`, steps: [] };
-    const deviations = result.outcome === "done" ? await silence.during(finalCheck, () => observeFinally(look)) : [];
+    const deviations =
+      result.outcome === "done"
+        ? [...(await silence.during(finalCheck, () => observeFinally(look))), ...shortfalls]
+        : [];
     const isShort = deviations.length > 0 || plan.problems.some(({ severity }) => severity === "degraded");
     const ending: Ending = {
       outcome: result.outcome === "done" && isShort ? "degraded" : result.outcome,
       failure: result.failure,
     };
     const { outcome, failure } = (await options.conclude?.({ ...ending, run, deviations })) ?? ending;
-    if (outcome === "done") await keeper.recordDone?.(watcher.facts(), watcher.observation());
+    // What a client lacks does not change which cluster there is now.
+    const isReached = outcome === "done" || (shortfalls.length > 0 && deviations.length === shortfalls.length);
+    if (isReached) await keeper.recordDone?.(watcher.facts(), watcher.observation());
     const milliseconds = world.clock.elapsed() - started;
     emit({
       type: "run-finished",
@@ -219,7 +229,7 @@ async function runStages(plan: Plan, stageContext: StageContext, silence: Silenc
       const before = unconfirmed.length;
       await silence.during(stage, async () => {
         await performStage(index, stage, stageContext, unconfirmed);
-        if (unconfirmed.length === before || stage === plan.stages.at(-1)) await confirmAll();
+        if (unconfirmed.length <= before || stage === plan.stages.at(-1)) await confirmAll();
       });
       stageContext.emit({ type: "stage-done", stage: index, quorum: await quorumNow() });
       stagesDone += 1;

@@ -13,11 +13,16 @@ import { kindOf } from "../steps/kinds.js";
 import type { Keeper } from "./keeper.js";
 import { recordKnownMembers, recordMemberList, recordReached, recordUnexpectedMembers } from "./known-members.js";
 import { takeLock } from "./lock.js";
+import { clientFactsOf } from "../observe/clients/client-facts-of.js";
+import type { ClientsObservation } from "../observe/clients/client-observation.js";
+import { observeClients } from "../observe/clients/observe-clients.js";
+import { recordClients } from "./record-clients.js";
 
 interface HostRun extends HostSite {
   readonly plan: Plan;
   readonly versions: readonly string[];
   readonly steal?: boolean;
+  readonly seenClients?: ClientsObservation | undefined;
 }
 
 export function hostKeeper(run: HostRun): Keeper {
@@ -38,7 +43,8 @@ export function hostKeeper(run: HostRun): Keeper {
       const lock = await takeLock(open, holder, { steal: run.steal ?? false, alongside: observeHost });
       async function observe(): Promise<Observation> {
         await Promise.all([lock.alongside, ...closed.map(observeHost)]);
-        return observeLocked(run, observed);
+        const [members, clients] = await Promise.all([observeLocked(run, observed), observeClientsAgain(run)]);
+        return { ...members, ...clients };
       }
       return { observe, release: lock.release };
     },
@@ -46,6 +52,7 @@ export function hostKeeper(run: HostRun): Keeper {
       const formed = await world.ledger.formed();
       await recordMemberList(world, observation);
       await recordUnexpectedMembers(world, spec, observation);
+      await recordClients(world, clientFactsOf(observation), "at-start");
       if (fulfilsFile === true) {
         if (spec.etcd.version === undefined) await world.ledger.recordVersion(plan.version);
         await recordKnownMembers(world, spec, plan);
@@ -61,6 +68,13 @@ export function hostKeeper(run: HostRun): Keeper {
       await Promise.allSettled(hosts.map((host) => host.act(journal.outstanding(memberNamed(spec, host.name)))));
     },
   };
+}
+
+/** A client that keeps failing must not change the plan of a restore. Its steps look at its host themselves. */
+async function observeClientsAgain(run: HostRun): Promise<Pick<Observation, "clients">> {
+  const { seenClients: clients, plan } = run;
+  if (clients === undefined) return {};
+  return goals[plan.goal].fences === true ? { clients } : observeClients(run, clients);
 }
 
 const isOpenedBy = ({ stages }: Plan, member: string): boolean =>

@@ -5,24 +5,34 @@
  */
 import { withAdviceFor } from "../../platforms/of-cluster.js";
 import type { Stage } from "../plan/plan.js";
-import { servingUrl } from "../observe/observation.js";
 import { invariant } from "../../base/errors/errors.js";
 import type { Connection } from "../../cluster-file/connection.js";
-import { everyone, memberNamed, type MemberSpec } from "../../cluster-file/spec.js";
+import { everyone, type MemberSpec } from "../../cluster-file/spec.js";
 import { hasHosts, type HostSite } from "../../world/upkeep-world.js";
 import { failsAs } from "../steps/ask-cluster.js";
-import { effectOf, kindOf, needsNoHost, replacesCertificates, startsProcess, type Step } from "../steps/kinds.js";
+import {
+  effectOf,
+  kindOf,
+  needsNoHost,
+  replacesCertificates,
+  startsProcess,
+  isClientStep,
+  type Step,
+} from "../steps/kinds.js";
 import { affectsMember, type RequestContext } from "../steps/step.js";
-import type { Clock } from "../../base/time/clock.js";
 import { stepId, type Emit } from "./events.js";
 import type { Journal } from "./journal.js";
 import { explainFailure } from "./explain-failure.js";
 import { putBack } from "./restore-member.js";
-import { QuorumWatch, type Waiting } from "./quorum-watch.js";
+import type { Waiting } from "./quorum-watch.js";
 import { missing, waitForEffect, waitForGuard } from "./wait.js";
 import { emitDone, emitRest, type Begun } from "./step-events.js";
 import { beforeReplacing, tryCertificates, type Replaced } from "./replaced-certificates.js";
 import type { HostPart } from "../../adapters/host/host.js";
+import type { Deviation } from "../conformance/deviation.js";
+import { performClient } from "./perform-client.js";
+import { recordClients } from "./record-clients.js";
+import { doingOf } from "./step-context.js";
 
 export interface StageContext extends Waiting, Pick<RequestContext, "newData"> {
   readonly spec: Connection;
@@ -30,6 +40,8 @@ export interface StageContext extends Waiting, Pick<RequestContext, "newData"> {
   readonly emit: Emit;
   /** The members whose certificates this run has replaced while they served, by name. */
   readonly replaced: Map<string, Replaced>;
+  /** Receives the failures of optional steps. */
+  readonly shortfalls?: Deviation[];
   /** As in `StepContext`. */
   readonly stopsMembers?: boolean | undefined;
 }
@@ -53,16 +65,21 @@ export async function performStage(
   stageContext: StageContext,
   unconfirmed: Begun[],
 ): Promise<void> {
+  // A client relies on the members that were started before it.
+  if (stage.steps.some(isClientStep)) await confirm(unconfirmed.splice(0), stageContext);
   const members = [...new Set(stage.steps.map(({ member }) => member))];
   const outcomes = await Promise.allSettled(
     members.map((member) => {
       const since = stageContext.world.clock.elapsed();
       const begun = stage.steps.map((step, position) => ({ id: stepId(index, position), step, since }));
       const own = begun.filter(({ step }) => step.member === member);
+      if (own.some(({ step }) => isClientStep(step))) return performClient(own, stageContext);
       return performMember(member, own, stageContext, unconfirmed);
     }),
   );
   const failed = outcomes.find((outcome) => outcome.status === "rejected");
+  if (stage.steps.some(isClientStep) && hasHosts(stageContext))
+    await recordClients(stageContext.world, stageContext.watcher.facts(), "midway");
   if (failed !== undefined) throw failed.reason;
 }
 
@@ -187,35 +204,6 @@ function willBeSeenOnHost(steps: readonly Begun[], { watcher }: StageContext): b
 
 function emitStarted({ id, step }: Begun, { emit }: StageContext): void {
   emit({ type: "step-started", step: id, member: step.member, title: kindOf(step).title(step) });
-}
-
-function doingOf({ id, step }: Pick<Begun, "id" | "step">, stageContext: StageContext): RequestContext {
-  const { spec, world, emit, watcher } = stageContext;
-  const quorumWatch = new QuorumWatch(step.member, stageContext);
-  // A step that polls the cluster sleeps between its requests; the quorum is checked at these moments.
-  const sleep: Clock["sleep"] = async (milliseconds, signal) => {
-    await quorumWatch.look();
-    await world.clock.sleep(milliseconds, signal);
-  };
-  return {
-    spec,
-    world: { ...world, clock: { ...world.clock, sleep } },
-    hostOf: (member) => watcher.host(member),
-    isGone: (member) => watcher.isGone(member),
-    newData: stageContext.newData,
-    stopsMembers: stageContext.stopsMembers,
-    urlOf: (member) => urlOf(member, stageContext),
-    progress: (done, total, what) => emit({ type: "step-progress", step: id, member: step.member, done, total, what }),
-    warn: (message) => emit({ type: "step-warning", step: id, member: step.member, message }),
-  };
-}
-
-function urlOf(name: string, stageContext: StageContext): string {
-  const member = hasHosts(stageContext)
-    ? memberNamed(stageContext.spec, name)
-    : stageContext.spec.members.find((one) => one.name === name);
-  invariant(member !== undefined, `no member is called ${name}`);
-  return servingUrl(stageContext.watcher.observation(), member);
 }
 
 async function seeAll(begun: readonly Begun[], failures: Failures, stageContext: StageContext): Promise<void> {

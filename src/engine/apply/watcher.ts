@@ -23,6 +23,7 @@ import { StreamLogs } from "./stream-logs.js";
 import type { Formed } from "../../adapters/records/ledger.js";
 import { isLocalCluster } from "../../cluster-file/local-cluster.js";
 import { withAnswer } from "../observe/host-parts.js";
+import type { ClientsObservation } from "../observe/clients/client-observation.js";
 
 /** Milliseconds for one request to a member. */
 const observationDeadline = 1_000;
@@ -221,6 +222,15 @@ export class Watcher {
 
   get #isLocal(): boolean {
     return this.#hosts !== undefined && isLocalCluster(this.#hosts.spec);
+  }
+
+  /** Takes newer observations of some listed clients. Their files are judged by the CAs that the records have now. */
+  async seeClients(newer: Partial<ClientsObservation>): Promise<void> {
+    const trustAnchors = this.#hosts?.spec.tls && (await this.#hosts.world.authority.trustAnchors());
+    const known = this.#observation.clients;
+    const clients = known && { ...known, ...newer, hosts: { ...known.hosts, ...newer.hosts } };
+    this.#observation = { ...this.#observation, clients, trustAnchors };
+    this.#facts = undefined;
   }
 
   /** @param parts of the host; all by default */

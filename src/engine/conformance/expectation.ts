@@ -8,6 +8,8 @@ export interface Expectation<C extends Connection = Spec> {
   /** The cluster file, with the former members of the operator's records; without one, the voters that were seen. */
   readonly spec: C;
   readonly goal: Goal;
+  /** The peer URLs of members that may stay on the list, since the plan has said that a client needs them. */
+  readonly held?: readonly string[] | undefined;
   /** Exact version of etcd that every member is to run. */
   readonly version: string;
   /** Members whose certificates were to be renewed; undefined means all. */

@@ -37,7 +37,7 @@ import { repairDeviations } from "./answers.js";
 type Check<C extends Connection = Spec> = (expected: Expectation<C>, evidence: Evidence) => Deviation[];
 
 const service: Check<Connection> = ({ spec }, { observation }) => serviceDeviations(spec, observation);
-const membership: Check = ({ spec }, { observation }) => membershipDeviations(spec, observation);
+const membership: Check = ({ spec, held }, { observation }) => membershipDeviations(spec, observation, held);
 const answers: Check = (_expected, evidence) => repairDeviations(evidence);
 const alarms: Check<Connection> = (_expected, { observation }) => alarmDeviations(observation);
 

@@ -4,14 +4,15 @@ import { type Observation, servingIn } from "../observe/observation.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import { deviates, notSeen, transient, type Deviation } from "./deviation.js";
 
-export function membershipDeviations(spec: Spec, { etcd }: Observation): Deviation[] {
+export function membershipDeviations(spec: Spec, { etcd }: Observation, held: readonly string[] = []): Deviation[] {
   const views = servingIn(etcd);
   const lists = views.flatMap(({ name, listing }) => (listing === undefined ? [] : [{ name, listing }]));
   const mute = views.filter(({ listing, status }) => listing === undefined && !status.isLearner);
   if (lists.length === 0) return [transient(notSeen(undefined, "only the desired members", "no member gave its list"))];
+  const isHeld = ({ peerUrls }: ListedMember): boolean => peerUrls.some((url) => held.includes(url));
   const found = lists.flatMap(({ listing }) => [
     ...spec.members.flatMap((member) => entryDeviations(member, listing.members)),
-    ...listing.members.filter((entry) => ownerOf(spec, entry) === undefined).map(unexpectedMember),
+    ...listing.members.filter((entry) => ownerOf(spec, entry) === undefined && !isHeld(entry)).map(unexpectedMember),
   ]);
   const unlisted = mute.map(({ name }) => transient(notSeen(name, "its member list", "it did not give it")));
   return [...distinct(found), ...unlisted];

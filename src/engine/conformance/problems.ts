@@ -14,7 +14,7 @@ export function problemsOf(deviations: readonly Deviation[], planned: readonly P
 export const problemsLeft = (deviations: readonly Deviation[], planned: readonly Problem[]): Problem[] => [
   ...planned.filter(isWait),
   ...unexplained(deviations, planned).map(problemOf),
-  ...planned.filter(({ client }) => client !== undefined),
+  ...planned.filter((problem) => problem.client !== undefined && !isWait(problem)),
 ];
 
 const isWait = ({ member, severity }: Problem): boolean => severity === "degraded" && member === undefined;

@@ -28,6 +28,7 @@ import { sharedFacts } from "./shared-files.js";
 import { trustRoot } from "./question.js";
 import { trustFact } from "./trust-fact.js";
 import { startIn } from "./member-start.js";
+import { clientFactsOf } from "./clients/client-facts-of.js";
 
 /** The cluster ID that etcd will derive from this spec at its first start. */
 export function plannedClusterId(spec: Spec): string {
@@ -59,6 +60,7 @@ export function factsOf(
     alarms: alarmsOf(observation, [...listing.entries, ...listing.unexpectedMembers]),
     downgrade: downgradeOf(observation),
     ...anchorFacts(observation),
+    ...clientFactsOf(observation),
     saved,
     ...authFacts(spec, observation.auth, clusterId === "no"),
     members: Object.fromEntries([...known, ...places, ...unexpected]),

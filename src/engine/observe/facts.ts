@@ -6,6 +6,8 @@ import { invariant } from "../../base/errors/errors.js";
 import type { CrlCheck } from "../../adapters/pki/authority.js";
 import type { PhasedRecord } from "./restore-record.js";
 import type { RecoveryRecord } from "./recovery-record.js";
+import type { ClientFacts } from "./clients/client-facts.js";
+import type { EtcdFlags } from "./clients/etcd-flags.js";
 
 export interface Facts {
   /** Cluster ID (hex) from the members, the operator's records or a member marker; "no" when none has one. */
@@ -34,6 +36,10 @@ export interface Facts {
   readonly auth?: AuthFacts | undefined;
   /** The latest recovery of this cluster; absent when there was none. */
   readonly recovery?: RecoveryRecord | undefined;
+  /** The listed clients by name; absent when they were not observed. */
+  readonly clients?: Readonly<Record<string, ClientFacts>> | undefined;
+  /** `etcd.external` of kubeadm's ConfigMap. unread: no API server is ready to tell it. Absent when it cannot be read. */
+  readonly externalEtcd?: EtcdFlags | "unread" | undefined;
   /** By name: desired members, and members that only the operator's records or etcd's member list have. */
   readonly members: Readonly<Record<string, MemberFacts>>;
 }

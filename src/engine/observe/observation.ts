@@ -8,6 +8,7 @@ import type { DataIdentity } from "../../data/lineage/identity.js";
 import type { AuthObservation } from "./auth.js";
 import type { Endpoints } from "./health.js";
 import type { TrustAnchors, CrlCheck, CertificateCheck, InstalledCertificates } from "../../adapters/pki/authority.js";
+import type { ClientsObservation } from "./clients/client-observation.js";
 
 export interface Observation {
   /** Milliseconds since the epoch, operator's clock. */
@@ -31,6 +32,8 @@ export interface Observation {
   readonly trustAnchors?: TrustAnchors | undefined;
   /** Absent when the file has no section `auth`. */
   readonly auth?: AuthObservation | undefined;
+  /** The listed clients; absent when there are none, or they do not matter to the job. */
+  readonly clients?: ClientsObservation | undefined;
   /** Only without a cluster file: members that no endpoint leads to, by name. They have no entry in `etcd`. */
   readonly unseen?: Readonly<Record<string, Unseen>> | undefined;
 }

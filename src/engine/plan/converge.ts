@@ -10,10 +10,12 @@ import { effectOf } from "../steps/kinds.js";
 import { goalFor } from "./goals/goals.js";
 import { refused, type Plan, type Problem, type Stage } from "./plan.js";
 import { inPhase } from "./trust-phase.js";
-import type { Rule, PlanRequest } from "./request.js";
+import { firstProposed, type Rule, type PlanRequest } from "./request.js";
 
 /** Upper bound on stages; exceeding it means that a rule does not converge. */
 const stageLimit = 200;
+/** Each restart of a listed client is a further stage. */
+const stagesPerClient = 8;
 
 /** @param inOrder the rules to apply, in order; tests pass wrong rules to check that they are detected */
 export function converge(
@@ -44,28 +46,17 @@ export function simulate<C extends Connection>(
   const stages: Stage[] = [];
   const isRefused = problems.some(({ severity }) => severity === "refuse");
   const quorumIn = request.goal === "recovered" ? recoveringQuorum : quorum;
+  const mostStages = stageLimit + stagesPerClient * Object.keys(before.clients ?? {}).length;
   let now = before;
   if (!isRefused) {
     for (;;) {
       const proposed = firstProposed(inOrder, requestAt(now), now);
       if (proposed === undefined) break;
-      invariant(stages.length !== stageLimit, `planning does not end; the last stage was "${proposed.title}"`);
+      invariant(stages.length !== mostStages, `planning does not end; the last stage was "${proposed.title}"`);
       now = proposed.steps.reduce((facts, step) => effectOf(step, facts), now);
       stages.push({ ...proposed, quorum: formatQuorum(quorumIn(now)) });
     }
   }
   const { spec, goal, version, clusterId } = request;
   return { format: 1, cluster: spec.name, goal, version, clusterId, before, stages, after: now, problems };
-}
-
-function firstProposed<C extends Connection>(
-  inOrder: readonly Rule<C>[],
-  request: PlanRequest<C>,
-  now: Facts,
-): ReturnType<Rule> {
-  for (const rule of inOrder) {
-    const stage = rule(request, now);
-    if (stage !== undefined && stage.steps.length > 0) return stage;
-  }
-  return undefined;
 }

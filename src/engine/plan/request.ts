@@ -9,6 +9,7 @@ import type { Step } from "../steps/kinds.js";
 import type { Goal } from "./plan.js";
 import type { Restoration } from "./restoration.js";
 import type { Upkeep } from "./upkeep.js";
+import type { ClientScene } from "./clients/scene.js";
 
 /** @typeParam C `Connection` for the rules that need no hosts */
 export interface PlanRequest<C extends Connection = Spec> {
@@ -48,6 +49,8 @@ export interface PlanRequest<C extends Connection = Spec> {
   readonly fault?: Fault | undefined;
   /** A drill's cut drops only the connections that the member dials. */
   readonly oneWay?: boolean | undefined;
+  /** Absent when no listed client was observed. */
+  readonly clientScene?: ClientScene | undefined;
   /** For a restore. */
   readonly restoration?: Restoration | undefined;
   /** Suffix for the names of data that is moved aside, for example "2026-11-22T10-00-00Z". */
@@ -68,3 +71,15 @@ export type Rule<C extends Connection = Spec> = (request: PlanRequest<C>, now: F
 
 /** A rule that handles one member at a time, of all in the file unless `members` is supplied. */
 export type RuleFor = (...given: [...Parameters<Rule>, members?: readonly MemberSpec[]]) => ReturnType<Rule>;
+
+export function firstProposed<C extends Connection>(
+  inOrder: readonly Rule<C>[],
+  request: PlanRequest<C>,
+  now: Facts,
+): ReturnType<Rule> {
+  for (const rule of inOrder) {
+    const stage = rule(request, now);
+    if (stage !== undefined && stage.steps.length > 0) return stage;
+  }
+  return undefined;
+}

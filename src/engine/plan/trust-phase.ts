@@ -8,6 +8,7 @@ import { includesAll, joinCas, loadedCas, casIn } from "../observe/trusted-cas.j
 import type { TrustPhase } from "../../cluster-file/spec.js";
 import { onTheWayToTls } from "./tls-switch.js";
 import type { PlanRequest } from "./request.js";
+import { awaitedCertificates, awaitedClients } from "./clients/awaited-clients.js";
 
 /**
  * spread: all members are restarted until they trust the new CA too. wait: some clients still have to get new
@@ -17,10 +18,11 @@ import type { PlanRequest } from "./request.js";
 export type PhaseName = "spread" | "wait" | "leaves" | "drop";
 
 export function phaseOf(request: PlanRequest, now: Facts): PhaseName {
-  const { desired = [], waiting = [] } = request.trustAnchors ?? {};
+  const { desired = [] } = request.trustAnchors ?? {};
   if (includesAll(desired, casIn(now.trusted))) return "spread";
   if (!isSpread(request, now)) return "spread";
   if (!includesAll(desired, casIn(now.signing))) return "leaves";
+  const waiting = [...awaitedCertificates(request), ...awaitedClients(request, now)];
   if (waiting.length > 0 && request.dropOldCa !== true) return "wait";
   return counted(now).every(({ issuer }) => issuer === "desired") ? "drop" : "leaves";
 }

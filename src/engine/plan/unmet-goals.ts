@@ -14,6 +14,7 @@ import { casIn } from "../observe/trusted-cas.js";
 import { servedBothWays } from "./tls-switch.js";
 import { phaseOf } from "./trust-phase.js";
 import { wouldLockOut, unnamed } from "./rules/auth.js";
+import { awaitedCertificates } from "./clients/awaited-clients.js";
 
 /** @param begun the plan has stages: the run ends as a partial success instead of being refused */
 export function unmetGoals(request: PlanRequest, after: Facts, begun: boolean, before: Facts): Problem[] {
@@ -133,11 +134,14 @@ function trustUnmetGoals(request: PlanRequest, after: Facts, severity: Problem["
     );
     return [{ code: "E_PLAINTEXT", member: undefined, message, severity: "degraded", ...advice }];
   }
-  const { desired = [], waiting = [] } = request.trustAnchors ?? {};
+  const { desired = [] } = request.trustAnchors ?? {};
   const others = casIn(after.trusted).filter((root) => !desired.includes(root));
   if (others.length === 0) return [];
   const change = `the change to the CA ${desired.join(" and ")}`;
   if (phaseOf(request, after) === "wait") {
+    const waiting = awaitedCertificates(request);
+    // Each listed client has a problem of its own.
+    if (waiting.length === 0) return [];
     const message = `${change} waits for clients with certificates of ${others.join(" and ")}: ${waiting.join(", ")}`;
     const ca = request.spec.tls?.ca;
     const advice = adviceFor(

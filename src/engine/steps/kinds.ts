@@ -29,3 +29,7 @@ export type CertificateStep = Extract<Step, { kind: "install-trust" | "renew-tru
 
 export const replacesCertificates = (step: Step): step is CertificateStep =>
   step.kind === "install-trust" || step.kind === "renew-trust";
+
+export type ClientStep = Extract<Step, { kind: `${string}-client` | "write-external-etcd" }>;
+
+export const isClientStep = (step: Step): step is ClientStep => kindOf(step).actsOn === "client";

@@ -42,6 +42,18 @@ export interface StepBase<K extends string = string> {
   readonly member: string;
 }
 
+/** A step on the host of a listed client. `member` is the client's name. */
+export interface ClientStepBase<K extends string> extends StepBase<K> {
+  /** If the step fails, the run goes on, and ends as a partial success. */
+  readonly isOptional?: true;
+}
+
+export interface TextEdit {
+  readonly path: string;
+  readonly before: string | undefined;
+  readonly after: string;
+}
+
 export interface Refusal {
   readonly code: ErrorCode;
   readonly message: string;
@@ -94,7 +106,7 @@ export interface StepKind<S extends StepBase, G = undefined> {
    * What `run` changes. A host runs commands in the order in which they are sent, so steps on a host may overlap. Any
    * other step starts after all earlier steps of its member have ended, and ends before the next one starts.
    */
-  readonly actsOn: "host" | "cluster" | "operator";
+  readonly actsOn: "host" | "cluster" | "operator" | "client";
   /**
    * Sources of the facts that the guard checks. They are observed again while the guard refuses; "cluster" and "auth",
    * which other members and operators can change, also right before the step runs.
@@ -132,6 +144,8 @@ export interface StepKind<S extends StepBase, G = undefined> {
   others?(step: S): readonly string[];
   /** Files on the member's host that the step writes, and whose text the plan shows. */
   writes?(step: S): readonly { readonly path: string; readonly text: string }[];
+  /** The parts that it changes in a client's settings. The plan always shows them. */
+  edits?(step: S): readonly TextEdit[];
   /** Paths on the member's host that the step removes; the plan lists them. */
   removes?(step: S): readonly string[];
   /** For the fault of a drill, which is tried before consent. */

@@ -6,8 +6,9 @@ import type { ChangeOptions } from "../change/options.js";
 import type { ChangeResult } from "../change/result.js";
 import { demandMembers, demandTls } from "../check-options.js";
 import type { Context } from "../context.js";
+import type { ClientChoices } from "../../engine/plan/clients/scene.js";
 
-export interface RenewOptions extends ChangeOptions {
+export interface RenewOptions extends ChangeOptions, Pick<ClientChoices, "clients"> {
   /** Default: all members. */
   readonly members?: readonly string[] | undefined;
   /** Renew certificates that are not due too. */
@@ -15,7 +16,7 @@ export interface RenewOptions extends ChangeOptions {
 }
 
 /**
- * Renew the members' certificates that are due. Nothing is restarted.
+ * Renew the certificates that are due, of the members and of the listed clients. No member is restarted.
  * @throws QuorateError E_KUBEADM for a cluster of kubeadm, after its login was read from the nodes again
  */
 export async function renewCertificates(context: Context, options: RenewOptions = {}): Promise<ChangeResult> {
@@ -29,8 +30,9 @@ export async function renewCertificates(context: Context, options: RenewOptions 
   const renew = options.force === true ? { members, before: Date.now() } : undefined;
   return context.inWorld({ check: true, renew }, (_spec, world) => {
     demandMembers(spec, members);
-    const question = `Renew these certificates of ${spec.name}? Nothing is restarted.`;
-    return makeChange(context, { spec, world, planning: { goal: "renewed", only: members }, question }, options);
+    const question = `Renew these certificates of ${spec.name}? ${spec.clients ? "No member" : "Nothing"} is restarted.`;
+    const planning = { goal: "renewed", only: members, clients: options.clients } as const;
+    return makeChange(context, { spec, world, planning, question }, options);
   });
 }
 

@@ -4,6 +4,7 @@ import type { PlanOptions } from "../../use-cases/change/survey.js";
 import { demandMembers, demandPrompts } from "../check-options.js";
 import type { ConsentOptions } from "../consent.js";
 import type { JobOptions } from "../job.js";
+import type { ClientChoices } from "../../engine/plan/clients/scene.js";
 
 export interface ChangeOptions extends JobOptions, ConsentOptions {
   /** Only plan. */
@@ -27,7 +28,7 @@ export interface DowntimeOptions {
 }
 
 /** What a plan for the cluster file does only when it is allowed to. */
-export interface Allowances extends DowntimeOptions {
+export interface Allowances extends DowntimeOptions, ClientChoices {
   /** Members in whose way is foreign data, which is to be renamed. */
   readonly moveAside?: readonly string[] | undefined;
   /** Members whose data is gone for good: each is removed, and added again. */
@@ -49,5 +50,15 @@ export function planningOf(spec: Spec, allowances: Allowances): PlanOptions {
   demandMembers(spec, moveAside, "--move-aside");
   demandMembers(spec, replaceData, "--replace-data");
   demandPrompts(spec, allowances.newPassword ?? []);
-  return { moveAside, replaceData, remove, downtime: acceptDowntime, dropOldCa, closePlaintext };
+  const { clients, balancerUpdated } = allowances;
+  return {
+    moveAside,
+    replaceData,
+    remove,
+    downtime: acceptDowntime,
+    dropOldCa,
+    closePlaintext,
+    clients,
+    balancerUpdated,
+  };
 }

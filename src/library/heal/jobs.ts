@@ -12,6 +12,7 @@ import { runRepair } from "../upkeep/run-repair.js";
 import { settledPlan } from "../../use-cases/change/settled-plan.js";
 import { lossOfPlan } from "../../use-cases/recover/loss-of-plan.js";
 import type { HealAction } from "../../use-cases/heal/decision.js";
+import type { PlanOptions } from "../../use-cases/change/survey-values.js";
 
 export async function runAction(context: Context, action: HealAction, options: ChangeOptions): Promise<ChangeResult> {
   if (action.kind === "shrink" || action.kind === "rebuild") {
@@ -24,7 +25,8 @@ export async function runAction(context: Context, action: HealAction, options: C
   // As `quorate up`, but no file has these members, so `undo` must not return to this run.
   const withoutFile = { ...context, readText: async () => undefined };
   // Members in containers are not remembered, so a learner that is taken out of their spec has to be named.
-  const planning = action.kind === "remove-learner" && changed.workload !== undefined ? { remove: [action.id] } : {};
+  const remove = action.kind === "remove-learner" && changed.workload !== undefined ? [action.id] : [];
+  const planning: PlanOptions = { remove, clients: "leave" };
   return context.inWorld({ spec: changed }, async (spec, world) => {
     const planned = await settledPlan(spec, world, planning);
     const setAside = await lossOfPlan(planned, world);

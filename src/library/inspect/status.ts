@@ -11,6 +11,8 @@ import { withUnfinishedRun } from "../../use-cases/inspect/unfinished-run.js";
 import type { IdleHealing } from "../../engine/diagnosis/advice/idle-healing.js";
 import { idleHealing } from "../../use-cases/inspect/idle-healing.js";
 import type { Context } from "../context.js";
+import { observeClients } from "../../engine/observe/clients/observe-clients.js";
+import { clientHostsIn } from "../../engine/plan/clients/client-hosts.js";
 
 export interface Status {
   /** The state of the cluster, its causes and the next step. */
@@ -21,7 +23,7 @@ export interface Status {
   readonly backup: Awaited<ReturnType<typeof backupSummary>>;
   /** Why a cluster with `heal: on` would not heal now; undefined when it would. */
   readonly healing?: IdleHealing | undefined;
-  /** Exported clients that are cut off or out of date, and those with unknown endpoints; undefined without exports. */
+  /** The listed clients, and what is wrong with them or with exported ones; undefined when there are neither. */
   readonly clients?: ClientsStatus | undefined;
   /** Only without a cluster file: etcd's members, under the names that the observation uses. */
   readonly members?: Connection["members"] | undefined;
@@ -33,16 +35,19 @@ export async function status(context: Context): Promise<Status> {
   if (specBehind(connection) === undefined) return statusOfConnection(context);
   // An expired login of kubeadm is a cause to show, and no reason to fail.
   return context.inWorld({ observing: platformKeeps(connection, "certificates") }, async (spec, world) => {
-    const [observation, backup, healing, clients] = await Promise.all([
+    const [observation, backup, healing, clients, listed] = await Promise.all([
       observe(spec, world, []),
       backupSummary(spec, world),
       idleHealing(spec, context.file, { spec, world }),
       knownClients(spec, world),
+      observeClients({ spec, world }),
     ]);
     const verdict = await withUnfinishedRun(await observeVerdict(spec, world, observation), world);
-    const problems = clientProblemsNow({ spec, observation, clients });
+    const problems = clientProblemsNow({ spec, observation: { ...observation, ...listed }, clients });
+    const hosts = clientHostsIn(listed);
     const unknown = clients.filter(({ endpoints }) => endpoints === undefined).map(({ name }) => name);
-    return { verdict, observation, backup, healing, ...(clients.length > 0 && { clients: { problems, unknown } }) };
+    const hasClients = clients.length > 0 || hosts !== undefined;
+    return { verdict, observation, backup, healing, ...(hasClients && { clients: { problems, unknown, hosts } }) };
   });
 }
 

@@ -37,7 +37,7 @@ export async function runRepair(caller: Context, repair: Repair, given: RepairOp
       return byRecover(context, repair, options);
     // Those of the other members are as old, and so may be due too.
     case "renew":
-      return renewCertificates(context, options);
+      return renewCertificates(context, { ...options, clients: "leave" });
     case "rebuild":
       if (repair.job === "recover") return byRecover(context, repair, options);
       return rebuild(context, { ...options, member: repair.member });

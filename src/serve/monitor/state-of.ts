@@ -17,7 +17,7 @@ export function stateOf(watched: Watched): ClusterState {
   const { id, name, file, fileProblems, memory, api, hosts, hashes, backups, rehearsals, archiver } = watched;
   const { spec } = watched;
   const connection = watched.loaded?.connection;
-  const { hosts: hostStates, certificates, advice, plan, clients } = hosts.fresh ?? {};
+  const { hosts: hostStates, certificates, advice, plan, clients, clientHosts } = hosts.fresh ?? {};
   const members: readonly MemberState[] | undefined =
     api.fresh?.members ??
     connection?.members.map(({ name, client: { url } }) => ({ name, url, role: "unknown", desired: true }));
@@ -31,6 +31,7 @@ export function stateOf(watched: Watched): ClusterState {
     })),
     certificates,
     clients,
+    clientHosts,
     advice:
       advice && mostSevereFirst([...advice, ...(backups.fresh?.advice ?? []), ...(rehearsals.fresh?.advice ?? [])]),
     archive: archiver.state,

@@ -12,6 +12,7 @@ import type { ApiState } from "../../use-cases/watch/api-state.js";
 import type { HealingState, Incident } from "./incident-state.js";
 import type { RehearsalsState } from "./rehearsal-state.js";
 import type { PlanView, ProblemView, RunRow } from "./views.js";
+import type { ClientHost } from "../../engine/plan/clients/client-hosts.js";
 
 export type * from "../../use-cases/watch/api-state.js";
 export type * from "./incident-state.js";
@@ -40,8 +41,10 @@ export interface ClusterState extends ApiState {
   readonly hashes?: HashState | undefined;
   readonly certificates?: readonly CertificateState[] | undefined;
   readonly advice?: readonly AdviceState[] | undefined;
-  /** The exported clients that are cut off or out of date. */
+  /** The clients that are cut off or out of date. */
   readonly clients?: readonly ClientState[] | undefined;
+  /** The clients that the cluster file lists. */
+  readonly clientHosts?: readonly ClientHost[] | undefined;
   /** Also absent while the cluster file has problems. */
   readonly drift?: DriftState | undefined;
   /** The newest runs, newest first. `Monitor.runs` has all. */

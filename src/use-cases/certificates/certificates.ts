@@ -16,6 +16,9 @@ import type { CertificateRow, Certificates } from "./certificate-rows.js";
 import { observeHosts, textOn } from "../change/observe-hosts.js";
 import type { Endpoint, MemberSpec, Spec } from "../../cluster-file/spec.js";
 import type { World } from "../../world/world.js";
+import { certificateNameOf } from "../../cluster-file/clients/every-kind.js";
+import { observeClients } from "../../engine/observe/clients/observe-clients.js";
+import { clientHostsIn, type ClientHost } from "../../engine/plan/clients/client-hosts.js";
 
 /** One PEM text and where it was seen. */
 interface FoundCertificate {
@@ -31,14 +34,23 @@ const here = "this machine";
 
 /** Every certificate that can be seen now, one row each. Hosts and listeners that do not answer are in the remarks. */
 export async function collectCertificates(spec: Spec, world: World): Promise<Certificates> {
-  const [stored, hosts, wire] = await Promise.all([inStore(spec, world), onHosts(spec, world), onTheWire(spec, world)]);
+  const [stored, hosts, wire, clients] = await Promise.all([
+    inStore(spec, world),
+    onHosts(spec, world),
+    onTheWire(spec, world),
+    onClients(spec, world),
+  ]);
   const trusted = [await world.authority.trusted(), world.authority.trustedByPeers?.()];
   const trustedCertificates = trusted.flatMap((pem) => (pem === undefined ? [] : certificatesIn(pem, "ca")));
   // The first use names a row, and quorate's login at kubeadm's etcd is a copy of a node's.
   const inFiles = platformKeeps(spec, "certificates")
     ? [...hosts.certificates, ...stored]
     : [...stored, ...hosts.certificates];
-  const rows = merge([...inFiles, ...wire.certificates], trustedCertificates, world.clock.now());
+  const rows = merge(
+    [...inFiles, ...wire.certificates, ...clients.certificates],
+    trustedCertificates,
+    world.clock.now(),
+  );
   const { revoked, list } = readRevocations(pkiFolder(spec));
   const crlRemarks =
     list === undefined
@@ -51,14 +63,14 @@ export async function collectCertificates(spec: Spec, world: World): Promise<Cer
     .filter((row) => isAccepted(row, world.clock.now()));
   return {
     rows: [...rows.map((row) => withRevocation(row, revoked)), ...replaced],
-    remarks: [...hosts.remarks, ...wire.remarks, ...replaced.map(replacedRemark), ...crlRemarks],
+    remarks: [...hosts.remarks, ...wire.remarks, ...clients.remarks, ...replaced.map(replacedRemark), ...crlRemarks],
   };
 }
 
-/** A client uses its old certificate until somebody gives it the new file, which quorate cannot see. */
+/** A client uses its old certificate until somebody gives it the new file, which quorate sees only on listed hosts. */
 const replacedClients = async (spec: Spec): Promise<FoundCertificate[]> =>
   (await issuedClients(spec))
-    .filter(({ isCurrent }) => !isCurrent)
+    .filter(({ isCurrent, name }) => !isCurrent && !spec.clients?.some(({ kind }) => certificateNameOf(kind) === name))
     .map(({ name, cert }) => ({ use: `client ${name} (replaced)`, place: here, pem: cert }));
 
 const isAccepted = ({ revoked, chain, notAfter }: CertificateRow, now: number): boolean =>
@@ -111,6 +123,21 @@ async function onHosts(spec: Spec, world: World): Promise<{ certificates: FoundC
     certificates: spec.members.flatMap((member) => ofHost(spec, member, hosts[member.name])),
     remarks: [...unreachable, ...wrong],
   };
+}
+
+async function onClients(spec: Spec, world: World): Promise<{ certificates: FoundCertificate[]; remarks: string[] }> {
+  const observed = await observeClients({ spec, world });
+  const certificates = Object.entries(observed.clients?.hosts ?? {}).flatMap(([name, seen]) => {
+    const pem = seen.state === "unknown" ? undefined : seen.used.certificate?.pem;
+    return pem === undefined ? [] : [{ use: `client ${name}`, place: name, pem }];
+  });
+  return { certificates, remarks: clientHostsIn(observed)?.map(clientRemark) ?? [] };
+}
+
+function clientRemark({ name, state, why, notAfter, endpoints }: ClientHost): string {
+  if (state === "unknown") return `${name}: ${why}`;
+  const certificate = notAfter === undefined ? "no certificate was found" : `expires ${notAfter.slice(0, 10)}`;
+  return `${name}: ${certificate}; endpoints ${endpoints?.join(", ") ?? "unknown"}`;
 }
 
 function ofHost(spec: Spec, member: MemberSpec, host: HostObservation | undefined): FoundCertificate[] {

@@ -4,9 +4,12 @@ import type { MemberSpec } from "../../cluster-file/spec.js";
 import { isRepair } from "../../engine/plan/plan.js";
 import { withCrashLoopsAsIn } from "./crash-loops.js";
 import { expectationOf, planOf, type PlanOptions, type Survey } from "./survey.js";
+import { heldForClients } from "../../engine/plan/clients/client-waits.js";
 
 export interface ApplyPlanOptions
-  extends Omit<PlanOptions, "goal">, Omit<ApplyOptions, "versions" | "expected" | "replan" | "newData"> {
+  extends
+    Omit<PlanOptions, "goal">,
+    Omit<ApplyOptions, "versions" | "expected" | "replan" | "newData" | "seenClients"> {
   readonly survey: Survey;
 }
 
@@ -25,7 +28,11 @@ export async function applyPlan(options: ApplyPlanOptions): Promise<Report> {
     spec,
     versions: survey.versions,
     newData: survey.newData,
-    expected: expectationOf(survey, { goal: plan.goal, only: options.only, remove: options.remove }),
+    seenClients: survey.observation.clients,
+    expected: {
+      ...expectationOf(survey, { goal: plan.goal, only: options.only, remove: options.remove }),
+      held: heldForClients(plan),
+    },
     async replan(now) {
       const observation = isRepair(plan.goal) ? withCrashLoopsAsIn(survey.observation, now) : now;
       return planOf({ ...survey, spec, observation }, { ...options, goal: plan.goal, suffix });

@@ -4,16 +4,12 @@
  * the newest that a source offers and the rules allow. The hosts are observed once more if other versions' binaries
  * matter.
  */
-import type { Connection } from "../../cluster-file/connection.js";
-import type { Diagnosis } from "../../engine/recovery/diagnosis.js";
-import type { Formed } from "../../adapters/records/ledger.js";
 import { wasFound } from "../../cluster-file/target.js";
 import { platformKeeps } from "../../platforms/of-cluster.js";
-import { laterRun, laterRunProblem, type LaterRun } from "./later-run.js";
+import { laterRun, laterRunProblem } from "./later-run.js";
 import { factsOf, plannedClusterId } from "../../engine/observe/facts-of.js";
 import { awaitedMembers, nameOf, readListing } from "../../engine/observe/member-list.js";
 import type { Facts } from "../../engine/observe/facts.js";
-import type { HashComparison } from "../../engine/observe/hashes.js";
 import { reachableHost, type Observation, servingIn } from "../../engine/observe/observation.js";
 import { observe } from "../../engine/observe/observe.js";
 import { observedForUnits } from "../../engine/observe/present-configs.js";
@@ -21,7 +17,7 @@ import type { Expectation } from "../../engine/conformance/expectation.js";
 import { deviationsFrom } from "../../engine/conformance/judge.js";
 import { problemsOf } from "../../engine/conformance/problems.js";
 import { unexpectedMembersIn } from "../../engine/conformance/unexpected-members.js";
-import { clientProblemsAfter, type KnownClient } from "../../engine/plan/clients/client-problems.js";
+import { clientProblemsAfter } from "../../engine/plan/clients/client-problems.js";
 import { knownClients } from "../export/clients/known-clients.js";
 import { converge } from "../../engine/plan/converge.js";
 import { goalFor, goals } from "../../engine/plan/goals/goals.js";
@@ -31,89 +27,29 @@ import { closedPortHazards } from "../../engine/plan/hazards/closed-ports.js";
 import { differingSourceHazards } from "../../engine/plan/hazards/differing-sources.js";
 import { hazardsOfSteps } from "../../engine/plan/hazards/of-steps.js";
 import { isEmpty, refused, type Goal, type Plan, type Problem } from "../../engine/plan/plan.js";
-import { withUpkeep, type Upkeep } from "../../engine/plan/upkeep.js";
+import { withUpkeep } from "../../engine/plan/upkeep.js";
 import { oldestFirst } from "../../base/versions/versions.js";
 import type { PlanRequest } from "../../engine/plan/request.js";
-import { resultOf, type Restoration } from "../../engine/plan/restoration.js";
+import { resultOf } from "../../engine/plan/restoration.js";
 import { withFormer, withPlaces } from "../../cluster-file/former-members.js";
 import { formedOnVolumes, podsIn, savedManifest } from "./survey-pods.js";
 import { rememberTrust } from "./remember-trust.js";
 import { withStartScripts } from "./survey-scripts.js";
 import { firstArch, versionInUnits, versionNamed } from "./survey-version.js";
-import { findUpgradePath, type UpgradePath } from "./upgrade.js";
+import { findUpgradePath } from "./upgrade.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import type { World } from "../../world/world.js";
 import { withUsualRemedies } from "./usual-remedies.js";
 import { planKeepingConnections } from "../../engine/plan/connections/keep-connections.js";
-import type { TlsOutlook } from "../../engine/plan/connections/simulate.js";
 import { issueMissingClient, surveyTls } from "./tls-outlook.js";
-import type { NewData } from "../../data/salvage/order.js";
+import type { PlanOptions, Survey } from "./survey-values.js";
+import { observeClients } from "../../engine/observe/clients/observe-clients.js";
+import { listedProblemsAfter } from "../../engine/plan/clients/listed-problems.js";
+import { clientSceneOf } from "../../engine/plan/clients/scene.js";
+import { concernsClients } from "../../engine/plan/clients/with-clients.js";
+import { heldForClients } from "../../engine/plan/clients/client-waits.js";
 
-export interface Survey<C extends Connection = Spec> {
-  /**
-   * The cluster file's spec, with the former members and places of the operator's records. Without a cluster file it is
-   * only the `Connection`, with the voters that serve.
-   */
-  readonly spec: C;
-  readonly observation: Observation;
-  /** @deprecated Use `observation`. */
-  readonly seen: Observation;
-  readonly version: string;
-  /** Where the version comes from, in words. */
-  readonly versionSource: string;
-  /** Versions whose releases were looked for on the hosts. */
-  readonly versions: readonly string[];
-  /** The versions on the upgrade path, the target last. */
-  readonly hops: readonly string[];
-  readonly formed: Formed | undefined;
-  /** The version that the members ran last, by their units or the operator's records. */
-  readonly from: string | undefined;
-  /** Labels of the snapshots saved within the last hour. */
-  readonly saved: readonly string[];
-  readonly warnings: readonly string[];
-  /** Says that quorate has no digest of its own for the version that it has chosen. */
-  readonly unpinned?: string | undefined;
-  /** Warnings about the upgrade path. */
-  readonly pathWarnings: readonly Problem[];
-  /** @deprecated Use `pathWarnings`. */
-  readonly told: readonly Problem[];
-  /** Why there is no upgrade path to the version; undefined when there is one. */
-  readonly blocked: UpgradePath["blocked"];
-  /** Another operator's run that is later than this operator's last. */
-  readonly later?: LaterRun | undefined;
-  /** The clients that exports were made for. */
-  readonly clients?: readonly KnownClient[] | undefined;
-  /** Notices of edits of the cluster file for which a plan has no step. */
-  readonly deferredEdits?: readonly Problem[] | undefined;
-  /** What is to be restored, for that goal. */
-  readonly restoration?: Restoration | undefined;
-  /** The case, for a recovery. */
-  readonly diagnosis?: Diagnosis | undefined;
-  /** What a restore or a recovery has made to replace the data. */
-  readonly newData?: NewData | undefined;
-  /** Result of the database survey, for goals that maintain the database. */
-  readonly upkeep?: Upkeep | undefined;
-  /** The hashes of the voters that a new member may copy; absent unless one is to be added. */
-  readonly sources?: HashComparison | undefined;
-  /** The certificates that a plan would install; absent where quorate installs none. */
-  readonly outlook?: TlsOutlook | undefined;
-  /** The members are about to be adopted. */
-  readonly adopts?: true;
-  /** Members to remove that the operator's journals show as earlier members. */
-  readonly past?: readonly string[];
-}
-
-type Choices =
-  | ("goal" | "moveAside" | "replaceData" | "downtime" | "versionGiven" | "dropOldCa" | "closePlaintext" | "only")
-  | ("fault" | "oneWay")
-  // Pass the same suffix when planning again.
-  | "suffix";
-
-/** What the operator requests and allows. */
-export interface PlanOptions extends Partial<Pick<PlanRequest, Choices>> {
-  /** Unexpected members that are to be removed: as `quorate status` names them, or their IDs in hex. */
-  readonly remove?: readonly string[];
-}
+export type { PlanOptions, Survey };
 
 /** Milliseconds for which a saved snapshot replaces a new one. */
 const freshFor = 3_600_000;
@@ -140,7 +76,10 @@ export async function survey(fileSpec: Spec, world: World, goal: Goal = "running
   const first = [fileSpec.etcd.version ?? remembered].filter((one) => one !== undefined);
   const connects = goals[goal].stopsMembers !== true && !platformKeeps(spec, "certificates");
   if (connects && recorded !== undefined) await issueMissingClient({ spec, world });
-  const observation = await observe(spec, world, first);
+  const [observation, ofClients] = await Promise.all([
+    observe(spec, world, first),
+    concernsClients(goal) ? observeClients({ spec, world }) : {},
+  ]);
   await rememberTrust(spec, world, observation);
   const formed = wasFound(spec) ? await formedOnVolumes(world, observation, recorded, spec.memberList) : recorded;
   const statuses = servingIn(observation.etcd).map(({ status }) => status);
@@ -164,7 +103,7 @@ export async function survey(fileSpec: Spec, world: World, goal: Goal = "running
     : await findUpgradePath(spec, before, statuses[0]?.revision, version, firstArch(observation), world);
   const versions = [...new Set([version, ...upgradePath.hops, ...before])];
   const more = versions.some((one) => !first.includes(one)) && mayHoldReleases(spec, observation);
-  const latest = more ? await observe(spec, world, versions) : observation;
+  const latest = { ...(more ? await observe(spec, world, versions) : observation), ...ofClients };
   const etcd = { ...spec.etcd, settings: pods?.settings ?? spec.etcd.settings };
   const present = {
     ...(await withStartScripts(spec, world, latest)),
@@ -246,6 +185,7 @@ export function planOf(surveyed: Survey, options: PlanOptions = {}): Plan {
     trustAnchors: observation.trustAnchors,
     dropOldCa: options.dropOldCa ?? false,
     closePlaintext: options.closePlaintext ?? false,
+    clientScene: clientSceneOf({ spec, observation, facts, outlook: surveyed.outlook }, options),
     only: options.only,
     fault: options.fault,
     oneWay: options.oneWay,
@@ -266,7 +206,10 @@ export function planOf(surveyed: Survey, options: PlanOptions = {}): Plan {
     surveyed.later === undefined || planned.stages.length === 0 ? [] : laterRunProblem(spec, surveyed.later);
   const closed = closedPortHazards(context, planned);
   const stuck = [...(unmended?.(spec, observation, planned) ?? []), ...disconnectedMembers(observation, planned)];
-  const clients = clientProblemsAfter(surveyed, planned);
+  const clients = [
+    ...listedProblemsAfter(spec, request.clientScene, planned),
+    ...clientProblemsAfter(surveyed, planned),
+  ];
   const plan = { ...planned, problems: [...planned.problems, ...closed, ...stuck, ...later, ...clients] };
   if (refused(plan) || !isEmpty(plan)) return withUsualRemedies(spec, plan);
   const evidence = {
@@ -274,7 +217,7 @@ export function planOf(surveyed: Survey, options: PlanOptions = {}): Plan {
     unexpectedMembers: unexpectedMembersIn(spec, observation),
     differing: upkeep?.condemned,
   };
-  const deviations = deviationsFrom(expectationOf(surveyed, options), evidence);
+  const deviations = deviationsFrom({ ...expectationOf(surveyed, options), held: heldForClients(plan) }, evidence);
   return withUsualRemedies(spec, { ...plan, problems: [...plan.problems, ...problemsOf(deviations, plan.problems)] });
 }
 

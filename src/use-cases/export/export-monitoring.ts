@@ -8,7 +8,8 @@ import { ruleFile } from "./formats/prometheus/rules.js";
 import { scrapeConfig, type ServeTarget } from "./formats/prometheus/scrape.js";
 import { replaceFile } from "../../base/files/durable-file.js";
 import { exportScraper, type ScraperOptions, type ScraperWorld } from "./export-scraper.js";
-import { demandOwn, hasNotice, notice, withExportErrors } from "./own-files.js";
+import { demandOwn, withExportErrors } from "./own-files.js";
+import { hasNotice, notice } from "../../base/files/notice.js";
 
 /**
  * Write `prometheus.yml`, `rules.yml`, `rules.test.yml`, and a client certificate for Prometheus if it needs one.

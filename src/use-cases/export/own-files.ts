@@ -3,10 +3,6 @@ import { readFile } from "node:fs/promises";
 import { QuorateError } from "../../base/errors/errors.js";
 import { ifThere } from "../../base/files/if-there.js";
 
-export const notice = "Written by quorate export, which replaces this file while it has this line.";
-
-export const hasNotice = (text: string): boolean => text.includes(notice);
-
 /** @returns whether the file exists @throws QuorateError E_EXPORT when it is not quorate's */
 export async function demandOwn(path: string, isOwn: (text: string) => boolean): Promise<boolean> {
   const text = await ifThere(readFile(path, "utf8"));

@@ -13,7 +13,7 @@ export const withSpare = (spec: Spec, spare: MemberSpec): Spec => ({ ...spec, me
  */
 export async function surveySpare(spare: MemberSpec, spec: Spec, world: World): Promise<string | undefined> {
   const surveyed = await survey(withSpare(spec, spare), world);
-  const fault = faultOfSpare(spare.name, planOf(surveyed));
+  const fault = faultOfSpare(spare.name, planOf(surveyed, { clients: "leave" }));
   const host = reachableHost(surveyed.observation, spare.name);
   if (fault === undefined && host !== undefined) await world.release.fetch(surveyed.version, host.arch);
   return fault;

@@ -109,7 +109,7 @@ async function withRestoration(
   const spec = { ...surveyed.spec, former: present.filter((member) => !lost.includes(member)) };
   const observation = surveyed.versions.includes(version)
     ? surveyed.observation
-    : await observe(spec, world, [version]);
+    : { ...(await observe(spec, world, [version])), clients: surveyed.observation.clients };
   const folders = Object.fromEntries(
     everyone(spec).map((member) => [
       member.name,

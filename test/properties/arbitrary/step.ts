@@ -9,6 +9,7 @@ import { restoreRecordPath, stagedPath } from "../../../src/engine/observe/resto
 import { restoreFolders } from "../../../src/engine/observe/restore-folders.js";
 import { sampleRestore } from "../../fake/fake-restore.js";
 import { kinds, type Step } from "../../../src/engine/steps/kinds.js";
+import { tlsFilesIn } from "../../../src/cluster-file/clients/every-kind.js";
 
 const kindNames = Object.keys(kinds) as Step["kind"][];
 
@@ -22,6 +23,20 @@ const trustPlace = (spec: Spec, member: MemberSpec): { path: string; owner: stri
   owner: spec.service.user,
   group: spec.service.group,
 });
+
+const directory = "/etc/flannel/etcd";
+const clientUpdate = {
+  paths: {
+    ...tlsFilesIn(directory, "flannel"),
+    directory,
+    settings: `${directory}/flanneld.env`,
+    previous: `${directory}/previous`,
+  },
+  writesCas: true,
+  user: "flannel",
+  editsManifest: false,
+  probes: [],
+};
 
 /** Creates a step of every kind for a member. A new kind is a compile error until it is added here. */
 const makers: { readonly [K in Step["kind"]]: Make<K> } = {
@@ -63,6 +78,15 @@ const makers: { readonly [K in Step["kind"]]: Make<K> } = {
   "own-data": (_spec, { paths }) => ({ user: "1001", directories: [{ path: paths.data }], state: paths.state }),
   "prepare-node": () => ({ backup: "0001-20260101T0000Z-7fa3" }),
   "register-node": (_spec, { paths }) => ({ folder: `${paths.state}/new-node` }),
+  "update-client": () => clientUpdate,
+  "restart-client": () => ({ ...clientUpdate, relieved: [], putsBack: true }),
+  "pause-client": () => ({}),
+  "resume-client": () => ({}),
+  "write-external-etcd": (_spec, { client }) => ({
+    server: "https://10.64.3.20:6443",
+    from: undefined,
+    to: { endpoints: [client.url] },
+  }),
   "stop-control-plane": () => ({}),
   "start-control-plane": () => ({ awaitsApiServer: true }),
   "give-back": (_spec, { unit, paths }) => ({ unit, state: paths.state, starts: false }),

@@ -32,6 +32,7 @@ import { checkV2Store, replaceRaftSnapshot } from "./v2-commands.js";
 import { supervisorCommand, type SupervisedMember } from "./supervisor-commands.js";
 import { supervisorOf } from "../places/supervisors.js";
 import { invariant } from "../../../base/errors/errors.js";
+import { clientCommand } from "../clients/commands.js";
 
 /** The host that the commands are for. */
 export interface CommandTarget extends Partial<SupervisedMember> {
@@ -188,6 +189,16 @@ function commandFor(
     case "prepare-node":
     case "register-node":
       return kubeadmCommand(action);
+    case "observe-client":
+    case "observe-client-files":
+    case "identify-etcd":
+    case "keep-client-files":
+    case "return-client-files":
+    case "restart-client":
+    case "pause-client":
+    case "resume-client":
+    case "replace-config-map":
+      return clientCommand(action);
     case "append":
       return appendText(action.path, action.text);
     case "read-lease":

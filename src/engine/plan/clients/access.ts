@@ -1,6 +1,6 @@
 /** What a cluster offers to its clients, now or after a plan. */
 import { everyone, type Spec } from "../../../cluster-file/spec.js";
-import type { AuthFacts, Facts } from "../../observe/facts.js";
+import type { AuthFacts, Facts, MemberFacts } from "../../observe/facts.js";
 import { readListing } from "../../observe/member-list.js";
 import { settingOf } from "../../observe/member-start.js";
 import { reachableHost, servingUrl, type Observation } from "../../observe/observation.js";
@@ -8,6 +8,7 @@ import { casIn } from "../../observe/trusted-cas.js";
 import { servesBothWays } from "../desired.js";
 import { memberSide, type Side } from "../../../base/tls/side.js";
 import { tlsStateOf } from "../../observe/member-tls.js";
+import { withBothSchemes } from "../../observe/clients/observe-clients.js";
 
 export interface ClientAccess {
   /** These are the client URLs of all members. A member that is down keeps its URLs. */
@@ -22,29 +23,45 @@ export interface ClientAccess {
   readonly auth: AuthFacts | undefined;
 }
 
-/** @param observed are the facts of the observation @param facts are those after a plan, if there is one */
-export function accessOf(spec: Spec, observation: Observation, observed: Facts, facts: Facts = observed): ClientAccess {
-  const members = Object.entries(facts.members).filter(([, { listed }]) => listed !== "absent");
-  const isStarted = (name: string): boolean =>
-    !["", observed.members[name]?.config].includes(facts.members[name]?.config);
+/** A member's port for clients. */
+export interface ClientPort {
+  readonly name: string;
+  readonly own: MemberFacts;
+  readonly urls: readonly string[];
+  /** It has the settings that decide which certificates the member accepts, and no files. */
+  readonly side: Side;
+}
+
+/** @param observed are the facts of the observation @returns the ports of all members at any stage of a plan */
+export function clientPortsOf(spec: Spec, observation: Observation, observed: Facts): (facts: Facts) => ClientPort[] {
   const present = tlsStateOf(spec, observation).members;
+  const presentUrls = new Map(
+    Object.keys(observed.members).map((name) => [name, observedUrls(spec, observation, name)]),
+  );
   const asking = { "client-cert-auth": String(spec.tls?.anyClient !== true) };
   const ofFile = { ...spec.etcd.settings, ...asking };
-  const listeners = members.map(([name]) => {
-    const settings = isStarted(name) ? ofFile : (present[name]?.running ?? present[name]?.next);
-    return memberSide(name, "client", settings ?? asking, {});
-  });
-  const endpoints = members.flatMap(([name, { config }]) => {
+  function portOf([name, own]: [string, MemberFacts]): ClientPort {
+    const isStarted = !["", observed.members[name]?.config].includes(own.config);
+    const settings = isStarted ? ofFile : (present[name]?.running ?? present[name]?.next);
     const desired = spec.members.find((member) => member.name === name);
-    const urls =
-      isStarted(name) && desired !== undefined ? [desired.client.url] : observedUrls(spec, observation, name);
-    return config.includes(servesBothWays) ? urls.flatMap(withBothSchemes) : urls;
-  });
+    const urls = isStarted && desired !== undefined ? [desired.client.url] : (presentUrls.get(name) ?? []);
+    const side = memberSide(name, "client", settings ?? asking, {});
+    return { name, own, side, urls: own.config.includes(servesBothWays) ? urls.flatMap(withBothSchemes) : urls };
+  }
+  return ({ members }) =>
+    Object.entries(members)
+      .filter(([, { listed }]) => listed !== "absent")
+      .map(portOf);
+}
+
+/** @param observed are the facts of the observation @param facts are those after a plan, if there is one */
+export function accessOf(spec: Spec, observation: Observation, observed: Facts, facts: Facts = observed): ClientAccess {
+  const ports = clientPortsOf(spec, observation, observed)(facts);
   return {
-    endpoints: [...new Set(endpoints)],
+    endpoints: [...new Set(ports.flatMap(({ urls }) => urls))],
     desired: spec.members.map(({ client }) => client.url),
-    cas: [...new Set(members.flatMap(([, { trustedCas }]) => casIn(trustedCas)))],
-    listeners,
+    cas: [...new Set(ports.flatMap(({ own }) => casIn(own.trustedCas)))],
+    listeners: ports.map(({ side }) => side),
     auth: facts.auth,
   };
 }
@@ -63,5 +80,3 @@ function observedUrls(spec: Spec, observation: Observation, name: string): reado
   const isListed = withBothSchemes(dialled).some((url) => listed.includes(url));
   return observation.etcd[name]?.state === "serving" && !isListed ? [...listed, dialled] : listed;
 }
-
-const withBothSchemes = (url: string): string[] => ["http:", "https:"].map((scheme) => url.replace(/^\w+:/, scheme));

@@ -11,6 +11,9 @@ import { goals } from "../goals/goals.js";
 import { refused, type Plan, type Problem } from "../plan.js";
 import { accessOf } from "./access.js";
 import { judgeClient, type Client, type ClientFault } from "./judge-client.js";
+import type { ClientHost } from "./client-hosts.js";
+import { listedProblems } from "./listed-problems.js";
+import { clientSceneOf } from "./scene.js";
 
 export interface KnownClient extends Client {
   /** This remedy gives the client the present settings. */
@@ -25,6 +28,8 @@ export interface ClientsStatus {
   readonly problems: readonly ClientProblem[];
   /** These are the names of the clients whose endpoints are unknown. */
   readonly unknown: readonly string[];
+  /** These are the clients that the cluster file lists. */
+  readonly hosts?: readonly ClientHost[] | undefined;
 }
 
 interface Observed {
@@ -35,9 +40,12 @@ interface Observed {
 
 /** The clients that do not fit the cluster as it is. */
 export function clientProblemsNow({ spec, observation, clients = [] }: Observed): ClientProblem[] {
-  if (clients.length === 0) return [];
-  const now = accessOf(spec, observation, factsOf(spec, observation, [], undefined));
-  return clients.flatMap((client) => problemOf(spec, client, judgeClient(client, now, now), "") ?? []);
+  if (clients.length === 0 && observation.clients === undefined) return [];
+  const facts = factsOf(spec, observation, [], undefined);
+  const now = accessOf(spec, observation, facts);
+  const scene = clientSceneOf({ spec, observation, facts }, {});
+  const exported = clients.flatMap((client) => problemOf(spec, client, judgeClient(client, now, now), "") ?? []);
+  return scene === undefined ? exported : [...listedProblems(scene, facts), ...exported];
 }
 
 /** The clients that do not fit after a plan. Only `up` also repeats what is wrong already. */

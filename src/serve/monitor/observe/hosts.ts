@@ -14,8 +14,9 @@ import { currentMarker } from "../heal/markers.js";
 import { fileProblemsOf, messageOf } from "../problems.js";
 import { planView } from "../runs/plan-view.js";
 import type { CertificateState, ClientState, ClusterState, HostState, PlanView } from "../state.js";
+import { clientHostsIn } from "../../../engine/plan/clients/client-hosts.js";
 
-export interface HostsState extends Pick<ClusterState, "certificates" | "advice" | "clients"> {
+export interface HostsState extends Pick<ClusterState, "certificates" | "advice" | "clients" | "clientHosts"> {
   readonly hosts: Readonly<Record<string, HostState | undefined>>;
   readonly plan: PlanView | undefined;
   /** Removed members whose hosts answer, and still have their unit, data or keys. */
@@ -44,6 +45,7 @@ export async function observeHostsState(spec: Spec, world: World): Promise<Hosts
     hosts: Object.fromEntries(spec.members.map((member) => [member.name, hostState(member, hosts[member.name])])),
     plan: plan && asUpWouldSay(planView(plan, hosts), spec),
     clients: surveyed && clientProblemsNow(surveyed).map(clientState),
+    clientHosts: surveyed && clientHostsIn(surveyed.observation),
     returned: plan && returnedIn(plan),
     outdatedMarkers: spec.members.filter((one) => currentMarker(one, hosts[one.name])).map(({ name }) => name),
     transient: plan !== undefined && isTransient(plan),

@@ -15,6 +15,7 @@ import type { Survey } from "../../../use-cases/change/survey.js";
 import { contextIn } from "../open-cluster.js";
 import { planView } from "./plan-view.js";
 import { endOf, type PlannedTask, type Task } from "./task.js";
+import type { ClientChoices } from "../../../engine/plan/clients/scene.js";
 
 const shown = (plan: Plan, { observation }: Survey): PlannedTask => ({
   plan: planView(plan, observation.hosts),
@@ -22,7 +23,11 @@ const shown = (plan: Plan, { observation }: Survey): PlannedTask => ({
 });
 
 /** Consent is bound to one plan, and the monitor observes the health itself. */
-const asMonitor: ChangeOptions = { planAgain: false, checkHealth: false };
+const asMonitor: ChangeOptions & ClientChoices = {
+  planAgain: false,
+  checkHealth: false,
+  clients: "update-without-pause",
+};
 
 /** @param remark is appended to the message of a run */
 function taskOf<Result extends ChangeResult>(

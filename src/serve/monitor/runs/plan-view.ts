@@ -3,7 +3,7 @@ import { catalogue } from "../../../base/errors/catalogue.js";
 import { formatQuorum, observedQuorum } from "../../../engine/observe/quorum.js";
 import { isEmpty, refused, type Plan } from "../../../engine/plan/plan.js";
 import { unifiedDiff } from "../../../render/diff.js";
-import { nothingToDo, signOf, summary } from "../../../render/plan-text.js";
+import { nothingToDo, signOf, summary, editsOf } from "../../../render/plan-text.js";
 import { kindOf, type Step } from "../../../engine/steps/kinds.js";
 import { textOn, type Hosts } from "../../../use-cases/change/observe-hosts.js";
 import { withoutLogins } from "../problems.js";
@@ -23,10 +23,10 @@ export const planView = (plan: Plan, hosts?: Hosts): PlanView => ({
 });
 
 function stepView(step: Step, hosts: Hosts | undefined): StepView {
-  const { title, risk, final, removes, writes } = kindOf(step);
-  const diffs = ((hosts && writes?.(step)) ?? []).map(({ path, text }) => ({
+  const { title, risk, final, removes } = kindOf(step);
+  const diffs = editsOf(step, hosts && ((path) => textOn(hosts[step.member], path))).map(({ path, before, after }) => ({
     path,
-    lines: unifiedDiff(textOn(hosts?.[step.member], path), text).map((line) => line[0] + redacted(line.slice(1))),
+    lines: unifiedDiff(before, after).map((line) => line[0] + redacted(line.slice(1))),
   }));
   return {
     ...{ member: step.member, title: title(step), sign: signOf(step), risk, final: final?.(step) },

@@ -39,8 +39,11 @@ function renewable({ spec, hosts }: Watched): { readonly dueAt: number; readonly
   if (spec?.tls === undefined || issuerOf(spec)?.canIssue !== true) return [];
   const { renewAt } = spec.tls;
   const uses = spec.members.flatMap(({ name }) => [`${name} server`, `${name} peer`]);
+  const ofClients = spec.clients?.map(({ name }) => name) ?? [];
   return (hosts.value?.certificates ?? [])
-    .filter(({ use }) => uses.includes(use) || use === "client root")
+    .filter(
+      ({ use, places }) => uses.includes(use) || use === "client root" || places.some((one) => ofClients.includes(one)),
+    )
     .map(({ notBefore, notAfter }) => ({ notAfter, dueAt: Math.ceil(notAfter - renewAt * (notAfter - notBefore)) }));
 }
 

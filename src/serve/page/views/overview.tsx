@@ -1,6 +1,7 @@
 import type { Alert, ClusterState, MemberState } from "../../web/protocol.js";
 import { bytes, duration, ifKnown } from "../format.js";
 import { Alerts, PastAlerts } from "../parts/alerts.js";
+import { Clients } from "../parts/clients.js";
 import { Sizes } from "../parts/examination.js";
 import { Freshness } from "../parts/freshness.js";
 import { Healing, Spares } from "../parts/healing.js";
@@ -46,6 +47,7 @@ export const Overview = ({ cluster, live }: ViewProps) => (
         }}
       />
     </Card>
+    <Clients hosts={cluster.clientHosts} />
     <Spares healing={cluster.healing} />
     <Charts cluster={cluster} history={live.history} />
     <Sizes cluster={cluster} live={live} />

@@ -4,9 +4,9 @@ import { join } from "node:path";
 import { issuedClients } from "../../../adapters/pki/issued-clients.js";
 import { replaceFile } from "../../../base/files/durable-file.js";
 import type { Spec } from "../../../cluster-file/spec.js";
-import { demandOwn, hasNotice } from "../own-files.js";
-
-export type TlsFiles = Readonly<Record<"ca" | "cert" | "key", string>>;
+import { demandOwn } from "../own-files.js";
+import { hasNotice } from "../../../base/files/notice.js";
+import type { TlsFiles } from "../../../cluster-file/clients/every-kind.js";
 
 export interface FolderFile {
   readonly name: string;

@@ -3,7 +3,7 @@ import { byHand, quorate } from "../../../base/errors/advice.js";
 import { QuorateError } from "../../../base/errors/errors.js";
 import type { Spec } from "../../../cluster-file/spec.js";
 import type { World } from "../../../world/world.js";
-import type { ClientSettings } from "./client-kind.js";
+import type { ClientSettings } from "../../../cluster-file/clients/client-kind.js";
 import { missingLines, type NeededUser } from "../../../cluster-file/needed-user.js";
 
 export interface LoginCheck {

@@ -1,9 +1,7 @@
 /** What is asked of the export for a client, and what it returns. */
 import { QuorateError } from "../../../base/errors/errors.js";
-import type { ClientKind, ClientName } from "./client-kind.js";
-import { flannel } from "./flannel.js";
-import { kubeadm, kubeApiServer } from "./kubernetes.js";
-import { patroni } from "./patroni.js";
+import type { ClientKind, ClientName } from "../../../cluster-file/clients/client-kind.js";
+import { clientKinds, isPlainDirectory } from "../../../cluster-file/clients/every-kind.js";
 
 export interface ClientExport {
   readonly client: ClientName;
@@ -31,18 +29,16 @@ export interface ExportedClient {
   readonly warnings: readonly string[];
 }
 
-const kinds: Readonly<Record<ClientName, ClientKind>> = { kubeadm, "kube-apiserver": kubeApiServer, flannel, patroni };
-
 /** @throws QuorateError E_USAGE for a request that is not valid */
 export function kindOf({ client, hostDir, etcdUser, scope }: ClientExport): ClientKind {
-  if (!Object.hasOwn(kinds, client)) throw invalid("the client", client, Object.keys(kinds).join(", "));
+  if (!Object.hasOwn(clientKinds, client)) throw invalid("the client", client, Object.keys(clientKinds).join(", "));
   // These values are written for a shell, systemd and a role's grant, which quote in different ways.
-  if (hostDir !== undefined && !/^\/[\w./@+-]*$/.test(hostDir))
+  if (hostDir !== undefined && !isPlainDirectory(hostDir))
     throw invalid("--host-dir", hostDir, "an absolute path of letters, digits and . _ - + @");
   if (scope !== undefined && !/^\w[\w.-]*$/.test(scope)) throw invalid("--scope", scope, "letters, digits and . _ -");
   if (etcdUser !== undefined && !/^[^\s\p{Cc}]{1,128}$/u.test(etcdUser))
     throw invalid("--etcd-user", etcdUser, "1 to 128 characters, without spaces");
-  return kinds[client];
+  return clientKinds[client];
 }
 
 const invalid = (what: string, found: string, expected: string): QuorateError =>

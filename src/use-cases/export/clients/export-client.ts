@@ -1,5 +1,5 @@
 /** Writes the settings of a program that uses the cluster, and a client certificate of its own. */
-import { join, posix, relative } from "node:path";
+import { join, relative } from "node:path";
 import { issuerOf, keptClient } from "../../../adapters/pki/kept-client.js";
 import { digestPassword } from "../../../adapters/pki/password-digest.js";
 import { QuorateError } from "../../../base/errors/errors.js";
@@ -7,12 +7,18 @@ import type { AuthorityOptions } from "../../../adapters/pki/ca.js";
 import type { Spec } from "../../../cluster-file/spec.js";
 import type { World } from "../../../world/world.js";
 import { demandClient } from "../../inspect/health.js";
-import { notice, withExportErrors } from "../own-files.js";
-import { demandOwnFolder, writeFolder, type FolderFile, type TlsFiles } from "./client-folder.js";
-import type { ClientKind } from "./client-kind.js";
+import { withExportErrors } from "../own-files.js";
+import { demandOwnFolder, writeFolder, type FolderFile } from "./client-folder.js";
+import type { ClientKind } from "../../../cluster-file/clients/client-kind.js";
 import { checkLogin } from "./client-login.js";
 import { kindOf, type ClientExport, type ExportedClient } from "./client-request.js";
 import { recordExport } from "./record-export.js";
+import {
+  certificateNameOf,
+  settingsFileText,
+  tlsFilesIn,
+  type TlsFiles,
+} from "../../../cluster-file/clients/every-kind.js";
 
 type ExportWorld = Pick<World, "authority" | "passwords" | "ledger">;
 type Signing = Pick<AuthorityOptions, "passphrase" | "warn">;
@@ -34,19 +40,25 @@ export async function exportClientFiles(
   const needed = { name: etcdUser, role: client, prefix: kind.prefix(spec, scope), needsPassword: kind.usesGateway };
   const { authLines, login, warnings } = await checkLogin(spec, world, needed, request.etcdUser !== undefined);
   const trusted = spec.tls && (await world.authority.trusted());
-  const names: TlsFiles = { ca: "etcd-ca.pem", cert: `${client}.pem`, key: `${client}-key.pem` };
+  const names = tlsFilesIn("", client);
   const commonName = kind.usesGateway ? "" : etcdUser;
-  const certificate = `export-${client}`;
+  const certificate = certificateNameOf(client);
   return withExportErrors(async () => {
     const settings = join(out, kind.file);
-    const paths = below(out, names);
+    const paths = tlsFilesIn(out, client);
     await demandOwnFolder(spec, { settings, ...(spec.tls && { ca: paths.ca }) }, trusted);
     const pair = spec.tls && (await keptClient(spec, world.authority, certificate, signing, commonName).catch(noKey));
     if (pair !== undefined) await demandOwnFolder(spec, { settings, ...paths }, trusted);
     const endpoints = spec.members.map((member) => member.client.url);
-    const text = kind.text({ spec, endpoints, tls: spec.tls && below(hostDir, names), login, scope });
+    const text = settingsFileText(client, {
+      spec,
+      endpoints,
+      tls: spec.tls && tlsFilesIn(hostDir, client),
+      login,
+      scope,
+    });
     // In this order, a run that is killed leaves nothing that the next one takes for the operator's.
-    const files: FolderFile[] = [{ name: kind.file, text: `# ${notice}\n${text}`, isSecret: login !== undefined }];
+    const files: FolderFile[] = [{ name: kind.file, text, isSecret: login !== undefined }];
     if (trusted !== undefined) files.push({ name: names.ca, text: trusted, isSecret: false });
     if (pair !== undefined)
       files.push(
@@ -81,12 +93,6 @@ export async function exportClientFiles(
     };
   });
 }
-
-const below = (folder: string, { ca, cert, key }: TlsFiles): TlsFiles => ({
-  ca: posix.join(folder, ca),
-  cert: posix.join(folder, cert),
-  key: posix.join(folder, key),
-});
 
 function noKey(error: unknown): undefined {
   if (error instanceof QuorateError && error.code === "E_CA_KEY_ABSENT") return undefined;

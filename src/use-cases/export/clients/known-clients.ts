@@ -8,12 +8,13 @@ import type { NeededUser } from "../../../cluster-file/needed-user.js";
 import type { Spec } from "../../../cluster-file/spec.js";
 import type { KnownClient } from "../../../engine/plan/clients/client-problems.js";
 import type { World } from "../../../world/world.js";
-import { flannel } from "./flannel.js";
+import { flannel } from "../../../cluster-file/clients/flannel.js";
 
 type RecordsWorld = Pick<World, "ledger" | "passwords">;
 
 export async function knownClients(spec: Spec, world: RecordsWorld): Promise<KnownClient[]> {
-  const records = ((await world.ledger.exports?.()) ?? []).filter(({ isForgotten }) => isForgotten !== true);
+  const all = (await world.ledger.exports?.()) ?? [];
+  const records = all.filter((record) => record.isForgotten !== true && !isListed(spec, record));
   return Promise.all(
     records.map(async (record) => ({
       name: nameOf(record),
@@ -27,6 +28,10 @@ export async function knownClients(spec: Spec, world: RecordsWorld): Promise<Kno
     })),
   );
 }
+
+/** A client that the cluster file lists is judged by its hosts. */
+const isListed = ({ clients = [] }: Spec, { client, etcdUser, given }: ExportRecord): boolean =>
+  clients.some(({ kind, user }) => kind === client && user === (given?.user.name ?? etcdUser));
 
 export function nameOf({ client, scope, etcdUser }: ExportRecord): string {
   const details = [scope, etcdUser && `user ${etcdUser}`].filter((detail) => detail !== undefined);

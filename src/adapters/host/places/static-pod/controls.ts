@@ -2,7 +2,7 @@
 import { posix } from "node:path";
 import { invariant } from "../../../../base/errors/errors.js";
 import { quotePath } from "../../quote.js";
-import { timeoutAfter, type Controls } from "../controls.js";
+import { timeoutAfter, type Controls, type Control, type ControlContext } from "../controls.js";
 import { controlPlaneArguments, etcdArguments, stoppedManifest } from "./manifests.js";
 
 const folder = "host/places/static-pod";
@@ -14,6 +14,21 @@ const controlPlaneGraceSeconds = 1;
 const backOffSeconds = 30;
 
 const tenths = (seconds: number): number => Math.ceil(seconds * 10);
+
+export const controlPlaneControls: Record<"stop" | "start", (node: Pick<ControlContext, "unitPath">) => Control> = {
+  stop: ({ unitPath }) => ({
+    intent: "stop the control plane",
+    file: `${folder}/stop.sh`,
+    args: [tenths(controlPlaneGraceSeconds), ...controlPlaneArguments(unitPath)],
+    timeoutMs: timeoutAfter(controlPlaneGraceSeconds),
+  }),
+  start: ({ unitPath }) => ({
+    intent: "start the control plane",
+    file: `${folder}/start-control-plane.sh`,
+    args: [quotePath(unitPath), ...controlPlaneArguments(unitPath)],
+    timeoutMs: timeoutAfter(120),
+  }),
+};
 
 export const controls: Controls = {
   arrange: (actions) => actions,
@@ -38,18 +53,5 @@ export const controls: Controls = {
   trial() {
     invariant(false, "a static pod is not tried, since its manifest does not change");
   },
-  controlPlane: {
-    stop: ({ unitPath }) => ({
-      intent: "stop the control plane",
-      file: `${folder}/stop.sh`,
-      args: [tenths(controlPlaneGraceSeconds), ...controlPlaneArguments(unitPath)],
-      timeoutMs: timeoutAfter(controlPlaneGraceSeconds),
-    }),
-    start: ({ unitPath }) => ({
-      intent: "start the control plane",
-      file: `${folder}/start-control-plane.sh`,
-      args: [quotePath(unitPath), ...controlPlaneArguments(unitPath)],
-      timeoutMs: timeoutAfter(120),
-    }),
-  },
+  controlPlane: controlPlaneControls,
 };

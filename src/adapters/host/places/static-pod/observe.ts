@@ -74,7 +74,7 @@ function probeIn(manifest: string): LivenessProbe | undefined {
 const stateOf = (word: string | undefined): ServiceFact["state"] =>
   word === "running" || word === "starting" || word === "failed" ? word : "stopped";
 
-function controlPlaneIn(sections: Sections): ControlPlaneFact[] {
+export function controlPlaneIn(sections: Sections): ControlPlaneFact[] {
   return sections.lines("control-plane").flatMap((line): ControlPlaneFact[] => {
     const [program = "", place, pid = ""] = line.split(" ");
     const manifest = place === "placed" || place === "stopped" ? place : "absent";
@@ -82,7 +82,7 @@ function controlPlaneIn(sections: Sections): ControlPlaneFact[] {
   });
 }
 
-function apiServerIn(sections: Sections): ApiServerFact {
+export function apiServerIn(sections: Sections): ApiServerFact {
   if (!sections.has("readyz")) return { ready: "unknown", why: "the node has neither curl nor openssl to ask it" };
   if (sections.has("api-server-log")) {
     const last = sections.lines("api-server-log").at(-1)?.slice(0, 500);

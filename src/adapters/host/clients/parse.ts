@@ -1,0 +1,62 @@
+/** Reads what the observing scripts print about a client. Pure; accepts any output. */
+import { isApiServer, type ListedClient } from "../../../cluster-file/clients/listed-client.js";
+import type { ApiServerFact } from "../node.js";
+import { Sections, fieldsOf } from "../observe/observe-sections.js";
+import { apiServerIn, controlPlaneIn } from "../places/static-pod/observe.js";
+import type { ClientFile, ClientProcess, RunningClient } from "./actions.js";
+
+export const clientProcessIn = (sections: Sections, client: ListedClient): ClientProcess =>
+  client.unit === undefined ? podIn(sections) : unitIn(sections, client);
+
+function podIn(sections: Sections): ClientProcess {
+  const common = { running: runningIn(sections), readiness: apiServerIn(sections), hasFailed: false };
+  const [found] = sections.all("manifest");
+  if (found === undefined) return { ...common, state: "absent" };
+  const [mode = "", owner = "", group = "", ...path] = found.words;
+  const manifest = { path: path.join(" "), mode: mode.padStart(4, "0"), owner, group, text: found.body.toString() };
+  const pod = { manifest, copies: sections.lines("manifest-copies"), hasStackedEtcd: sections.has("stacked") };
+  const pods = controlPlaneIn(sections);
+  if (pods.every((one) => one.manifest !== "stopped")) return { ...common, pod, state: "started" };
+  const isPaused = pods.every((one) => one.manifest === "stopped" && !one.runs);
+  return { ...common, pod, state: isPaused ? "paused" : "partly-paused" };
+}
+
+function unitIn(sections: Sections, client: ListedClient): ClientProcess {
+  const lines = sections.lines("unit");
+  const fields = fieldsOf(lines, "=");
+  const { LoadState: loaded, ActiveState: active = "", SubState: detail = "", Job: job = "" } = fields;
+  const running = runningIn(sections);
+  const last = sections.lines("log").at(-1)?.slice(0, 500);
+  const why = `its unit is ${active} (${detail})${last === undefined ? "" : `; its log ends with: ${last}`}`;
+  const ofActive: ApiServerFact = isApiServer(client) ? apiServerIn(sections) : { ready: "yes" };
+  const readiness: ApiServerFact = active === "active" && job === "" ? ofActive : { ready: "no", why };
+  const common = { running, readiness, hasFailed: active === "failed" && job === "" };
+  if (loaded !== "loaded") return { ...common, state: "absent" };
+  const unit = {
+    environmentFiles: lines.flatMap((line) => /^EnvironmentFiles?=(.*) \(/.exec(line)?.[1] ?? []),
+    words: /argv\[\]=(.*?) ; ignore_errors=/.exec(fields["ExecStart"] ?? "")?.[1]?.split(/\s+/) ?? [],
+    user: fields["User"] || "root",
+  };
+  const isDown = (active === "inactive" || active === "failed") && job === "";
+  if (sections.has("paused")) return { ...common, unit, state: isDown ? "paused" : "partly-paused" };
+  return { ...common, unit, state: isDown && active === "inactive" ? "stopped" : "started" };
+}
+
+function runningIn(sections: Sections): RunningClient | undefined {
+  const [process] = sections.all("process");
+  const words = (process?.body.toString() ?? "").split(/[\0\s]+/).filter((word) => word !== "");
+  if (process === undefined || words.length === 0) return undefined;
+  const [pid = 0, startTicks = 0, uptime = 0, now = 0] = process.words.map((word) => Number.parseFloat(word));
+  const ageMs = uptime * 1000 - startTicks * 10;
+  return { pid, ageMs, startedAt: now * 1000 - ageMs, words, variables: fieldsOf(sections.lines("variables"), "=") };
+}
+
+export function clientFilesIn(sections: Sections, paths: readonly string[]): Record<string, ClientFile> {
+  const certificates = sections.perPath("certificates", paths);
+  const files: Record<string, ClientFile> = {};
+  for (const [path, line] of Object.entries(sections.perPath("file", paths))) {
+    const [owner = "", day = "", time = ""] = line.split(" ");
+    files[path] = { owner, modifiedAt: Date.parse(`${day}T${time}Z`), certificates: certificates[path] ?? "" };
+  }
+  return files;
+}

@@ -1,0 +1,36 @@
+/** A client under `clients` in the cluster file, on one of its hosts. */
+import { invariant } from "../../base/errors/errors.js";
+import type { HostSpec, Spec } from "../spec.js";
+import type { TlsFiles } from "./every-kind.js";
+
+export const listedKinds = ["kubeadm", "kube-apiserver", "flannel"] as const;
+
+export type ListedKind = (typeof listedKinds)[number];
+
+export interface ListedClient {
+  /** Such as "kubeadm on cp1". No member can have such a name. */
+  readonly name: string;
+  readonly kind: ListedKind;
+  readonly host: HostSpec;
+  /** Its systemd unit. kubeadm's API server is a static pod, and has none. */
+  readonly unit: string | undefined;
+  /** Its user in etcd. */
+  readonly user: string;
+  readonly paths: ClientPaths;
+}
+
+/** The export on the client's host. */
+export interface ClientPaths extends TlsFiles {
+  readonly directory: string;
+  readonly settings: string;
+  /** This directory has the last version of each file that quorate has replaced. */
+  readonly previous: string;
+}
+
+export const isApiServer = ({ kind }: ListedClient): boolean => kind !== "flannel";
+
+export function clientNamed({ clients }: Spec, name: string): ListedClient {
+  const client = clients?.find((one) => one.name === name);
+  invariant(client !== undefined, `no client is called ${name}`);
+  return client;
+}

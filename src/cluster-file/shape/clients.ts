@@ -1,0 +1,25 @@
+/** The shape of `clients`. */
+import * as z from "zod/mini";
+import { listOf, optional, text } from "./fields.js";
+import { ssh } from "./parts.js";
+
+const fieldsWith = (directory: string, user: string) => ({
+  hosts: listOf("name", "Its hosts, as you would type them after `ssh`."),
+  ssh: ssh("How they are reached, where it differs from `ssh` above."),
+  "host-dir": text("path", `Where its files go. Default: ${directory}.`),
+  "etcd-user": text("name", `The CN of its certificate. Default: ${user}.`),
+});
+
+const ofApiServer = fieldsWith("/etc/kubernetes/etcd", "kube-apiserver-etcd-client");
+
+export const clientsShape = z.strictObject({
+  kubeadm: optional(z.strictObject(ofApiServer), "Control planes of kubeadm with an external etcd."),
+  "kube-apiserver": optional(
+    z.strictObject({ ...ofApiServer, unit: text("name", "Default: kube-apiserver.") }),
+    "API servers in systemd units.",
+  ),
+  flannel: optional(
+    z.strictObject({ ...fieldsWith("/etc/flannel/etcd", "flannel"), unit: text("name", "Default: flanneld.") }),
+    "flanneld in systemd units.",
+  ),
+});

@@ -1,0 +1,47 @@
+/** The facts about a listed client. Sets of CAs are joined as in `Facts`. */
+import type { ClientRecord } from "../../../adapters/records/ledger.js";
+import type { Facts } from "../facts.js";
+import type { SeenClient } from "./client-observation.js";
+import type { ClientObstacle } from "./client-settings.js";
+import type { EtcdFlags } from "./etcd-flags.js";
+
+export interface ClientFacts {
+  readonly state: SeenClient["state"] | "unknown";
+  readonly isReady: boolean;
+  /** Its process has loaded other settings or files than its next start would. */
+  readonly isStale: boolean;
+  /** The settings of its next start; undefined when they are unknown. */
+  readonly flags: EtcdFlags | undefined;
+  /** They are in a manifest that quorate edits, in quorate's own file, or in a unit that it leaves alone. */
+  readonly source: "manifest" | "delivered" | "owner";
+  readonly files: DeliveredFiles;
+  /** What a new connection of it would use. While its host is down, this is from the records. */
+  readonly uses: ClientUse;
+  /** Its endpoints that are no member's URL. */
+  readonly balancers: readonly string[];
+  readonly obstacle: ClientObstacle | undefined;
+}
+
+/** quorate's files on the host. A part is undefined when its file is missing. */
+export interface DeliveredFiles {
+  /** The digest of the settings, and the endpoints in them. */
+  readonly settings?: { readonly digest: string; readonly endpoints: readonly string[] } | undefined;
+  readonly cas?: string | undefined;
+  readonly certificate?: ClientCredentials | undefined;
+}
+
+export type ClientUse = Omit<ClientRecord, "name">;
+
+export type ClientCredentials = NonNullable<ClientRecord["certificate"]>;
+
+/** Stands for a CA or an issuer that is missing, or that is none of this cluster's. */
+export const noCa = "none";
+
+export const noCredentials: ClientCredentials = { issuer: noCa, user: "", names: [], state: "fit" };
+
+export function withClient(facts: Facts, name: string, change: Partial<ClientFacts>): Facts {
+  const before = facts.clients?.[name];
+  return before === undefined ? facts : { ...facts, clients: { ...facts.clients, [name]: { ...before, ...change } } };
+}
+
+export const isPaused = ({ state }: ClientFacts): boolean => state === "paused" || state === "partly-paused";

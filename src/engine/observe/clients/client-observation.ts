@@ -1,0 +1,46 @@
+/** What was observed of the clients that the cluster file lists. Types only. */
+import type { ClientProcess } from "../../../adapters/host/host.js";
+import type { ClientLeaf } from "../../../adapters/pki/authority.js";
+import type { ClientRecord } from "../../../adapters/records/ledger.js";
+import type { ClientDefinition } from "./client-settings.js";
+import type { EtcdFlags } from "./etcd-flags.js";
+
+export interface ClientsObservation {
+  /** By the client's name. */
+  readonly hosts: Readonly<Record<string, SeenClient | UnseenClient>>;
+  readonly records: Readonly<Record<string, ClientRecord>>;
+  /** Every client URL that a member is known to have, or to have had. */
+  readonly memberUrls: readonly string[];
+  /** `etcd.external` in kubeadm's ConfigMap, or why it is unknown; undefined while no API server could be asked. */
+  readonly external: EtcdFlags | { readonly why: string } | undefined;
+}
+
+export interface UnseenClient {
+  readonly state: "unknown";
+  readonly why: string;
+}
+
+export interface SeenClient extends ClientDefinition, Pick<ClientProcess, "state" | "hasFailed" | "readiness"> {
+  readonly pid: number | undefined;
+  /** Its process has loaded other settings or files than its next start would. */
+  readonly isStale: boolean;
+  /** Its manifest, if it is a static pod. */
+  readonly manifest: string | undefined;
+  readonly hasStackedEtcd: boolean;
+  /** The account that must own its key. */
+  readonly account: string;
+  /** quorate's files on the host. */
+  readonly delivered: SeenTls & { readonly settings: string | undefined; readonly flags: EtcdFlags | undefined };
+  /** The files that its process reads, or that its next start would. */
+  readonly used: SeenTls;
+  /** The member ID at each of its endpoints that is no member's URL, and that has answered. */
+  readonly answers: Readonly<Record<string, string>>;
+}
+
+/** A part is undefined when its file is missing or has no certificate. */
+export interface SeenTls {
+  /** By fingerprint. */
+  readonly cas: readonly string[] | undefined;
+  readonly certificate: (ClientLeaf & { readonly pem: string }) | undefined;
+  readonly keyOwner: string | undefined;
+}

@@ -1,0 +1,142 @@
+/** What is wrong with the listed clients, now or after a plan. Plans, `status` and `serve` all ask this. */
+import { refused, type Plan, type Problem } from "../plan.js";
+import { byHand, quorate } from "../../../base/errors/advice.js";
+import type { ErrorCode } from "../../../base/errors/errors.js";
+import { isApiServer, type ListedClient } from "../../../cluster-file/clients/listed-client.js";
+import type { Spec } from "../../../cluster-file/spec.js";
+import { adviceFor } from "../../../platforms/of-cluster.js";
+import { isPaused, noCa, noCredentials } from "../../observe/clients/client-facts.js";
+import { kubeadmConfigMap } from "../../observe/clients/external-etcd.js";
+import type { Facts } from "../../observe/facts.js";
+import { partsOf } from "../../steps/update-client.js";
+import type { ClientProblem } from "./client-problems.js";
+import { objectionToUpdate, updateConfigMap, isOnlyReady } from "./client-stages.js";
+import { linesOfUnit, remedyForClient } from "./client-waits.js";
+import { nextUpdate, type UpdateScope } from "./next-update.js";
+import { isServed, reachOf } from "./reach.js";
+import { clientsIn, type ClientScene, type ClientWithFacts } from "./scene.js";
+import { effectOf } from "../../steps/kinds.js";
+import type { RestartClient } from "../../steps/restart-client.js";
+
+export const unfitClients = ({ clients = {} }: Facts, severity: Problem["severity"]): ClientProblem[] =>
+  Object.entries(clients).flatMap(([client, { obstacle }]) => {
+    if (obstacle === undefined) return [];
+    const message = `${client} ${obstacle.text}`;
+    return [{ code: "E_CLIENT_UNFIT", member: undefined, client, message, severity, next: obstacle.next }];
+  });
+
+interface Fault {
+  readonly code: ErrorCode;
+  /** A clause that follows the client's name. */
+  readonly text: string;
+}
+
+export function listedProblems(scene: ClientScene, now: Facts, scope: UpdateScope = "everything"): ClientProblem[] {
+  const fit = clientsIn(scene.spec, now).filter(({ own }) => own.obstacle === undefined);
+  const problems = fit.flatMap((listed): ClientProblem[] => {
+    const { name } = listed.client;
+    const fault = faultOf(scene, listed, now, scope);
+    if (fault === undefined) return [];
+    const advice = adviceFor(scene.spec, remedyForClient(scene, listed, now));
+    return [{ ...warning(fault.code, name, `${name} ${fault.text}`), ...linesOfUnit(scene, name), ...advice }];
+  });
+  return [...unfitClients(now, "warn"), ...problems, ...configMapProblems(scene, now, scope)];
+}
+
+const warning = (code: ErrorCode, client: string, message: string): ClientProblem => ({
+  code,
+  member: undefined,
+  client,
+  message,
+  severity: "warn",
+  limits: true,
+});
+
+const outdated = (text: string): Fault => ({ code: "E_CLIENT_OUTDATED", text });
+
+function faultOf(scene: ClientScene, listed: ClientWithFacts, now: Facts, scope: UpdateScope): Fault | undefined {
+  const { client, own } = listed;
+  const seen = scene.seen.hosts[client.name];
+  if (seen?.state === "unknown") {
+    const cache = scope === "restored" && isApiServer(client) ? "; if it still runs, restart it after the restore" : "";
+    return { code: "E_CLIENT_UNSEEN", text: `was not checked: ${seen.why}${cache}` };
+  }
+  if (isPaused(own)) return { code: "E_CLIENT_CUT_OFF", text: "is still stopped for a restore" };
+  const cut = own.state === "absent" || scope === "restored" ? undefined : cutOf(scene, client, now);
+  if (cut !== undefined) return { code: "E_CLIENT_CUT_OFF", text: `cannot open a new connection to etcd: ${cut}` };
+  const step = nextUpdate(scene, listed, now, scope);
+  if (step !== undefined) {
+    const objection = objectionToUpdate(scene, listed, step, now);
+    const need = partsOf(step) === "" ? "a restart to load its present files" : `an update of ${partsOf(step)}`;
+    return outdated(`needs ${need}${objection === undefined ? "" : `, but ${objection}`}`);
+  }
+  // A balancer's address cannot come from that file, so such a unit only has to read the certificates.
+  const isBehindBalancer = own.uses.endpoints.length === 0 && own.flags?.cert === client.paths.cert;
+  if (own.source === "owner" && !isBehindBalancer)
+    return outdated(`does not take its settings from ${client.paths.settings}, and quorate does not edit its unit`);
+  if (scene.spec.tls === undefined || scene.spec.tls.anyClient === true) return undefined;
+  const { certificate = noCredentials } = own.uses;
+  const isFit = certificate.state === "fit" && certificate.issuer !== noCa;
+  return isFit ? undefined : outdated("needs a new certificate, which quorate cannot give it");
+}
+
+/** A member that is only down is not the client's fault. */
+function cutOf(scene: ClientScene, client: ListedClient, now: Facts): string | undefined {
+  const reach = reachOf(scene, client, now);
+  if (isServed(reach)) return undefined;
+  const { endpoints = [], presumed = [] } = now.clients?.[client.name]?.uses ?? {};
+  const listed = scene.portsAt(now).flatMap(({ urls }) => urls);
+  const isLeft = endpoints.length > 0 && [...endpoints, ...presumed].every((url) => !listed.includes(url));
+  return isLeft ? `no member is at ${endpoints.join(", ")}` : Object.values(reach.obstacles)[0];
+}
+
+function configMapProblems(scene: ClientScene, now: Facts, scope: UpdateScope): ClientProblem[] {
+  const { external } = scene.seen;
+  const { name } = kubeadmConfigMap;
+  if (external !== undefined && "why" in external) {
+    const message = `the ConfigMap ${name} is left as it is: ${external.why}`;
+    const next =
+      "before `kubeadm upgrade` or `kubeadm join`, write `etcd.external` from the delivered kubeadm.yaml there";
+    return [{ ...warning("E_CLIENT_UNSEEN", name, message), next }];
+  }
+  if (updateConfigMap(scope)(scene, now) === undefined) return [];
+  const message = `the ConfigMap ${name} has an old \`etcd.external\`, which \`kubeadm upgrade\` would write into the manifests`;
+  return [{ ...warning("E_CLIENT_OUTDATED", name, message), ...adviceFor(scene.spec, byHand`run ${quorate("up")}`) }];
+}
+
+export function listedProblemsAfter(spec: Spec, scene: ClientScene | undefined, plan: Plan): Problem[] {
+  if (refused(plan) || plan.goal === "restore-undone") return [];
+  if (plan.goal === "absent") return leftBehind(spec);
+  if (scene === undefined) return [];
+  const left = listedProblems(scene, plan.after, plan.goal === "restored" ? "restored" : "everything");
+  const isNamed = ({ client, code }: Problem): boolean =>
+    code !== "E_CLIENT_UNSEEN" && plan.problems.some((problem) => problem.client === client);
+  return [...pauses(scene, plan), ...left.filter((problem) => !isNamed(problem))];
+}
+
+/** The first restart of the only ready API server. */
+function pauses(scene: ClientScene, { stages, before }: Plan): Problem[] {
+  let now = before;
+  for (const step of stages.flatMap(({ steps }) => steps)) {
+    const listed = clientsIn(scene.spec, now).find(({ client }) => client.name === step.member);
+    if (step.kind === "restart-client" && listed !== undefined && isOnlyReady(scene, listed, now))
+      return [pauseBy(step)];
+    now = effectOf(step, now);
+  }
+  return [];
+}
+
+function pauseBy({ member, relieved }: RestartClient): Problem {
+  const common = { code: "E_LAST_API_SERVER", member: undefined, severity: "warn" } as const;
+  if (relieved.length > 0)
+    return { ...common, message: `the restart of ${member} waits until ${relieved.join(" or ")} is ready` };
+  const message = `the restart of ${member} means a pause for Kubernetes' API`;
+  return { ...common, message, next: "choose a quiet time; pods keep running" };
+}
+
+function leftBehind({ clients }: Spec): Problem[] {
+  if (clients === undefined) return [];
+  const message = `these clients lose their etcd and their data: ${clients.map(({ name }) => name).join(", ")}`;
+  const next = "stop them yourself; quorate leaves them and their files alone";
+  return [{ code: "E_CLIENT_CUT_OFF", member: undefined, message, severity: "warn", next }];
+}

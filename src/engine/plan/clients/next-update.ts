@@ -1,0 +1,132 @@
+/** The step that brings one listed client up to date with the cluster as it is at some stage. */
+import { digestOf } from "../../../base/files/digest.js";
+import { settingsFileText } from "../../../cluster-file/clients/every-kind.js";
+import { isApiServer } from "../../../cluster-file/clients/listed-client.js";
+import type { Spec } from "../../../cluster-file/spec.js";
+import { noCa, type ClientFacts } from "../../observe/clients/client-facts.js";
+import { isSameSet, type EtcdFlags } from "../../observe/clients/etcd-flags.js";
+import { equal, factsAbout, type Facts } from "../../observe/facts.js";
+import { isVoter } from "../../observe/quorum.js";
+import { casIn, includesAll } from "../../observe/trusted-cas.js";
+import { pathsWrittenBy } from "../../steps/deliver-to-client.js";
+import type { RestartClient } from "../../steps/restart-client.js";
+import type { ClientUpdate, UpdateClient } from "../../steps/update-client.js";
+import { isServed, reachOf, servingPorts } from "./reach.js";
+import { clientsIn, type ClientScene, type ClientWithFacts } from "./scene.js";
+
+export type UpdateStep = UpdateClient | RestartClient;
+
+/** "certificate" leaves the endpoints alone, since the cluster file may have edits that are not applied. */
+export type UpdateScope = "everything" | "certificate" | "restored";
+
+/** @returns undefined when nothing is to be done, or can be */
+export function nextUpdate(
+  scene: ClientScene,
+  { client, own }: ClientWithFacts,
+  now: Facts,
+  scope: UpdateScope = "everything",
+): UpdateStep | undefined {
+  if (own.state === "unknown" || own.obstacle !== undefined) return undefined;
+  const { name: member, paths } = client;
+  const pair = needsPair(scene, { client, own }, now) ? client.user : undefined;
+  const update: ClientUpdate =
+    scope === "certificate"
+      ? { member, paths, user: own.files.settings && pair, writesCas: false, editsManifest: false, probes: [] }
+      : { member, paths, user: pair, ...settingsUpdate(scene, { client, own }, now, scope, pair !== undefined) };
+  if (!needsRestart({ client, own }, update, scope))
+    return pathsWrittenBy(update, "").length === 0 ? undefined : { kind: "update-client", ...update };
+  const mayPause = !isApiServer(client) || scene.choices.downtime === true;
+  const relieved = mayPause ? [] : otherApiServers(scene.spec, member, now).map((other) => other.client.name);
+  return { kind: "restart-client", ...update, relieved, putsBack: isServed(reachOf(scene, client, now)) };
+}
+
+export const otherApiServers = (spec: Spec, name: string, now: Facts): ClientWithFacts[] =>
+  clientsIn(spec, now).filter(
+    ({ client, own }) => client.name !== name && isApiServer(client) && own.state === "started",
+  );
+
+/** The endpoints of another etcd that an API server dials with the same certificate flags. */
+export const foreignOverrides = ({ seen }: ClientScene, { uses }: ClientFacts): string[] =>
+  uses.overrides.flat().filter((url) => !url.startsWith("http:") && !seen.memberUrls.includes(url));
+
+/** That etcd is only known to accept the present issuer and user, and to be covered by the present CAs. */
+function allowedByOverrides(scene: ClientScene, listed: ClientWithFacts, now: Facts): Record<"cas" | "pair", boolean> {
+  const { cas = noCa, certificate } = listed.own.uses;
+  if (foreignOverrides(scene, listed.own).length === 0) return { cas: true, pair: true };
+  return {
+    cas: includesAll(casIn(now.trusted), casIn(cas)),
+    pair: certificate?.user === listed.client.user && certificate.issuer === now.signing,
+  };
+}
+
+function needsPair(scene: ClientScene, listed: ClientWithFacts, now: Facts): boolean {
+  if (scene.spec.tls === undefined || !scene.canIssue(now)) return false;
+  const { state, issuer, user } = listed.own.files.certificate ?? {};
+  const isFit = state === "fit" && issuer === now.signing && user === listed.client.user;
+  return !isFit && allowedByOverrides(scene, listed, now).pair;
+}
+
+function settingsUpdate(
+  scene: ClientScene,
+  { client, own }: ClientWithFacts,
+  now: Facts,
+  scope: UpdateScope,
+  getsPair: boolean,
+): Omit<ClientUpdate, "member" | "paths" | "user"> {
+  const { spec } = scene;
+  const { ca, cert, key } = client.paths;
+  const members = endpointsForClients(scene, now, scope);
+  const endpoints = inPresentOrder(members, own.files.settings?.endpoints);
+  const tls = spec.tls && { ca, cert, key };
+  const text = settingsFileText(client.kind, { spec, endpoints, tls, login: undefined, scope: undefined });
+  const allowed = allowedByOverrides(scene, { client, own }, now);
+  const inManifest: EtcdFlags = {
+    ...own.flags,
+    endpoints: besideBalancers(members, own.flags?.endpoints ?? [], own.balancers),
+    ...(tls && allowed.cas && { ca }),
+    ...(tls && allowed.pair && (getsPair || own.files.certificate !== undefined) && { cert, key }),
+  };
+  const to = { manifest: inManifest, delivered: { endpoints, ...tls }, owner: own.flags }[own.source];
+  const flags = to === undefined || equal(to, own.flags) ? undefined : { from: own.flags, to };
+  const serving = own.state === "started" ? servingPorts(scene, now).flatMap(({ urls }) => urls) : [];
+  return {
+    settings: digestOf(text) === own.files.settings?.digest ? undefined : { text, endpoints },
+    writesCas: tls !== undefined && allowed.cas && own.files.cas !== now.trusted,
+    flags,
+    editsManifest: flags !== undefined && own.source === "manifest",
+    probes: flags?.to.endpoints.filter((url) => serving.includes(url) && !own.uses.endpoints.includes(url)) ?? [],
+  };
+}
+
+/** A learner refuses requests. Former members stay until every member of the file votes. */
+export function endpointsForClients(scene: ClientScene, now: Facts, scope: UpdateScope): string[] {
+  const { members } = scene.spec;
+  const voters = members.filter((member) => scope === "restored" || isVoter(factsAbout(now, member)));
+  const former = voters.length === members.length ? [] : servingPorts(scene, now);
+  const ofFormer = former.flatMap(({ own, urls }) => (own.membership === "former" ? urls.slice(-1) : []));
+  return [...voters.map(({ client }) => client.url), ...ofFormer];
+}
+
+/** Another order is no reason for a restart. */
+const inPresentOrder = (wanted: readonly string[], present: readonly string[] = []): readonly string[] =>
+  isSameSet(wanted, present) ? present : wanted;
+
+/** A list of balancers alone stays as it is. */
+export const besideBalancers = (
+  members: readonly string[],
+  present: readonly string[],
+  balancers: readonly string[],
+): readonly string[] =>
+  present.length > 0 && includesAll(balancers, present) ? present : inPresentOrder([...balancers, ...members], present);
+
+function needsRestart({ client, own }: ClientWithFacts, update: ClientUpdate, scope: UpdateScope): boolean {
+  if (own.state !== "started") return false;
+  const readsCas = own.flags?.ca === client.paths.ca;
+  const readsPair = own.flags?.cert === client.paths.cert;
+  // A ready API server reads its certificate at the next handshake. One that waits out a back-off should not.
+  if (update.user !== undefined && readsPair && !(isApiServer(client) && own.isReady)) return true;
+  if (scope === "certificate") return own.isStale && readsPair && !isApiServer(client);
+  if (update.flags !== undefined || (update.writesCas && readsCas)) return true;
+  if (update.settings !== undefined && own.source === "delivered" && !isApiServer(client)) return true;
+  return own.isStale && (own.source !== "owner" || readsCas || readsPair);
+}

@@ -1,0 +1,87 @@
+/** Asks the rule of new connections about a listed client and each member. */
+import { invariant } from "../../../base/errors/errors.js";
+import { canDial, obstacleText } from "../../../base/tls/can-dial.js";
+import { clientSide, type Side } from "../../../base/tls/side.js";
+import { clientKinds } from "../../../cluster-file/clients/every-kind.js";
+import type { ListedClient } from "../../../cluster-file/clients/listed-client.js";
+import { allows } from "../../../cluster-file/needed-user.js";
+import type { Spec } from "../../../cluster-file/spec.js";
+import type { ClientUse } from "../../observe/clients/client-facts.js";
+import type { Facts } from "../../observe/facts.js";
+import { isLive, isVoter } from "../../observe/quorum.js";
+import { casIn, loadedCas } from "../../observe/trusted-cas.js";
+import type { ClientPort } from "./access.js";
+import type { ClientScene } from "./scene.js";
+
+export interface ClientReach {
+  /** The running voters at its endpoints. */
+  readonly members: readonly string[];
+  /** Those at the endpoints of each of its overrides. */
+  readonly overridden: readonly (readonly string[])[];
+  /** By member: why it could not use that one. */
+  readonly obstacles: Readonly<Record<string, string>>;
+}
+
+export const isServed = ({ members, obstacles }: ClientReach): boolean => members.some((name) => !(name in obstacles));
+
+export const servingPorts = (scene: ClientScene, now: Facts): ClientPort[] =>
+  scene.portsAt(now).filter(({ own }) => isVoter(own) && isLive(own));
+
+export function reachOf(scene: ClientScene, client: ListedClient, now: Facts): ClientReach {
+  const uses = now.clients?.[client.name]?.uses;
+  invariant(uses !== undefined, `there are no facts about ${client.name}`);
+  const isUpdated = scene.choices.balancerUpdated === true && uses.presumed.length > 0;
+  const urls = [...uses.endpoints, ...uses.presumed, ...(isUpdated ? desiredUrls(scene.spec) : [])];
+  const ports = servingPorts(scene, now);
+  const at = (some: readonly string[]): ClientPort[] =>
+    ports.filter((port) => port.urls.some((url) => some.includes(url)));
+  const denial = denialOf(scene.spec, client, uses, now);
+  const obstacles: Record<string, string> = {};
+  for (const port of at(urls.filter((url) => url.startsWith("https:")))) {
+    const obstacle = handshakeObstacle(scene, uses, port, now) ?? denial;
+    if (obstacle !== undefined) obstacles[port.name] = obstacle;
+  }
+  const namesAt = (some: readonly string[]): string[] => at(some).map(({ name }) => name);
+  return { members: namesAt(urls), overridden: uses.overrides.map(namesAt), obstacles };
+}
+
+const desiredUrls = ({ members }: Spec): string[] => members.map(({ client }) => client.url);
+
+/** A new cluster has no CA yet, so an empty set is unknown. */
+const known = (cas: readonly string[] | undefined): readonly string[] | undefined =>
+  cas?.length === 0 ? undefined : cas;
+
+function handshakeObstacle(scene: ClientScene, uses: ClientUse, port: ClientPort, now: Facts): string | undefined {
+  const { cas, certificate } = uses;
+  const { own, side, name } = port;
+  const { first = [], desired = [] } = scene.observation.trustAnchors ?? {};
+  const issuers = own.issuer === "former" ? casIn(now.trusted).filter((ca) => !desired.includes(ca)) : desired;
+  const listener: Side = {
+    ...side,
+    certificate: own.issuer && { commonName: "", names: [], issuers: known(issuers) },
+    trustedCas: known(loadedCas(own, first)),
+  };
+  const dialler = clientSide("the client", {
+    trustedCas: known(casIn(cas)),
+    certificate: certificate && {
+      commonName: certificate.user,
+      names: certificate.names,
+      issuers: known(casIn(certificate.issuer)),
+    },
+  });
+  if (side.verifiesDiallers && certificate?.state === "expired") return "its certificate has expired";
+  if (certificate?.state === "revoked" && own.list === "current") return "its certificate is revoked";
+  const dial = { dialler, listener, host: undefined };
+  const [obstacle] = canDial(dial, scene.observation.at).obstacles;
+  if (obstacle?.kind !== "issuer") return obstacle && obstacleText(dial, obstacle);
+  return obstacle.certificateOf === "dialler"
+    ? `it has no certificate of a CA that ${name} trusts`
+    : `it does not trust the CA of ${name}`;
+}
+
+function denialOf(spec: Spec, { kind }: ListedClient, { certificate }: ClientUse, { auth }: Facts): string | undefined {
+  if (auth?.enabled !== "yes" || certificate === undefined) return undefined;
+  const { roles = [] } = auth.users[certificate.user] ?? {};
+  if (allows(auth, roles, clientKinds[kind].prefix(spec, undefined))) return undefined;
+  return `etcd has no user ${JSON.stringify(certificate.user)} with the rights that it needs`;
+}

@@ -1,0 +1,69 @@
+/** What the rules for listed clients need besides the facts. */
+import type { ListedClient } from "../../../cluster-file/clients/listed-client.js";
+import type { Spec } from "../../../cluster-file/spec.js";
+import type { ClientFacts } from "../../observe/clients/client-facts.js";
+import type { ClientsObservation } from "../../observe/clients/client-observation.js";
+import type { Facts } from "../../observe/facts.js";
+import type { Observation } from "../../observe/observation.js";
+import { casIn, includesAll } from "../../observe/trusted-cas.js";
+import type { TlsOutlook } from "../connections/simulate.js";
+import type { PlanRequest } from "../request.js";
+import { clientPortsOf, type ClientPort } from "./access.js";
+
+export interface ClientChoices {
+  /**
+   * What a plan does with the listed clients. "update-without-pause" does not restart the only ready API server, and
+   * "leave" only reports. Default: "update".
+   */
+  readonly clients?: "update" | "update-without-pause" | "leave" | undefined;
+  /** The balancers of the listed clients have the members of the cluster file, so the last old one may go. */
+  readonly balancerUpdated?: boolean | undefined;
+}
+
+export interface ClientScene {
+  readonly spec: Spec;
+  readonly observation: Observation;
+  readonly seen: ClientsObservation;
+  readonly choices: ClientChoices & Partial<Pick<PlanRequest, "downtime" | "dropOldCa">>;
+  /** The members' client ports when the facts are these. */
+  readonly portsAt: (facts: Facts) => readonly ClientPort[];
+  /** Whether the key of the CA that signs is on this machine. */
+  readonly canIssue: (facts: Facts) => boolean;
+}
+
+interface Sight {
+  readonly spec: Spec;
+  readonly observation: Observation;
+  readonly facts: Facts;
+  readonly outlook?: TlsOutlook | undefined;
+}
+
+/** @returns undefined when no listed client was observed */
+export function clientSceneOf(sight: Sight, choices: ClientScene["choices"]): ClientScene | undefined {
+  const { spec, observation, facts, outlook } = sight;
+  if (observation.clients === undefined) return undefined;
+  const ca = spec.tls?.ca;
+  const { desired = [] } = observation.trustAnchors ?? {};
+  return {
+    spec,
+    observation,
+    seen: observation.clients,
+    choices,
+    portsAt: clientPortsOf(spec, observation, facts),
+    canIssue: ({ signing }) =>
+      outlook?.canSign[includesAll(desired, casIn(signing)) ? "desired" : "former"] ??
+      (ca?.kind === "own" || ca?.key !== undefined),
+  };
+}
+
+export interface ClientWithFacts {
+  readonly client: ListedClient;
+  readonly own: ClientFacts;
+}
+
+/** The listed clients, without those of another etcd. */
+export const clientsIn = ({ clients = [] }: Spec, now: Facts): ClientWithFacts[] =>
+  clients.flatMap((client) => {
+    const own = now.clients?.[client.name];
+    return own === undefined || own.obstacle?.usesOtherEtcd === true ? [] : [{ client, own }];
+  });

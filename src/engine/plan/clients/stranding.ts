@@ -1,0 +1,95 @@
+/**
+ * No stage leaves a listed client without a serving endpoint or without trust. The client is updated right before such
+ * a stage, so it restarts as seldom as possible. If that cannot help, the stage waits.
+ */
+import { namesText } from "../../../base/errors/advice.js";
+import type { ListedClient } from "../../../cluster-file/clients/listed-client.js";
+import type { Facts } from "../../observe/facts.js";
+import { effectOf, kindOf, startsProcess } from "../../steps/kinds.js";
+import type { PlanRequest, ProposedStage, Rule } from "../request.js";
+import { replacesExpiredCa } from "../trust-phase.js";
+import { safeUpdate, stageOfUpdates } from "./client-stages.js";
+import type { UpdateStep } from "./next-update.js";
+import { isServed, reachOf } from "./reach.js";
+import { clientsIn, type ClientScene, type ClientWithFacts } from "./scene.js";
+
+/** A stage that waits for a client. */
+export interface Stranding extends ClientWithFacts {
+  readonly stage: ProposedStage;
+  readonly loss: Loss;
+}
+
+interface Loss {
+  /** "pause": its only member is away during the stage. */
+  readonly of: "endpoints" | "overrides" | "trust" | "pause";
+  /** A clause. */
+  readonly text: string;
+}
+
+interface Next {
+  readonly stage: ProposedStage | undefined;
+  readonly held: readonly Stranding[];
+}
+
+/** The next stage of the members' rules, or the update that must come before it. */
+export function nextWithoutStranding(
+  rules: readonly Rule[],
+  request: PlanRequest,
+  scene: ClientScene,
+  now: Facts,
+): Next {
+  const held: Stranding[] = [];
+  for (const rule of rules) {
+    const stage = rule(request, now);
+    if (stage === undefined || stage.steps.length === 0) continue;
+    // Under an expired CA, no client can connect anyway.
+    const affected = replacesExpiredCa(request, now) ? [] : strandedBy(stage, scene, now);
+    const updates = affected.flatMap((one) => helpingUpdate(one, scene, now) ?? []);
+    if (updates.length > 0) return { stage: stageOfUpdates(updates, now), held };
+    const waiting = affected.filter((one) => !isAccepted(one, scene));
+    if (waiting.length === 0) return { stage, held };
+    held.push(...waiting);
+    // Later rules build on the earlier ones, except that a member can join before another is removed.
+    if (!stage.steps.every(({ kind }) => kind === "remove-member")) break;
+  }
+  return { stage: undefined, held };
+}
+
+const strandedBy = (stage: ProposedStage, scene: ClientScene, now: Facts): Stranding[] =>
+  clientsIn(scene.spec, now).flatMap(({ client, own }) => {
+    const loss = own.state === "absent" ? undefined : lossBy(stage, scene, client, now);
+    return loss === undefined ? [] : [{ client, own, stage, loss }];
+  });
+
+function lossBy({ steps }: ProposedStage, scene: ClientScene, client: ListedClient, now: Facts): Loss | undefined {
+  const before = reachOf(scene, client, now);
+  if (!isServed(before)) return undefined;
+  const then = steps.reduce((facts, step) => effectOf(step, facts), now);
+  const after = reachOf(scene, client, then);
+  const usable = before.members.filter((name) => !(name in before.obstacles));
+  const obstacle = usable.map((name) => after.obstacles[name]).find((text) => text !== undefined);
+  if (obstacle !== undefined) return { of: "trust", text: `afterwards, ${obstacle}` };
+  if (!isServed(after)) return { of: "endpoints", text: `it is known to reach only ${namesText(usable)}` };
+  if (before.overridden.some((members, index) => members.length > 0 && after.overridden[index]?.length === 0))
+    return { of: "overrides", text: "its --etcd-servers-overrides would name no member any more" };
+  const isAway = (name: string): boolean => steps.some((step) => step.member === name && startsProcess(step));
+  return usable.every(isAway) ? { of: "pause", text: "its only member restarts" } : undefined;
+}
+
+function helpingUpdate(stranding: Stranding, scene: ClientScene, now: Facts): UpdateStep | undefined {
+  const step = safeUpdate(scene, stranding, now);
+  if (step === undefined) return undefined;
+  const left = lossBy(stranding.stage, scene, stranding.client, effectOf(step, now));
+  return left === undefined || (left.of === "pause" && stranding.loss.of !== "pause") ? step : undefined;
+}
+
+function isAccepted({ loss, own, stage }: Stranding, { choices }: ClientScene): boolean {
+  if (loss.of === "pause") return true;
+  if (loss.of === "trust") {
+    const changesUsers = stage.steps.some((step) => kindOf(step).guardedBy?.includes("auth") === true);
+    return own.uses.certificate?.state === "revoked" || (choices.dropOldCa === true && !changesUsers);
+  }
+  // A single member's new address cannot be delivered before it serves there.
+  const followsAfterwards = loss.of === "endpoints" && own.source !== "owner" && own.balancers.length === 0;
+  return choices.downtime === true && followsAfterwards && stage.steps.some(startsProcess);
+}

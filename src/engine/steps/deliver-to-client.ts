@@ -1,0 +1,66 @@
+/** Writes the files of an update on a client's host, after it has kept the old ones. */
+import type { ClientProcess, Host, HostAction, Route } from "../../adapters/host/host.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import { addressIn } from "../../cluster-file/any-address.js";
+import { clientNamed } from "../../cluster-file/clients/listed-client.js";
+import { readApiServerManifest, withEtcdFlags } from "../observe/clients/api-server-manifest.js";
+import { etcdFlagsIn } from "../observe/clients/etcd-flags.js";
+import { listedClientsOf, readClientProcess } from "../observe/clients/observe-client.js";
+import { equal } from "../observe/facts.js";
+import { putText, type TextFile } from "./put-text.js";
+import type { StepContext } from "./step.js";
+import type { ClientUpdate } from "./update-client.js";
+
+const ofRoot = { mode: "0644", owner: "0", group: "0" };
+
+/** @param manifest its path on the host */
+export const pathsWrittenBy = (step: ClientUpdate, manifest: string | undefined): string[] => [
+  ...(step.settings === undefined ? [] : [step.paths.settings]),
+  ...(step.writesCas ? [step.paths.ca] : []),
+  ...(step.user === undefined ? [] : [step.paths.key, step.paths.cert]),
+  ...(step.editsManifest && manifest !== undefined ? [manifest] : []),
+];
+
+/** @param then follow in the same burst @throws QuorateError E_CLIENT_ROUTE, E_CHANGED, and errors of the host */
+export async function deliverToClient(
+  step: ClientUpdate,
+  { spec, world }: StepContext,
+  then: readonly HostAction[],
+): Promise<void> {
+  const client = clientNamed(spec, step.member);
+  const host = listedClientsOf(world).hostOf(client);
+  const [process] = await Promise.all([readClientProcess(client, world), demandRoutes(step, host)]);
+  const { paths, settings } = step;
+  // The settings come first, since they show that the other files are quorate's.
+  const files: TextFile[] = settings === undefined ? [] : [{ ...ofRoot, path: paths.settings, text: settings.text }];
+  if (step.writesCas) files.push({ ...ofRoot, path: paths.ca, text: (await world.authority.trusted()) ?? "" });
+  if (step.user !== undefined) {
+    const { cert, key } = await listedClientsOf(world).pairFor(client);
+    const ofClient = { ...ofRoot, owner: process.unit?.user ?? ofRoot.owner };
+    files.push({ ...ofClient, path: paths.key, mode: "0600", text: key.reveal() });
+    files.push({ ...ofClient, path: paths.cert, text: cert });
+  }
+  if (step.editsManifest) files.push(editedManifest(step, process));
+  const keep = { do: "keep-client-files", client, paths: pathsWrittenBy(step, process.pod?.manifest.path) } as const;
+  await host.act([keep, ...files.map(putText), ...then]);
+}
+
+function editedManifest({ member, flags }: ClientUpdate, { pod }: ClientProcess): TextFile {
+  const present = pod && etcdFlagsIn("kubeadm", readApiServerManifest(pod.manifest.text).words);
+  const text = pod && flags && equal(present, flags.from) ? withEtcdFlags(pod.manifest.text, flags.to) : undefined;
+  if (pod === undefined || text === undefined)
+    throw new QuorateError("E_CHANGED", `the manifest of ${member} has changed since the plan was made`);
+  return { ...pod.manifest, text };
+}
+
+async function demandRoutes({ member, probes }: ClientUpdate, host: Host): Promise<void> {
+  if (probes.length === 0) return;
+  const targets = probes.map(addressIn).map(({ host: address, port }) => ({ address, port }));
+  let routes: readonly Route[] = [];
+  await host.act([{ do: "probe-routes", targets, connects: true, answer: (found) => (routes = found) }]);
+  const closed = routes.flatMap(({ connection = "open" }, index) =>
+    connection === "open" ? [] : [`${probes[index]} (${connection})`],
+  );
+  if (closed.length > 0)
+    throw new QuorateError("E_CLIENT_ROUTE", `${member} cannot connect to ${closed.join(", ")}, and was not changed`);
+}

@@ -1,0 +1,33 @@
+import { clientNamed } from "../../cluster-file/clients/listed-client.js";
+import { deliverToClient } from "./deliver-to-client.js";
+import type { StepKind } from "./step.js";
+import { flagEdits, partsOf, withUpdate, type ClientUpdate } from "./update-client.js";
+
+/** Update a listed client and restart it, in one step, since kubelet restarts a pod as soon as its manifest changes. */
+export interface RestartClient extends ClientUpdate {
+  readonly kind: "restart-client";
+  /** One of these other API servers must be ready first. */
+  readonly relieved: readonly string[];
+  /** Its old files still reach the cluster, so they return if it does not become ready. */
+  readonly putsBack: boolean;
+}
+
+export const restartClient: StepKind<RestartClient> = {
+  kind: "restart-client",
+  risk: "restart",
+  actsOn: "client",
+  // The old process may take a minute to end.
+  timeoutMs: 240_000,
+  guardTimeoutMs: 150_000,
+  title: (step) =>
+    partsOf(step) === "" ? "restart it, so that it loads its present files" : `update ${partsOf(step)}; restart it`,
+  edits: flagEdits,
+  guard({ member, relieved }, { clients }) {
+    const isReady = (name: string): boolean => clients?.[name]?.isReady === true;
+    if (relieved.length === 0 || !isReady(member) || relieved.some(isReady)) return undefined;
+    return { code: "E_LAST_API_SERVER", message: `${member} is the only ready API server, so it was not restarted` };
+  },
+  effect: (step, now) => withUpdate(step, now, true),
+  run: (step, context) =>
+    deliverToClient(step, context, [{ do: "restart-client", client: clientNamed(context.spec, step.member) }]),
+};

@@ -1,0 +1,59 @@
+import { QuorateError } from "../../base/errors/errors.js";
+import { clientNamed } from "../../cluster-file/clients/listed-client.js";
+import { tlsParts, type EtcdFlags } from "../observe/clients/etcd-flags.js";
+import {
+  externalEtcdIn,
+  externalKeys,
+  kubeadmConfigMap,
+  readClusterConfiguration,
+  withExternalEtcd,
+} from "../observe/clients/external-etcd.js";
+import { listedClientsOf } from "../observe/clients/observe-client.js";
+import { equal } from "../observe/facts.js";
+import { putText } from "./put-text.js";
+import type { ClientStepBase, StepKind } from "./step.js";
+
+/** Write `etcd.external` in kubeadm's ConfigMap, so that an upgrade or a new node does not bring old settings back. */
+export interface WriteExternalEtcd extends ClientStepBase<"write-external-etcd"> {
+  /** The URL of the node's own API server. */
+  readonly server: string;
+  /** undefined when it cannot be read before the run. */
+  readonly from: EtcdFlags | undefined;
+  readonly to: EtcdFlags;
+}
+
+export const writeExternalEtcd: StepKind<WriteExternalEtcd> = {
+  kind: "write-external-etcd",
+  risk: "none",
+  sign: () => "~",
+  actsOn: "client",
+  timeoutMs: 30_000,
+  guardTimeoutMs: 150_000,
+  title: () => `write etcd.external in the ConfigMap ${kubeadmConfigMap.name}`,
+  edits: ({ from, to }) => [{ path: kubeadmConfigMap.name, before: from && textOf(from), after: textOf(to) }],
+  guard: ({ member }, { clients }) =>
+    clients?.[member]?.isReady === true ? undefined : { code: "E_CLIENT_FAILED", message: `${member} is not ready` },
+  effect: ({ to }, now) => ({ ...now, externalEtcd: to }),
+  async run({ member, server, to }, { spec, world }) {
+    const client = clientNamed(spec, member);
+    const host = listedClientsOf(world).hostOf(client);
+    const text = await readClusterConfiguration(host, server);
+    const present = externalEtcdIn(text);
+    if (present === undefined)
+      throw new QuorateError("E_CLIENT_UNFIT", `the ConfigMap ${kubeadmConfigMap.name} names no external etcd`, {
+        next: `put \`etcd.external\` from ${client.paths.settings} in the place of \`etcd.local\` there`,
+      });
+    if (equal(present, to)) return;
+    const kept = `${client.paths.previous}/${kubeadmConfigMap.entry}.yaml`;
+    await host.act([
+      { do: "keep-client-files", client, paths: [] },
+      putText({ path: kept, text, mode: "0600", owner: "0", group: "0" }),
+      { do: "replace-config-map", server, ...kubeadmConfigMap, from: text, to: withExternalEtcd(text, to) },
+    ]);
+  },
+};
+
+function textOf(flags: EtcdFlags): string {
+  const files = tlsParts.flatMap((part) => (flags[part] === undefined ? [] : `${externalKeys[part]}: ${flags[part]}`));
+  return [...files, "endpoints:", ...flags.endpoints.map((url) => `  - ${url}`), ""].join("\n");
+}

@@ -1,0 +1,220 @@
+/** What `up` does when a listed client cannot simply follow. */
+import { describe, expect, test } from "vitest";
+import { parse } from "yaml";
+import { ClientsWorld } from "../../fake/clients/clients-world.js";
+import { manifestPath } from "../../fake/clients/fake-client.js";
+import { killedIn, restore, undo } from "../../fake/restoring.js";
+import { only } from "../changes.js";
+
+const of = (names: string) => only(names, { tls: true });
+const urlsOf = (names: string) => of(names).members.map(({ client }) => client.url);
+const two = "{ kubeadm: { hosts: [cp1, cp2] } }";
+const one = "{ kubeadm: { hosts: [cp1] } }";
+const running = (clients?: string) => ClientsWorld.running(of("abc"), clients);
+const startsIn = ({ clients }: ClientsWorld) => clients.map(({ starts }) => starts);
+const membersIn = ({ machines }: ClientsWorld) => machines.filter(({ supervisor }) => supervisor.process).length;
+
+describe("restarts", () => {
+  test("three new hosts restart each client once", async () => {
+    const world = await running();
+    expect(await world.change(of("def"))).toMatchObject({ harms: [], problems: [], report: { outcome: "done" } });
+    expect(startsIn(world)).toEqual([1, 1, 1, 1]);
+  });
+
+  test("a rolling restart, or another order of the members, restarts none", async () => {
+    const world = await running();
+    const tuned = only("abc", { tls: true, settings: { "heartbeat-interval": "50" } });
+    expect((await world.change({ ...tuned, members: tuned.members.toReversed() })).report?.outcome).toBe("done");
+    expect(startsIn(world)).toEqual([0, 0, 0, 0]);
+  });
+
+  test("a renewal restarts only flannel, and applies no edit of the file", async () => {
+    const world = await running();
+    const before = world.clients.map(({ certificate }) => certificate);
+    world.dueUpTo = world.issued;
+    await world.change(of("ab"), { goal: "renewed" });
+    expect(startsIn(world)).toEqual([0, 0, 0, 1]);
+    for (const { certificate } of world.clients) expect(before).not.toContain(certificate);
+    expect(world.on("n1").endpoints).toEqual(urlsOf("abc"));
+  });
+
+  test("the plan says that a single API server means a pause", async () => {
+    const world = await running(one);
+    expect((await world.change(of("abd"))).problems).toEqual(["warn E_LAST_API_SERVER"]);
+    expect(world.on("cp1").endpoints).toEqual(urlsOf("abd"));
+  });
+
+  test("serve does not restart the only ready API server, and keeps a member for it", async () => {
+    const world = await running(one);
+    const ended = await world.change(of("def"), { choices: { clients: "update-without-pause" } });
+    expect(ended).toMatchObject({ harms: [], problems: ["degraded E_CLIENT_WAITS"] });
+    expect(startsIn(world)).toEqual([0]);
+  });
+
+  test("healing restarts none, and reports each", async () => {
+    const world = await running(two);
+    const { problems } = await world.change(of("abd"), { choices: { clients: "leave" } });
+    expect(problems).toEqual(["warn E_CLIENT_OUTDATED", "warn E_CLIENT_OUTDATED"]);
+    expect(startsIn(world)).toEqual([0, 0]);
+  });
+
+  test("a failure puts the old files back, and the next client is not touched", async () => {
+    const world = await running(two);
+    const before = world.on("cp1").read(manifestPath);
+    world.on("cp1").failsWith = (endpoints) => endpoints.includes(urlsOf("d")[0]!);
+    const { report, harms } = await world.change(of("def"));
+    expect(report?.failure?.message).toContain("It has its old files back, and is ready");
+    expect([world.on("cp1").read(manifestPath), startsIn(world), harms]).toEqual([before, [2, 0], []]);
+  });
+
+  test("a closed port is found before anything of the client changes", async () => {
+    const world = await running(two);
+    world.on("cp1").closed = [of("e").members[0]!.address];
+    expect((await world.change(of("def"))).report?.failure?.code).toBe("E_CLIENT_ROUTE");
+    expect(startsIn(world)).toEqual([0, 0]);
+  });
+});
+
+describe("a host that is down", () => {
+  test("blocks only the removal of its last member, also over several runs", async () => {
+    const world = await running();
+    world.on("cp2").isReachable = false;
+    for (const names of ["abd", "ade"]) expect((await world.change(of(names))).report?.outcome).toBe("done");
+    const held = { harms: [], problems: ["degraded E_CLIENT_WAITS", "warn E_CLIENT_UNSEEN"] };
+    expect(await world.change(of("def"))).toMatchObject(held);
+    expect(await world.change(of("def"))).toMatchObject(held);
+    world.on("cp2").isReachable = true;
+    expect(await world.change(of("def"))).toMatchObject({ harms: [], problems: [] });
+    expect(membersIn(world)).toBe(3);
+  });
+
+  test("keeps the members' certificates at the old CA, and does not block the start of a member", async () => {
+    const world = await running();
+    world.on("n1").isReachable = false;
+    world.operator.authority.changeCa();
+    expect(await world.change()).toMatchObject({ harms: [], report: { outcome: "degraded" } });
+    await world.change(world.spec, { goal: "stopped" });
+    await world.change();
+    expect([membersIn(world), world.on("n1").reachesEtcd]).toEqual([3, true]);
+    world.on("n1").isReachable = true;
+    expect(await world.change()).toMatchObject({ harms: [], report: { outcome: "done" } });
+  });
+});
+
+describe("what the owner has written", () => {
+  async function installed(...given: Parameters<ClientsWorld["clients"][number]["install"]>) {
+    const world = await running(two);
+    for (const client of world.clients) client.install(...given);
+    await world.settle();
+    return world;
+  }
+  const withServers = (url: string) => (flags: string[]) => [...flags.slice(0, -1), `--etcd-servers=${url}`];
+
+  test("a balancer stays, and the last old member waits for the operator's word", async () => {
+    const balancer = "https://etcd.example:2379";
+    const world = await installed(withServers(balancer));
+    world.configMap = `etcd:\n  external:\n    endpoints: [${balancer}]\n`;
+    world.balancers.set(balancer, urlsOf("abc"));
+    await world.change(of("def"));
+    expect((await world.change(of("def"))).plan?.problems[0]?.next).toContain("--balancer-updated");
+    expect([membersIn(world), world.on("cp1").isReady]).toEqual([4, true]);
+    world.balancers.set(balancer, urlsOf("def"));
+    expect((await world.change(of("def"), { choices: { balancerUpdated: true } })).report?.outcome).toBe("done");
+    expect([startsIn(world), parse(world.configMap).etcd.external.endpoints]).toEqual([[0, 0], [balancer]]);
+  });
+
+  test("overrides stay, and their etcd keeps a certificate that it accepts", async () => {
+    const override = "--etcd-servers-overrides=/events#https://events.example:2379";
+    const world = await installed((flags) => [...flags, override]);
+    const { certificate } = world.on("cp1");
+    expect((await world.change(of("def"))).report?.outcome).toBe("done");
+    world.operator.authority.changeCa();
+    const { plan, harms } = await world.change(of("def"));
+    expect(plan?.problems[0]).toMatchObject({
+      code: "E_CLIENT_WAITS",
+      next: expect.stringContaining("events.example"),
+    });
+    expect([world.on("cp1").certificate, harms]).toEqual([certificate, []]);
+    expect(world.on("cp1").read(manifestPath)).toContain(override);
+  });
+
+  test("a member that an override names alone is not removed", async () => {
+    const world = await installed((flags) => [...flags, `--etcd-servers-overrides=/events#${urlsOf("c").join()}`]);
+    expect((await world.change(of("abd"))).problems).toContain("degraded E_CLIENT_WAITS");
+    expect(membersIn(world)).toBe(4);
+  });
+
+  test("a stacked node is refused, and a restore does not stop it", async () => {
+    const world = await running(two);
+    world.on("cp2").install(withServers("https://127.0.0.1:12379"));
+    world.on("cp2").hasStackedEtcd = true;
+    expect((await world.change(of("abd"))).problems).toEqual(["refuse E_CLIENT_UNFIT"]);
+    expect((await restore(world)).report?.outcome).toBe("done");
+    expect(startsIn(world)).toEqual([1, 0]);
+  });
+
+  test("a pod that does not mount the directory is refused, with one that it mounts", async () => {
+    const world = await installed(undefined, "/etc/kubernetes/pki");
+    expect((await world.change()).plan?.problems[0]?.next).toContain("host-dir: /etc/kubernetes/pki/etcd-client");
+  });
+
+  test("a file of the same name is not replaced", async () => {
+    const world = await running();
+    world.on("n1").write("/etc/flannel/etcd/flanneld.env", "MINE=1\n");
+    expect((await world.change(of("abd"))).problems).toEqual(["refuse E_CLIENT_UNFIT"]);
+  });
+
+  test("a unit with its own settings keeps a member until it has the printed line", async () => {
+    const world = await running();
+    const flannel = world.on("n1");
+    flannel.write("/etc/default/flanneld", flannel.read(flannel.environmentFile));
+    flannel.environmentFile = "/etc/default/flanneld";
+    const { plan, harms } = await world.change(of("def"));
+    expect([harms, flannel.starts, membersIn(world)]).toEqual([[], 0, 4]);
+    flannel.environmentFile = plan!.problems[0]!.expected!.replace("EnvironmentFile=", "");
+    expect(await world.change(of("def"))).toMatchObject({ harms: [], problems: [], report: { outcome: "done" } });
+  });
+});
+
+describe("a restore", () => {
+  test("exchanges the data while all API servers are stopped, and writes the ConfigMap again", async () => {
+    const world = await running();
+    let states: string[] = [];
+    const { report } = await restore(world, {
+      onEvent(event) {
+        if (event.type !== "stage-started" || event.title !== "exchange the data") return;
+        states = world.clients.map(({ state }) => state);
+        world.configMap = "etcd:\n  external:\n    endpoints: [https://10.0.0.1:2379]\n";
+      },
+    });
+    expect([report?.outcome, states]).toEqual(["done", ["paused", "paused", "paused", "started"]]);
+    expect(parse(world.configMap).etcd.external.endpoints).toEqual(urlsOf("abc"));
+  });
+
+  test("onto new hosts starts each API server once, with the new endpoints", async () => {
+    const world = await running();
+    for (const machine of world.machines) machine.powerOff();
+    world.add(of("def"));
+    const { report } = await restore(world, { spec: { ...of("def"), clients: world.spec.clients } });
+    expect([report?.outcome, startsIn(world)]).toEqual(["done", [1, 1, 1, 1]]);
+    for (const { endpoints } of world.clients) expect(endpoints).toEqual(urlsOf("def"));
+  });
+
+  const stages = ["stop the old members", "start the members", "bring the API servers back", "end the restore"];
+  const ways = stages.flatMap((stage) => [restore, undo].map((finish) => ({ stage, verb: finish.name, finish })));
+
+  test.each(ways)("that is killed in $stage leaves no API server stopped after $verb", async ({ stage, finish }) => {
+    const world = await running();
+    expect((await restore(world, killedIn(stage))).killed).toBe(true);
+    expect((await finish(world)).report?.outcome).toBe("done");
+    expect(world.clients.map(({ isReady }) => isReady)).toEqual([true, true, true, true]);
+  });
+
+  test("is finished although an API server fails, and says so", async () => {
+    const world = await running(two);
+    world.on("cp2").failsWith = () => true;
+    const { report } = await restore(world);
+    expect(report).toMatchObject({ outcome: "degraded", deviations: [{ member: "kubeadm on cp2" }] });
+    expect((await world.change()).plan).toMatchObject({ stages: [] });
+  });
+});
