@@ -77,7 +77,8 @@ export class PodLabels {
       const told = await ask().catch(() => helper.start().then(ask));
       return privateLevelIn(told) !== undefined;
     } finally {
-      await helper.remove();
+      // It has no volume, so nothing has to wait until kubelet has ended it.
+      await this.#kubectl.run(["delete", `pod/${helperName(subject)}`, "--ignore-not-found", "--force"]);
     }
   }
 

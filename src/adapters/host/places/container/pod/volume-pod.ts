@@ -43,7 +43,8 @@ export const isNodeFull = ({ status }: Pod): boolean =>
 const asRoot = { privileged: true, runAsUser: 0, runAsGroup: 0 };
 
 /** Each look starts kubectl, so a slow start is looked at less often. */
-const pauseSince = (begun: number): Promise<void> => pause(Math.min(2_000, 300 + (performance.now() - begun) / 3));
+const pauseSince = (begun: number): Promise<void> =>
+  pause(Math.min(2_000, Math.max(300, (performance.now() - begun) / 6)));
 
 /** The scheduler may first have to bind a claim. */
 const unscheduledMs = 20_000;
