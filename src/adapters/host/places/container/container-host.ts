@@ -10,6 +10,7 @@ import { CallOrder } from "./call-order.js";
 import type { ContainerState } from "./container.js";
 import { FaultShell, isOfFault } from "./fault-shell.js";
 import { guardedHelper, type GuardedContainer } from "./guarded-volume.js";
+import { isLongRead, readSparse } from "./read-sparse.js";
 import { HelperShell } from "./volume-shell.js";
 import type { OpenedContainer } from "./runtime.js";
 import { versionOfImage } from "../../../../base/versions/image.js";
@@ -93,6 +94,9 @@ export class ContainerHost implements Host {
 
   async #act(actions: readonly HostAction[], progress?: (bytesSent: number) => void): Promise<void> {
     await this.#helper.ready();
+    const [first] = actions;
+    const readsPod = actions.length === 1 && isLongRead(first) && this.#member.place.kind === "pod";
+    if (readsPod && (await readSparse(this.#helper.shell(), first))) return;
     let onFiles: HostAction[] = [];
     for (const action of actions) {
       if (!isForRuntime(action)) {
