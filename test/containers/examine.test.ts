@@ -1,5 +1,7 @@
 /** doctor reads the volume of each member that does not serve, and knows a pod that has no node. */
 import { expect, test } from "vitest";
+import type { Host } from "../../src/adapters/host/host.js";
+import { QuorateError } from "../../src/base/errors/errors.js";
 import type { Container, ContainerState } from "../../src/adapters/host/places/container/container.js";
 import type { MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
 import { examineContainers } from "../../src/use-cases/doctor/examine-containers.js";
@@ -52,4 +54,28 @@ test("the evidence says whether a member's settings are in a configuration file"
   const withFile = { command: ["etcd", "--config-file=/etc/etcd.yml"], readFile: async () => "name: etcd-0" };
   expect((await examine({}, undefined, withFile)).members[0]?.configFile).toEqual({});
   expect((await examine({})).members[0]?.configFile).toBeUndefined();
+});
+
+test.each([
+  [["etcd-1", "etcd-2"], true, ["etcd-0", "etcd-1", "etcd-2"]],
+  [["etcd-1", "etcd-2"], false, ["etcd-1", "etcd-2"]],
+  [["etcd-2"], true, ["etcd-2"]],
+])("with %j crashed and a repair to follow (%s), helpers start for %j", async (crashed, isForRepair, expected) => {
+  const startOf = (name: string) => readStart(pod(name, { command: ["etcd", `--name=${name}`, "--data-dir=/data"] }));
+  const starts = await Promise.all([startOf("etcd-0"), startOf("etcd-1"), startOf("etcd-2")]);
+  const { workload } = await connectionOf({ name: "etcd", starts }, {}, { HOME: "/home/me" });
+  const of = (name: string) =>
+    ({
+      state: async () => ({ state: crashed.includes(name) ? "failed" : "running", restarts: 0, notes: [] }),
+      readLog: async () => [],
+      readEvents: async () => [],
+    }) as unknown as Container;
+  const opened: string[] = [];
+  function openHost(name: string): Host {
+    opened.push(name);
+    const error = new QuorateError("E_CONTAINER", "no room");
+    return { observe: async () => ({ reach: "unreachable", error }), close: async () => {} } as unknown as Host;
+  }
+  await examineContainers(workload, { containers: { of, openHost }, sinceMs: 1, now: 0, isForRepair });
+  expect(opened.sort()).toEqual(expected);
 });

@@ -60,6 +60,8 @@ export interface Examination {
   readonly healing?: IdleHealing | undefined;
 }
 
+type Collecting = DoctorOptions & { readonly isForRepair?: true };
+
 type Asked = Pick<Examination, "evidence" | "healing">;
 
 /** Say why the cluster is down or slow. A source that fails is named in the result, and the others are used. */
@@ -84,7 +86,7 @@ export async function examineForRepair(
   options: Pick<DoctorOptions, "sampleMs" | "signal">,
 ): Promise<Examination> {
   const [{ evidence, healing }, { withFilesRead }] = await Promise.all([
-    collect(context, options),
+    collect(context, { ...options, isForRepair: true }),
     import("./plan-advice.js"),
   ]);
   const read = await withFilesRead(context, evidence, { signal: options.signal });
@@ -99,7 +101,7 @@ export async function collectEvidence(
   return withoutSecrets((await collect(context, options)).evidence);
 }
 
-async function collect(context: Context, options: DoctorOptions): Promise<Asked> {
+async function collect(context: Context, options: Collecting): Promise<Asked> {
   const since = timeOf(options.since, Date.now());
   // A password is asked for before any deadline begins.
   const asking = context.readConnection();
@@ -176,7 +178,7 @@ const reachMs = (since = Infinity): number => Math.max(hourMs, Date.now() - sinc
 async function askCluster(
   context: Context,
   connection: Connection,
-  { sampleMs, hashesAnySize, signal, samplingEnd }: DoctorOptions & { readonly samplingEnd: SamplingEnd },
+  { sampleMs, hashesAnySize, signal, samplingEnd, isForRepair }: Collecting & { readonly samplingEnd: SamplingEnd },
   since: number | undefined,
 ): Promise<Asked> {
   if (specBehind(connection) === undefined) {
@@ -186,6 +188,7 @@ async function askCluster(
       hashesAnySize,
       signal,
       samplingEnd,
+      isForRepair,
       sinceMs: reachMs(since),
     });
     return { evidence, healing: await idleHealing(connection, context.file) };

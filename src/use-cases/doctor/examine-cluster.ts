@@ -56,11 +56,16 @@ type InContainers = Collected & Pick<ClusterEvidence, "unfinished" | "statefulSe
 async function containersOf(
   { workload }: Connection,
   { containers, clock }: ConnectionWorld,
-  { sinceMs = 3_600_000, volumes, asking }: ClusterExamineOptions & { readonly asking: Promise<ClusterEvidence> },
+  {
+    sinceMs = 3_600_000,
+    volumes,
+    isForRepair,
+    asking,
+  }: ClusterExamineOptions & { readonly asking: Promise<ClusterEvidence> },
 ): Promise<InContainers | undefined> {
   if (workload === undefined || containers === undefined) return undefined;
   const { examineContainers } = await import("./examine-containers.js");
-  return examineContainers(workload, { containers, sinceMs, now: clock.now(), volumes, asking });
+  return examineContainers(workload, { containers, sinceMs, now: clock.now(), volumes, isForRepair, asking });
 }
 
 export interface ClusterExamineOptions extends ExamineOptions {
@@ -70,6 +75,8 @@ export interface ClusterExamineOptions extends ExamineOptions {
   readonly sinceMs?: number | undefined;
   /** false: the volumes of members in containers are not read, since that needs a helper. */
   readonly volumes?: boolean | undefined;
+  /** A repair follows in the same access, so the helpers that it needs may start early. */
+  readonly isForRepair?: boolean | undefined;
 }
 
 export async function examineCluster(

@@ -34,11 +34,12 @@ interface Examining {
   readonly now: number;
   /** false: no helper is started. */
   readonly volumes?: boolean | undefined;
+  readonly isForRepair?: boolean | undefined;
   /** The members' answers show which of those that run do not serve. */
   readonly asking?: Promise<Pick<ClusterEvidence, "members">>;
 }
 
-/** Never rejects because of a member. A helper is started only for one that is down. */
+/** Never rejects because of a member. A helper is started only for one that is down, or for a repair. */
 export async function examineContainers(
   { members }: Workload,
   examining: Examining,
@@ -46,6 +47,7 @@ export async function examineContainers(
   const [statefulSet, examined] = await Promise.all([
     readSet(members, examining.containers),
     Promise.all(members.map((member) => examineMember(member, examining))),
+    examining.isForRepair === true ? startSurvivorsHelpers(members, examining) : undefined,
   ]);
   const volumes = examined.flatMap(({ volume }) => volume ?? []);
   const hosts = Object.fromEntries(volumes.map(({ place, observed }) => [place.name, observed]));
@@ -59,6 +61,31 @@ export async function examineContainers(
     unfinished: unfinishedIn(places, { at: examining.now, hosts, etcd: {}, trust: {} }),
   };
 }
+
+/** The repair of a lost quorum reads every volume, and a pod takes seconds to start. It also reports any failure. */
+async function startSurvivorsHelpers(members: Workload["members"], examining: Examining): Promise<void> {
+  const { containers } = examining;
+  const states = await Promise.all(
+    members.map(({ name }) =>
+      containers
+        .of(name)
+        .state()
+        .catch(() => undefined),
+    ),
+  );
+  if (states.filter((one) => one?.state === "failed").length * 2 < members.length) return;
+  async function start(member: WorkloadMember): Promise<void> {
+    const { name, place, storage } = member;
+    if (place.kind !== "pod" || storage === undefined || (await givesNoAnswer(name, examining))) return;
+    const host = containers.openHost(name);
+    await host
+      .observe({ ...questionAbout(memberOf(member, storage), containerService), only: [] })
+      .finally(() => host.close());
+  }
+  await Promise.all(members.filter((_, index) => runsSteadily(states[index])).map(start));
+}
+
+const runsSteadily = (now: ContainerState | undefined): boolean => now?.state === "running" && now.restarts === 0;
 
 /** The reports on the members say it too, when the runtime cannot be asked. */
 async function readSet([first]: Workload["members"], containers: Containers): Promise<ClusterEvidence["statefulSet"]> {
@@ -76,7 +103,7 @@ async function examineMember(
   if (typeof state === "string") return { ...unreachedHost(name, state), settings, hasAllSettings };
   if (state.whyUnscheduled !== undefined)
     return { ...unreachedHost(name, `no node takes its pod: ${state.whyUnscheduled}`), settings, hasAllSettings };
-  const isUp = state.state === "running" && state.restarts === 0;
+  const isUp = runsSteadily(state);
   const reading = readLog(name, container, isUp ? examining.now : undefined, examining.sinceMs);
   async function readVolumeIfDown(): Promise<OnVolume> {
     if (examining.volumes === false) return { sources: [] };
