@@ -27,7 +27,7 @@ export interface AttemptOptions {
   /** Members to remove (`--remove`). */
   readonly remove?: readonly string[];
   readonly downtime?: boolean;
-  readonly choices?: Pick<PlanOptions, "clients" | "balancerUpdated">;
+  readonly choices?: Pick<PlanOptions, "clients" | "balancerUpdated" | "dropOldCa">;
   /** Members that are to be restarted. */
   readonly only?: readonly string[];
   /** For a drill. */

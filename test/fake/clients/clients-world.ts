@@ -23,8 +23,9 @@ export class ClientsWorld extends CountingWorld {
   configMap = "";
   readonly balancers = new Map<string, readonly string[]>();
   readonly clients = (this.spec.clients ?? []).map((client) => new FakeClient(client, this));
-  /** Certificates up to this number are due. */
-  dueUpTo = 0;
+  /** Certificates up to this number have the state `unfit`. */
+  unfitUpTo = 0;
+  unfit: "due" | "expired" | "revoked" = "due";
   issued = 0;
   /** Called before each action that changes a client's host. */
   beforeChange: (session: FakeSession) => void = () => undefined;
@@ -81,7 +82,7 @@ export class ClientsWorld extends CountingWorld {
       describe: async (pem) => {
         const [, number, commonName] = /^client certificate (\d+) of (\S+), by/.exec(pem) ?? [];
         if (commonName === undefined) return undefined;
-        const state = Number(number) <= this.dueUpTo ? "due" : "fit";
+        const state = Number(number) <= this.unfitUpTo ? this.unfit : "fit";
         return { commonName, names: [], issuers: authority.fingerprints?.(issuerIn(pem)), state, notAfter: 2e12 };
       },
       pairFor: async ({ user }) => {

@@ -5,6 +5,7 @@ import { ClientsWorld } from "../../fake/clients/clients-world.js";
 import { manifestPath } from "../../fake/clients/fake-client.js";
 import { killedIn, restore, undo } from "../../fake/restoring.js";
 import { only } from "../changes.js";
+import type { Attempt } from "../../fake/attempt.js";
 
 const of = (names: string) => only(names, { tls: true });
 const urlsOf = (names: string) => of(names).members.map(({ client }) => client.url);
@@ -31,7 +32,7 @@ describe("restarts", () => {
   test("a renewal restarts only flannel, and applies no edit of the file", async () => {
     const world = await running();
     const before = world.clients.map(({ certificate }) => certificate);
-    world.dueUpTo = world.issued;
+    world.unfitUpTo = world.issued;
     await world.change(of("ab"), { goal: "renewed" });
     expect(startsIn(world)).toEqual([0, 0, 0, 1]);
     for (const { certificate } of world.clients) expect(before).not.toContain(certificate);
@@ -72,6 +73,52 @@ describe("restarts", () => {
     world.on("cp1").closed = [of("e").members[0]!.address];
     expect((await world.change(of("def"))).report?.failure?.code).toBe("E_CLIENT_ROUTE");
     expect(startsIn(world)).toEqual([0, 0]);
+  });
+});
+
+describe("certificates and users", () => {
+  const kindsIn = ({ plan }: Attempt) => plan?.stages.flatMap(({ steps }) => steps.map(({ kind }) => kind)) ?? [];
+
+  test("a revoked certificate is replaced before a member gets the CRL", async () => {
+    const world = await running(two);
+    Object.assign(world, { unfit: "revoked", unfitUpTo: world.issued });
+    world.operator.authority.revoke();
+    expect(kindsIn(await world.change()).slice(0, 3)).toEqual(["update-client", "update-client", "put-list"]);
+  });
+
+  test("a host that is down does not hold up the revocation of its certificate", async () => {
+    const world = await running(two);
+    world.on("cp2").isReachable = false;
+    Object.assign(world, { unfit: "revoked", unfitUpTo: world.issued });
+    world.operator.authority.revoke();
+    expect((await world.change()).report?.outcome).toBe("done");
+  });
+
+  test("after an expired CA, every client gets the new one with one restart", async () => {
+    const world = await running();
+    Object.assign(world, { unfit: "expired", unfitUpTo: world.issued });
+    world.operator.authority.expireCa(world.clock.now());
+    world.operator.authority.changeCa();
+    expect((await world.change()).report).toMatchObject({ outcome: "done" });
+    expect([startsIn(world), world.clients.every(({ isReady }) => isReady)]).toEqual([[1, 1, 1, 1], true]);
+  });
+
+  test("--drop-old-ca gives up only the client that cannot be updated", async () => {
+    const world = await running();
+    world.on("n1").isReachable = false;
+    world.operator.authority.changeCa();
+    const ended = await world.change(world.spec, { choices: { dropOldCa: true } });
+    expect(ended).toMatchObject({ harms: ["flannel on n1 is cut off"], report: { outcome: "done" } });
+  });
+
+  test("a client gets the certificate of its user before authentication is enabled", async () => {
+    const world = await running(two);
+    const { cert } = world.on("cp1").client.paths;
+    world.on("cp1").write(cert, world.on("cp1").read(cert).replace("kube-apiserver-etcd-client", "kubernetes"));
+    const root = { roles: ["root"], password: undefined };
+    const auth = { enabled: true, exclusive: false, roles: {}, users: { root, "kube-apiserver-etcd-client": root } };
+    const kinds = kindsIn(await world.change({ ...of("abc"), auth }));
+    expect(kinds.filter((kind) => kind !== "put-user")).toEqual(["update-client", "enable-auth"]);
   });
 });
 
