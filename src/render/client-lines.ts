@@ -2,8 +2,8 @@
 import type { ClientsStatus } from "../engine/plan/clients/client-problems.js";
 import { problemLines, type TextLayout } from "./error-text.js";
 import { wrap, hanging } from "./wrap.js";
-import type { ClientHost } from "../engine/plan/clients/client-hosts.js";
 import { padded, widthOf } from "./width.js";
+import type { ClientHost } from "../engine/plan/clients/client-host.js";
 
 export function clientLines(clients: ClientsStatus | undefined, layout: TextLayout): string[] {
   if (clients === undefined) return [];

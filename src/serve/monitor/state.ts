@@ -12,7 +12,7 @@ import type { ApiState } from "../../use-cases/watch/api-state.js";
 import type { HealingState, Incident } from "./incident-state.js";
 import type { RehearsalsState } from "./rehearsal-state.js";
 import type { PlanView, ProblemView, RunRow } from "./views.js";
-import type { ClientHost } from "../../engine/plan/clients/client-hosts.js";
+import type { ClientHost } from "../../engine/plan/clients/client-host.js";
 
 export type * from "../../use-cases/watch/api-state.js";
 export type * from "./incident-state.js";

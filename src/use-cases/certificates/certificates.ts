@@ -18,7 +18,8 @@ import type { Endpoint, MemberSpec, Spec } from "../../cluster-file/spec.js";
 import type { World } from "../../world/world.js";
 import { certificateNameOf } from "../../cluster-file/clients/every-kind.js";
 import { observeClients } from "../../engine/observe/clients/observe-clients.js";
-import { clientHostsIn, type ClientHost } from "../../engine/plan/clients/client-hosts.js";
+import { clientHostsIn } from "../../engine/plan/clients/client-hosts.js";
+import type { ClientHost } from "../../engine/plan/clients/client-host.js";
 
 /** One PEM text and where it was seen. */
 interface FoundCertificate {

@@ -11,9 +11,9 @@ import { goals } from "../goals/goals.js";
 import { refused, type Plan, type Problem } from "../plan.js";
 import { accessOf } from "./access.js";
 import { judgeClient, type Client, type ClientFault } from "./judge-client.js";
-import type { ClientHost } from "./client-hosts.js";
 import { listedProblems } from "./listed-problems.js";
 import { clientSceneOf } from "./scene.js";
+import type { ClientHost } from "./client-host.js";
 
 export interface KnownClient extends Client {
   /** This remedy gives the client the present settings. */
