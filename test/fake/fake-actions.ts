@@ -7,6 +7,7 @@ import { faultActions } from "./fake-faults.js";
 import type { FakeFiles } from "./fake-files.js";
 import { placeOf, readIdentity } from "./fake-identity.js";
 import { kubeadmActions, clientActions } from "./fake-kubeadm.js";
+import { certificateActions } from "./fake-certificates.js";
 import type { FakeMachine } from "./fake-machine.js";
 import { exchangeData, returnData, unpackSnapshot } from "./fake-restore.js";
 import { Killed } from "./killed.js";
@@ -44,6 +45,7 @@ type Perform<K extends HostAction["do"]> = (
 ) => void;
 
 const actions: { readonly [K in HostAction["do"]]: Perform<K> } = {
+  ...certificateActions,
   ...kubeadmActions,
   ...clientActions,
   ...faultActions((machine, action) => actions[action.do](machine, action as never, new Uint8Array())),
@@ -248,6 +250,9 @@ export function describeAction(action: HostAction): string {
     case "find-node-programs":
     case "prepare-node":
     case "register-node":
+    case "read-pem-files":
+    case "find-api-server-files":
+    case "replace-certificate":
     case "stop-control-plane":
     case "start-control-plane":
     case "forget-starts":

@@ -67,6 +67,10 @@ async function closeAll(opened: ReadonlySet<Closable>): Promise<void> {
 
 export const withAccess = <T>(work: () => Promise<T>): Promise<T> => new Access().run(work);
 
+/** For a library call that a command makes too. It gets its own access only where there is none. */
+export const withCallersAccess = <T>(work: () => Promise<T>): Promise<T> =>
+  currentAccess() === undefined ? withAccess(work) : work();
+
 /** What `work` opens may outlast the access of its caller. */
 export const withoutAccess = <T>(work: () => T): T => current.run(undefined, work);
 

@@ -1,3 +1,4 @@
+import type { CertificateAction } from "./certificates/actions.js";
 import type { ExamineAction } from "./examine/examination.js";
 import type { FaultAction } from "./faults/actions.js";
 import type { KubeadmAction } from "./kubeadm/actions.js";
@@ -29,6 +30,7 @@ export interface DataDirectory {
 /** One action on a host. File contents are fetched only when they are sent, and are never logged. */
 export type HostAction =
   | ClientAction
+  | CertificateAction
   | ExamineAction
   | FaultAction
   | KubeadmAction

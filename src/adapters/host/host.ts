@@ -13,6 +13,7 @@ import type { BesideData, DataAge, StopEffect } from "./in-place.js";
 import type { NodeFact } from "./node.js";
 import type { DataUser, EtcdStart, ProcessFact, UnitFact } from "./process-facts.js";
 
+export type { PemFile } from "./certificates/actions.js";
 export type { FoundFile, NodePrograms } from "./kubeadm/actions.js";
 export type { DataDirectory, Firewall, HostAction, Route };
 export type * from "./places/container/container.js";

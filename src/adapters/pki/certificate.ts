@@ -85,7 +85,8 @@ export async function makeRequest(
 
 type Parameters = import("@peculiar/x509").X509CertificateCreateWithKeyParams;
 
-async function signed(
+/** Sign these fields under a new serial. PEM. */
+export async function signed(
   { X509CertificateGenerator }: X509Library,
   { key: signingKey, algorithm: signingAlgorithm }: SigningKey,
   fields: Omit<Parameters, "serialNumber" | "signingKey" | "signingAlgorithm">,
@@ -107,7 +108,7 @@ function alternativeNames(library: X509Library, names: readonly string[]): impor
   return [new library.SubjectAlternativeNameExtension(items)];
 }
 
-const spkiOf = (key: KeyObject): Uint8Array => new Uint8Array(key.export({ type: "spki", format: "der" }));
+export const spkiOf = (key: KeyObject): Uint8Array => new Uint8Array(key.export({ type: "spki", format: "der" }));
 
 /** The subject key identifier: 160 bits of a SHA-256 over the public key (RFC 7093 §2, method 4). */
 const keyIdentifier = (publicKey: Uint8Array): string =>

@@ -26,8 +26,11 @@ export async function readTlsFile(path: string): Promise<string> {
  * @throws QuorateError E_TLS_FILE
  */
 export async function readKeyFile(path: string): Promise<string> {
-  return (await readTlsFile(path)).replace(/-----(BEGIN|END) Ed25519 PRIVATE KEY-----/g, "-----$1 PRIVATE KEY-----");
+  return withStandardLabel(await readTlsFile(path));
 }
+
+export const withStandardLabel = (pem: string): string =>
+  pem.replace(/-----(BEGIN|END) Ed25519 PRIVATE KEY-----/g, "-----$1 PRIVATE KEY-----");
 
 /** Read the CA's key, and decrypt it if necessary. @throws QuorateError E_CA_PASSPHRASE, E_PEM */
 export async function caKey(pem: string, path: string, ask: AskPassphrase | undefined): Promise<KeyObject> {

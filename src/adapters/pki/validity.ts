@@ -9,7 +9,7 @@ export interface Validity {
 const day = 24 * 60 * 60 * 1000;
 
 /** Certificates are back-dated, so that hosts whose clock is a little behind accept them. */
-const backDatedMilliseconds = 10 * 60 * 1000;
+export const backDatedMilliseconds: number = 10 * 60 * 1000;
 
 /** The latest date in X.509 (RFC 5280 §4.1.2.5). */
 const lastInstant = Date.UTC(9999, 11, 31, 23, 59, 59);

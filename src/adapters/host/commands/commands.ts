@@ -17,6 +17,7 @@ import {
   swapLink,
   syncFolders,
 } from "./file-commands.js";
+import { certificateCommand } from "../certificates/commands.js";
 import { findEtcd, readLogs, sample } from "../examine/examine-commands.js";
 import { measureDisk, measureRoundTrips } from "../examine/measure-commands.js";
 import { faultCommand } from "../faults/commands.js";
@@ -199,6 +200,10 @@ function commandFor(
     case "resume-client":
     case "replace-config-map":
       return clientCommand(action);
+    case "read-pem-files":
+    case "find-api-server-files":
+    case "replace-certificate":
+      return certificateCommand(action);
     case "append":
       return appendText(action.path, action.text);
     case "read-lease":

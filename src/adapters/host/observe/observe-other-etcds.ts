@@ -11,7 +11,7 @@ import { fieldsOf, Sections, type Section } from "./observe-sections.js";
 /** @throws QuorateError E_HOST_VALUE when `program` is not the name of a program */
 export function processesScript({ program }: HostQuestion): string[] {
   if (program === undefined) return [];
-  if (!/^[a-z][a-z0-9]{0,14}$/.test(program))
+  if (!/^[a-z][a-z0-9-]{0,14}$/.test(program))
     throw new QuorateError("E_HOST_VALUE", "not the name of a program", { found: JSON.stringify(program) });
   return [shellScript("host/observe/scripts/processes.sh", [quote(program), quote(`${program.toUpperCase()}_`)])];
 }
