@@ -1,2 +1,2 @@
 /** Commands, library calls and runs of `serve` each reach their hosts through one access. */
-export { Access, withAccess, withoutAccess } from "../adapters/host/access.js";
+export { Access, withAccess, withCallersAccess, withoutAccess } from "../adapters/host/access.js";

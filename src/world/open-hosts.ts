@@ -10,6 +10,7 @@ import type { HostSpec } from "../cluster-file/spec.js";
 /**
  * Connects on first use.
  * @param name stands for the host in messages
+ * @param state the directory of its lock
  * @throws QuorateError E_HOST_VALUE for a name that must not be passed to ssh
  */
 export function openBareHost(
@@ -17,10 +18,11 @@ export function openBareHost(
   host: HostSpec,
   sudoPassword?: (name: string) => Promise<Secret>,
   connectSeconds?: number,
+  state = "/var/lib/quorate",
 ): Host {
   if (host.kind === "local") demandLinux("work on this machine as a host");
   else demandLinuxOrMac("work on hosts");
-  const options = { state: "/var/lib/quorate", readIdentity: readWalIdentity };
+  const options = { state, readIdentity: readWalIdentity };
   if (host.kind === "local") return openLocalHost(name, options);
   return openSshHost(name, host, {
     ...options,

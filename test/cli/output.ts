@@ -7,6 +7,7 @@ import { examination, healing, measurement } from "./output-doctor.js";
 import { ifRemedies, problem } from "./output-instructions.js";
 import { upgradeCheck } from "./output-upgrade.js";
 import { fileEvents, keyAnswers, keyDifference } from "./output-keys.js";
+import { hostCertificates, renewalEvents } from "./output-certificates.js";
 import { migrationEvents } from "./output-migrate.js";
 import { diagnosis, setAside } from "../recovery/output.js";
 import { backupAnswers, rehearsal } from "./backup-output.js";
@@ -160,6 +161,7 @@ export const answers = {
       }),
     ),
   }),
+  "certs --ssh": hostCertificates,
   "certs issue": answer({
     ...{ name: text, commonName: text },
     files: z.strictObject({ ca: text, cert: text, key: text, revoked: text.optional() }),
@@ -302,6 +304,7 @@ export const events = [
   keyDifference,
   ...fileEvents,
   ...migrationEvents,
+  ...renewalEvents,
   answer({
     ...{ type: z.literal("restore"), source: text, token: text, clusterId: text, revision: text, bumpedTo: text },
     ...{ keys: z.number(), version: text, continues: z.boolean() },

@@ -90,7 +90,7 @@ export async function tutorialCertificates(
 }
 
 /** The tutorial's chapters two to five as a script. Only the first two variables differ between hosts. */
-const script = (name: string, address: string, lab: Lab, more: string): string => `
+const script = (name: string, address: string, lab: Pick<Lab, "hosts">, more: string): string => `
 set -e
 export NODE_NAME=${name}
 export NODE_IP=${address}
@@ -143,7 +143,7 @@ systemctl status etcd; exit 1
  * @param more additional flags of every member, such as `--snapshot-count=5000 `
  */
 export async function buildByTutorial(
-  lab: Lab,
+  lab: Pick<Lab, "hosts">,
   files: TutorialFiles | ((host: LabHost) => TutorialFiles),
   version: string,
   more = "",

@@ -143,7 +143,7 @@ function checkRevocation({ dialler: { certificate }, listener: { crl, name } }: 
 }
 
 /** Whether the certificate has one of these serials, however they are padded. */
-export function isListed({ serial }: LeafCertificate, serials: readonly string[]): boolean {
+export function isListed({ serial }: Pick<LeafCertificate, "serial">, serials: readonly string[]): boolean {
   const bare = (hex: string): string => hex.toUpperCase().replace(/^0+/, "");
   return serial !== undefined && serials.some((one) => bare(one) === bare(serial));
 }

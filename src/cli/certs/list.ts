@@ -1,6 +1,7 @@
 /** `quorate certs`. */
 import { certificates } from "../../library/certificates/certificates.js";
 import { certsTable } from "../../render/certs-table.js";
+import { targetOfRun } from "../connection/target.js";
 import type { SecretOptions } from "../secrets.js";
 import { exit, type Session } from "../session.js";
 import { contextOf } from "../world.js";
@@ -10,6 +11,8 @@ export async function run(
   _args: readonly string[],
   options: SecretOptions & { readonly output?: "wide" },
 ): Promise<number> {
+  if (targetOfRun(session).kind === "hosts")
+    return (await import("./on-hosts.js")).listOnHosts(session, options, options.output === "wide");
   const context = contextOf(session, options);
   const found = await certificates(context);
   const { name, tls } = await context.readSpec();

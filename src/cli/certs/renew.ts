@@ -1,5 +1,7 @@
 /** `quorate certs renew [MEMBER…]`. */
+import { QuorateError } from "../../base/errors/errors.js";
 import { renewCertificates } from "../../library/certificates/renew.js";
+import { targetOfRun } from "../connection/target.js";
 import { followChange } from "../follow-change.js";
 import { printDone } from "../print-result.js";
 import type { SecretOptions } from "../secrets.js";
@@ -7,13 +9,25 @@ import type { Session } from "../session.js";
 import type { ChangeOptions } from "../verb.js";
 import { contextOf } from "../world.js";
 
-export async function run(
-  session: Session,
-  named: readonly string[],
-  options: SecretOptions & ChangeOptions & { readonly force?: boolean },
-): Promise<number> {
-  const context = contextOf(session, options);
+export interface RenewFlags extends SecretOptions, ChangeOptions {
+  readonly force?: boolean;
+  readonly caKey?: readonly string[];
+  readonly dryRun?: boolean;
+}
+
+export async function run(session: Session, named: readonly string[], options: RenewFlags): Promise<number> {
   const members = named.length > 0 ? named : undefined;
+  if (targetOfRun(session).kind === "hosts")
+    return (await import("./on-hosts.js")).renewOnHosts(session, members, options);
+  if (options.caKey !== undefined)
+    throw new QuorateError("E_USAGE", "--ca-key is for the hosts of --ssh", {
+      next: "name the hosts with --ssh, or the key under `tls.ca` in the cluster file",
+    });
+  if (options.dryRun === true)
+    throw new QuorateError("E_USAGE", "--dry-run is for the hosts of --ssh", {
+      next: "leave out --dry-run and --yes: it prints its plan, and changes nothing unless you agree",
+    });
+  const context = contextOf(session, options);
   const following = followChange(session, context, options);
   const result = await renewCertificates(context, { ...following, members, force: options.force });
   return printDone(session, result, `The certificates of ${result.plan.cluster} are renewed.`);

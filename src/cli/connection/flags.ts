@@ -133,6 +133,9 @@ export function declareWorkload(command: Command): Command {
   return add(command, [...placeOptions(), ...few]);
 }
 
+/** For what works only on machines. */
+export const declareHosts = (command: Command): Command => add(command, hostOptions());
+
 /** For what only a StatefulSet has. */
 export function declarePods(command: Command): Command {
   const names = ["kube", "context", "kubeconfig", "cacert", "cert", "key"];

@@ -2,9 +2,14 @@
 import { Option, type Command } from "commander";
 import { AccessOption } from "../connection/flags.js";
 
+/** No release has ignored these, and an ignored --dry-run would change a cluster. */
+const neverIgnored: readonly string[] = ["dry-run", "ca-key"];
+
 /** Add the options of its siblings to each subcommand, hidden from its help. One that names a cluster is never ignored. */
 export function acceptOptionsOfSiblings({ commands }: Command): void {
-  const all = commands.flatMap(({ options }) => options).filter((option) => !(option instanceof AccessOption));
+  const all = commands
+    .flatMap(({ options }) => options)
+    .filter((option) => !(option instanceof AccessOption) && !neverIgnored.includes(option.name()));
   for (const command of commands)
     for (const { long, flags } of all)
       if (!command.options.some((own) => own.long === long)) command.addOption(new Option(flags).hideHelp());

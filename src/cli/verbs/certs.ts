@@ -1,5 +1,6 @@
 /** `quorate certs`: list certificates, issue one for a client, renew the members', rotate the CA. */
 import { reasons } from "../../adapters/pki/revocation-record.js";
+import { declareHosts } from "../connection/flags.js";
 import { declareSecrets } from "../secrets.js";
 import { collect, days, examples, loading, type Subcommand, type VerbGroup } from "../verb.js";
 
@@ -7,8 +8,12 @@ const list: Subcommand = {
   summary: "show all certificates, and when they expire",
   declare(command) {
     command.addOption(command.createOption("-o, --output <format>", "wide: all columns").choices(["wide"]));
+    declareHosts(command);
     declareSecrets(command, { ca: "use" });
-    examples(command, [["quorate certs -o wide", "on this machine, on the hosts and as served"]]);
+    examples(command, [
+      ["quorate certs -o wide", "on this machine, on the hosts and as served"],
+      ["quorate certs --ssh a --ssh b", "of a cluster that others built"],
+    ]);
   },
   run: loading(() => import("../certs/list.js")),
 };
@@ -59,11 +64,15 @@ const renew: Subcommand = {
     command
       .argument("[member...]", "default: all")
       .option("--force", "renew certificates that are not due too")
+      .option("--ca-key <path>", "with --ssh: a CA's key on this machine; repeatable", collect)
+      .option("--dry-run", "with --ssh: only show the plan")
       .option("-y, --yes", "do not ask");
+    declareHosts(command);
     declareSecrets(command, { ca: "make" });
     examples(command, [
       ["quorate certs renew", "those that are due"],
       ["quorate certs renew etcd2 --force", "those of one member, due or not"],
+      ["quorate certs renew --ssh a --ssh b", "of a cluster that others built"],
     ]);
   },
   run: loading(() => import("../certs/renew.js")),

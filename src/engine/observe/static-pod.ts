@@ -21,11 +21,13 @@ const containersIn = (text: string): readonly unknown[] => list(at(at(documentIn
 const wordsOf = (container: unknown): string[] =>
   [...list(at(container, "command")), ...list(at(container, "args"))].map(String);
 
-const runsEtcd = (container: unknown): boolean => /(^|\/)etcd$/.test(wordsOf(container)[0] ?? "");
+const programOf = (container: unknown): string | undefined => wordsOf(container)[0]?.split("/").at(-1);
 
-/** @returns undefined when no container of the pod runs etcd */
-export function staticPodOf(text: string): StaticPod | undefined {
-  const container = containersIn(text).find(runsEtcd);
+const runsEtcd = (container: unknown): boolean => programOf(container) === "etcd";
+
+/** @returns undefined when no container of the pod runs the program */
+export function staticPodOf(text: string, program = "etcd"): StaticPod | undefined {
+  const container = containersIn(text).find((one) => programOf(one) === program);
   if (container === undefined) return undefined;
   const mounts = mountsOf(container, at(documentIn(text), "spec"));
   return { ...commandOfContainer(container), hostPath: hostPathBy(mounts), mounts };

@@ -49,7 +49,7 @@ export function faultFindings(faults: readonly CertificateFault[], to: string, s
 }
 
 function remedyFor({ mend, path, member }: CertificateFault, members: readonly string[], site: Site): Remedy {
-  if (mend === "renew") return { kind: "renew-certificates", members };
+  if (mend === "renew") return { kind: "renew-certificates", members, isForced: true };
   if (mend === "trust") return byHand`append the earlier CA to that file, until every client has a new certificate`;
   if (mend === "replace") return byHand`correct that with the tool that has issued the certificates`;
   const file = known(memberAt(site, member).origin?.isFromRuntime === true ? undefined : path, "CRL_FILE");

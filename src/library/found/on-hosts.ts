@@ -20,7 +20,7 @@ export interface HostsOptions extends Pick<ClusterOptions, "sudoPassword" | "war
 }
 
 /** A host that refuses the login or has another key is alive, and the operator has to correct that. */
-function ifDead(error: unknown): QuorateError {
+export function ifDead(error: unknown): QuorateError {
   if (error instanceof QuorateError && (isHostDown(error.code) || error.code === "E_SSH_NAME")) return error;
   throw error;
 }

@@ -27,6 +27,13 @@ export interface Placed extends FoundOnMachine {
   readonly member: MachineMember;
 }
 
+interface MachinesOptions {
+  readonly request?: HostsRequest;
+  readonly env: NodeJS.ProcessEnv;
+  /** With it, no member's key is read. */
+  readonly trust?: Pick<Machines, "clientTrust" | "peerTrust">;
+}
+
 /**
  * @param base has the name, the login and the words of the connection
  * @throws QuorateError E_NEEDS_HOSTS, E_ADOPT_DIFFERS, E_ADOPT_LAYOUT, E_HOST_*
@@ -34,14 +41,14 @@ export interface Placed extends FoundOnMachine {
 export async function connectionOnMachines(
   base: Connection,
   searches: readonly FoundOnMachine[],
-  { request, env }: { readonly request?: HostsRequest; readonly env: NodeJS.ProcessEnv },
+  { request, env, trust: given }: MachinesOptions,
 ): Promise<Connection & { readonly machines: Machines; readonly records: string }> {
   const placed = (await Promise.all(searches.map(place))).toSorted(byName);
   const all = placed.map(({ member }) => member);
   const [first, ...rest] = placed.map((one) => ({ ...one, member: withOwnClientUrl(one.member, all) }));
   if (first === undefined) throw new QuorateError("E_USAGE", "no host is named");
   demandAlike(first, rest);
-  const trust = await readTrustOn(first.host, first.found.member);
+  const trust = given ?? (await readTrustOn(first.host, first.found.member));
   const records = recordsOf(first.member, env);
   const members = [first.member, ...rest.map(({ member }) => member)] as const;
   const onLoopback = members.filter(({ loopback }) => loopback !== undefined);

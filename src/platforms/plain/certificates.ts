@@ -13,8 +13,13 @@ interface CertificateFiles {
 
 const caKey: Word = { blank: "CA_KEY" };
 
-export function renewCertificates({ members: names }: RemedyOf<"renew-certificates">, site: Site): Remedy[] {
+export function renewCertificates({ members: names, isForced }: RemedyOf<"renew-certificates">, site: Site): Remedy[] {
   const members = membersAt(site, names);
+  const hosts = hostWordsOf(site);
+  if (hosts.includes("--ssh") && !members.some(isInPod)) {
+    const renew = line("quorate", "certs", "renew", ...(isForced ? ["--force"] : []), ...hosts);
+    return [say`run ${renew}; add --ssh for each API server's host, and --ca-key if no host has the CA's key`];
+  }
   const hasPeerTls = members.some(({ settings }) => settings?.["peer-cert-file"] !== undefined);
   const files = filesOf(members, hasPeerTls ? "peer-" : "");
   return [
@@ -22,6 +27,12 @@ export function renewCertificates({ members: names }: RemedyOf<"renew-certificat
     ...signAgain(files),
   ];
 }
+
+const hostFlags: readonly (string | undefined)[] = ["--ssh", "--unit", "--become"];
+
+/** `certs renew` takes none of etcdctl's flags for certificates and timeouts. */
+const hostWordsOf = ({ quorateWords: words }: Site): string[] =>
+  words.filter((word, index) => hostFlags.includes(word) || hostFlags.includes(words[index - 1]));
 
 export function addAddress({ member, address }: RemedyOf<"add-certificate-address">, site: Site): Remedy[] {
   const files = filesOf([memberAt(site, member)], "peer-");

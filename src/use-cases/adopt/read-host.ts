@@ -76,7 +76,7 @@ async function withNode(host: Host, member: DiscoveredMember): Promise<Discovere
   if (supervisor.kind !== "static-pod") return member;
   const { path } = supervisor;
   const login = posix.join(kubeadmCertificates(member) ?? "/", "healthcheck-client.crt");
-  const { node, texts, stats, staticPods } = await observe(
+  const { node, texts, stats, staticPods } = await observeBare(
     host,
     { unit: "etcd" },
     {
@@ -118,7 +118,7 @@ export const observeFirst = async (
   host: Host,
   search: Pick<Search, "unit" | "mayLackRoot">,
   stats: readonly string[],
-): Promise<Reachable> => withStoppedManifest(await observe(host, search, { ...firstQuestion, stats }), undefined);
+): Promise<Reachable> => withStoppedManifest(await observeBare(host, search, { ...firstQuestion, stats }), undefined);
 
 /** @returns also the last observation @throws as `readHost`, and the errors of `search.choose` */
 export async function searchHost(
@@ -132,7 +132,7 @@ export async function searchHost(
   const asked = new Set<string>();
   let ask = firstQuestion;
   for (let round = 0; ; round += 1) {
-    const observed = withStoppedManifest(await observe(host, search, ask), texts[stoppedManifest(manifestPath)]);
+    const observed = withStoppedManifest(await observeBare(host, search, ask), texts[stoppedManifest(manifestPath)]);
     Object.assign(texts, observed.texts);
     Object.assign(stats, observed.stats);
     Object.assign(certificates, observed.certificates);
@@ -189,11 +189,12 @@ const plain = (path: string): boolean =>
 export async function readBinaryVersion(host: Host, member: DiscoveredMember): Promise<string | undefined> {
   const { supervisor, binary: path } = member;
   if (supervisor.kind !== "unit" || path === undefined || !plain(path)) return undefined;
-  return (await observe(host, { unit: supervisor.name }, { binary: { path, user: supervisor.fact.user } }))
+  return (await observeBare(host, { unit: supervisor.name }, { binary: { path, user: supervisor.fact.user } }))
     .binaryVersion;
 }
 
-async function observe(
+/** Observes a host that is in no cluster file. @throws QuorateError E_NOT_ROOT, or the error of the host */
+export async function observeBare(
   host: Host,
   { unit: name, mayLackRoot = false }: Pick<Search, "unit" | "mayLackRoot">,
   ask: Partial<HostQuestion>,

@@ -53,13 +53,16 @@ export function placementOf(search: FoundMember, machine: HostSpec, version?: st
     ...runner,
     data,
     walDir,
-    state: `${stateRoot}/repairs@${runner.unit ?? runner.platform}`,
+    state: repairsState(runner.unit ?? runner.platform),
     ...ownerOf(search, data),
     ...(start && { ownersStart: () => start }),
     ...(found.needsProcess === true && { needsProcess: true }),
   };
   return { kind: "placed", member };
 }
+
+/** quorate's directory on the host, with the lock. @param runner a unit or a platform */
+export const repairsState = (runner: string): string => `${stateRoot}/repairs@${runner}`;
 
 export const hasOwnUnit = ({ variables }: DiscoveredMember): boolean => "QUORATE_CONFIG" in variables;
 

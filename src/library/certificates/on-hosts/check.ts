@@ -1,0 +1,57 @@
+/** Reads the hosts again after a renewal, and waits until new connections show its result. */
+import { byHand, namesText, quorate } from "../../../base/errors/advice.js";
+import { QuorateError } from "../../../base/errors/errors.js";
+import { leavesOn, placeOf, type Leaf } from "../../../use-cases/renew-in-place/leaves.js";
+import { probeFor } from "../../../use-cases/renew-in-place/probes.js";
+import { checkApiServer, checkMember, listenersOn } from "../../../use-cases/renew-in-place/prove.js";
+import type { ConnectionCheck } from "../../../use-cases/renew-in-place/report.js";
+import type { HostSurvey } from "../../../use-cases/renew-in-place/survey.js";
+import { openPorts } from "../../../world/open-ports.js";
+import { clock } from "../../../world/real-clock.js";
+import { demandNotAborted, type RenewalRun } from "./run.js";
+
+/** Time for a unit's pause between two starts, and for an election with kubespray's timeout. */
+const patienceMs = 45_000;
+const pauseMs = 500;
+
+/** @throws QuorateError E_NOT_SERVING */
+export async function checkRenewal(run: RenewalRun): Promise<ConnectionCheck[]> {
+  const { renewals, starts } = run.decision;
+  const surveys = await run.hosts.surveyAgain();
+  const leaves = leavesOn(surveys, clock.now());
+  const renewed = leaves.filter((one) => renewals.some(({ leaf }) => placeOf(leaf) === placeOf(one)));
+  const awaited = [...starts, ...renewals.map(({ leaf }) => leaf.host).filter(isMeantToRun)];
+  const isAwaited = ({ name }: HostSurvey): boolean => awaited.some((host) => host.name === name);
+  const ofMembers = await Promise.all(surveys.filter(isAwaited).map((host) => awaitMember(host, leaves, run)));
+  const ofApiServers = renewed.filter(({ uses }) => uses.includes("api-server"));
+  const checks = [...ofMembers, ...ofApiServers.map((leaf) => checkApiServer(leaf, surveys, clock.now()))];
+  for (const check of checks) run.options.onEvent?.({ type: "connection-checked", ...check });
+  const failed = checks.filter(({ passed }) => !passed);
+  if (failed.length === 0) return checks;
+  const names = namesText(failed.map(({ of }) => of));
+  throw new QuorateError("E_NOT_SERVING", `the certificates are in place, but the check of ${names} has failed`, {
+    found: failed[0]?.text,
+    remedies: [byHand`name every member's host with --ssh; if you have, see ${quorate("doctor")}`],
+  });
+}
+
+/** A member that crash-loops has a process only now and then. */
+const isMeantToRun = ({ found }: HostSurvey): boolean =>
+  found?.member.process !== undefined || found?.observed.service.state === "starting";
+
+async function awaitMember(host: HostSurvey, leaves: readonly Leaf[], run: RenewalRun): Promise<ConnectionCheck> {
+  const known = { leaves, keys: run.keys, now: clock.now() };
+  const probes = { client: await probeFor(host, "client", known), peer: await probeFor(host, "peer", known) };
+  const urls = Object.values(listenersOn(host)).filter((url) => url !== undefined);
+  const ports = openPorts(run.hosts.machine(host.name), [...new Set(urls)]);
+  try {
+    for (;;) {
+      const check = await checkMember({ host, leaves, probes, ports }, clock.now());
+      if (check.passed || clock.now() > known.now + patienceMs) return check;
+      await clock.sleep(pauseMs);
+      demandNotAborted(run);
+    }
+  } finally {
+    ports.close();
+  }
+}

@@ -1,0 +1,13 @@
+import { listingOf } from "../../../use-cases/renew-in-place/listing.js";
+import type { HostCertificates } from "../../../use-cases/renew-in-place/report.js";
+import { onNamedHosts, type CertificateHostsOptions } from "./named-hosts.js";
+
+/**
+ * List the certificates of the members and the API servers on hosts that are in no cluster file. No key is read.
+ * @throws QuorateError E_USAGE, E_ADOPT_*, E_NOT_ROOT, E_SSH_*
+ */
+export const certificatesOnHosts = (options: CertificateHostsOptions): Promise<HostCertificates> =>
+  onNamedHosts(options, async ({ surveys, unreachable }) => {
+    const listing = listingOf(surveys, Date.now());
+    return { ...listing, unknown: [...unreachable, ...listing.unknown] };
+  });

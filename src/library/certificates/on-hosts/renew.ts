@@ -1,0 +1,80 @@
+import { randomUUID } from "node:crypto";
+import { resolve } from "node:path";
+import type { Host } from "../../../adapters/host/host.js";
+import { holderOf, takeLock } from "../../../engine/apply/lock.js";
+import { repairsState } from "../../../use-cases/found/on-machine.js";
+import { demandKey, findCaKeys, type CaKeys } from "../../../use-cases/renew-in-place/ca-keys.js";
+import { decideRenewal, fileRenewalOf, memberNameOn } from "../../../use-cases/renew-in-place/decide.js";
+import { leavesOn } from "../../../use-cases/renew-in-place/leaves.js";
+import { listingOf } from "../../../use-cases/renew-in-place/listing.js";
+import { replaceCertificates } from "../../../use-cases/renew-in-place/replace.js";
+import type { RenewalPlan, RenewalResult } from "../../../use-cases/renew-in-place/report.js";
+import { readBytesOn } from "../../../use-cases/renew-in-place/survey.js";
+import { obtainConsent } from "../../consent.js";
+import { checkRenewal } from "./check.js";
+import { onNamedHosts, type NamedHosts } from "./named-hosts.js";
+import { demandNotAborted, type RenewalRun, type RenewOnHostsOptions } from "./run.js";
+
+/**
+ * Sign the due certificates of a cluster that others built again, in their files, and start members that had failed.
+ * @throws QuorateError E_CA_KEY_ABSENT, E_KEY_MISMATCH, E_CERT_EXPIRED, E_KUBEADM, E_LOCKED and others before any
+ * change; E_NOT_SERVING when a check fails afterwards
+ */
+export function renewCertificatesOnHosts(options: RenewOnHostsOptions): Promise<RenewalResult> {
+  return onNamedHosts(options, async (hosts) => {
+    const now = Date.now();
+    const decision = decideRenewal(hosts.surveys, options, now);
+    const hasWork = decision.renewals.length + decision.starts.length > 0;
+    const keys: CaKeys = hasWork ? await readKeys(hosts, options, now) : new Map();
+    const run = { options, command: options.command ?? "library: renewCertificatesOnHosts", hosts, decision, keys };
+    const plan = planOf(run, now);
+    options.onEvent?.({ type: "renewal-planned", plan });
+    const outcome = plan.left.length === 0 ? "done" : "degraded";
+    if (!hasWork) return { outcome, plan, checks: [] };
+    if (options.dryRun === true) return { outcome: "planned", plan, checks: [] };
+    const text = plan.renewals.length > 0 ? "Renew these certificates?" : "Start these members?";
+    await obtainConsent(options, { cluster: options.ssh.join(", "), text, plan: undefined, needsName: false });
+    await replaceUnderLock(run);
+    if (plan.starts.length > 0) await (await import("./start.js")).startMembers(run);
+    return { outcome, plan, checks: await checkRenewal(run) };
+  });
+}
+
+const readKeys = (hosts: NamedHosts, options: RenewOnHostsOptions, now: number): Promise<CaKeys> =>
+  findCaKeys(leavesOn(hosts.surveys, now), {
+    hosts: hosts.surveys,
+    files: (options.caKeys ?? []).map((path) => resolve(options.cwd ?? ".", path)),
+    passphrase: options.passphrase,
+    read: (name, path) => readBytesOn(hosts.host(name), path),
+  });
+
+function planOf({ hosts, decision, keys }: RenewalRun, now: number): RenewalPlan {
+  const { unknown, others } = listingOf(hosts.surveys, now);
+  return {
+    renewals: decision.renewals.map(fileRenewalOf),
+    starts: decision.starts.map(memberNameOn),
+    caKeys: [...new Set(decision.renewals.map(({ leaf }) => demandKey(keys, leaf).place))],
+    left: [...hosts.unreachable, ...unknown, ...decision.left],
+    others,
+  };
+}
+
+/** It is the lock that repairs of these members take. */
+async function replaceUnderLock(run: RenewalRun): Promise<void> {
+  const { hosts, decision, keys, command, options } = run;
+  function lockable(name: string): Host {
+    const supervisor = hosts.surveys.find((one) => one.name === name)?.found?.member.supervisor;
+    return hosts.host(name, repairsState(supervisor?.kind === "unit" ? supervisor.name : "certificates"));
+  }
+  demandNotAborted(run);
+  const all = hosts.surveys.map(({ name }) => lockable(name));
+  const lock = await takeLock(all, holderOf(command, randomUUID(), Date.now()));
+  try {
+    await replaceCertificates(decision.renewals, keys, lockable, (file) => {
+      options.onEvent?.({ type: "certificate-renewed", ...file });
+      demandNotAborted(run);
+    });
+  } finally {
+    await lock.release();
+  }
+}

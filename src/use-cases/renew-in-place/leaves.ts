@@ -1,0 +1,106 @@
+/** The certificates that are in use, each with its CA and its state. Pure. */
+import type { X509Certificate } from "node:crypto";
+import type { PemFile } from "../../adapters/host/host.js";
+import { chainTo } from "../../adapters/pki/chain.js";
+import { readableCertificates } from "../../adapters/pki/leaf-certificate.js";
+import { validityOf } from "../../adapters/pki/pem.js";
+import { shareLeft } from "../../adapters/pki/validity.js";
+import { isListed } from "../../base/tls/can-dial.js";
+import type { Port } from "../../base/tls/side.js";
+import type { CertificateState, LeafUse } from "./report.js";
+import type { HostSurvey } from "./survey.js";
+
+/** One file, whatever links lead to it. */
+export interface Leaf {
+  readonly host: HostSurvey;
+  readonly file: PemFile;
+  readonly uses: readonly LeafUse[];
+  readonly certificate: X509Certificate;
+  /** From its issuer up to a trusted CA; empty when there is no such chain. */
+  readonly issuers: readonly X509Certificate[];
+  readonly state: CertificateState;
+}
+
+/** In the name of a file that was kept, before the fingerprint of its certificate. */
+export const keptMark = ".before-quorate-";
+
+const dueBelow = 1 / 3;
+
+export const fileAt = ({ files }: HostSurvey, path: string | undefined): PemFile | undefined =>
+  files.find((file) => file.path === path);
+
+export const certificatesOf = (file: PemFile | undefined): X509Certificate[] =>
+  readableCertificates(file?.certificates);
+
+/** Milliseconds since the epoch. */
+export const endOf = (certificate: X509Certificate): number => validityOf(certificate).notAfter.getTime();
+
+export const placeOf = ({ host, file }: Leaf): string => `${host.name}:${file.real}`;
+
+export function leavesOn(hosts: readonly HostSurvey[], now: number): Leaf[] {
+  const revoked = hosts.flatMap(({ crls }) => crls.flatMap(({ serials = [] }) => serials));
+  return hosts.flatMap((host) => {
+    const files = host.leaves.flatMap(({ path }) => fileAt(host, path) ?? []);
+    return distinctFiles(files).flatMap((file): Leaf[] => {
+      const [certificate, ...between] = certificatesOf(file);
+      if (certificate === undefined) return [];
+      const named = host.leaves.filter(({ path }) => fileAt(host, path)?.real === file.real);
+      const uses = [...new Set(named.map(({ use }) => use))];
+      const cas = uses.flatMap((use) => casFor(use, hosts));
+      const issuers = issuersOf(certificate, between, cas);
+      return [{ host, file, uses, certificate, issuers, state: stateOf(certificate, issuers, revoked, now) }];
+    });
+  });
+}
+
+export const distinctFiles = (files: readonly PemFile[]): PemFile[] => [
+  ...new Map(files.map((file) => [file.real, file])).values(),
+];
+
+function casFor(use: LeafUse, hosts: readonly HostSurvey[]): X509Certificate[] {
+  const trustedAt = (port: Port): X509Certificate[] =>
+    hosts.flatMap((host) => certificatesOf(fileAt(host, host.trusted[port])));
+  const port = use === "peer" || use === "peer-client" ? "peer" : "client";
+  // Members that verify nobody at a port name no CA for it.
+  if (hosts.every(({ trusted }) => trusted[port] === undefined)) {
+    const ofMembers = hosts.flatMap(({ found, files }) => (found === undefined ? [] : files));
+    return ofMembers.flatMap(certificatesOf).filter(({ ca }) => ca);
+  }
+  // Only clients verify a server's certificate, so its CA need not be the one for clients.
+  return use === "server" ? [...trustedAt("client"), ...trustedAt("peer")] : trustedAt(port);
+}
+
+function issuersOf(
+  leaf: X509Certificate,
+  between: readonly X509Certificate[],
+  cas: readonly X509Certificate[],
+): X509Certificate[] {
+  // A CA that was prolonged may be there twice.
+  const latestFirst = cas.toSorted((a, b) => endOf(b) - endOf(a));
+  // A root of X.509 version 1 cannot say that it is a CA.
+  const direct = latestFirst.find((ca) => leaf.checkIssued(ca) && leaf.verify(ca.publicKey));
+  return direct === undefined ? (chainTo(latestFirst, leaf, between)?.slice(1) ?? []) : [direct];
+}
+
+function stateOf(
+  certificate: X509Certificate,
+  issuers: readonly X509Certificate[],
+  revoked: readonly string[],
+  now: number,
+): CertificateState {
+  if (certificate.ca || issuers[0]?.raw.equals(certificate.raw) === true) return "is-ca";
+  if (issuers.length === 0) return "other-ca";
+  if (isListed({ serial: certificate.serialNumber }, revoked)) return "revoked";
+  return issuers.some((ca) => endOf(ca) < now) ? "ca-expired" : stateByDates(certificate, now);
+}
+
+export function stateByDates(certificate: X509Certificate, now: number): CertificateState {
+  const validity = validityOf(certificate);
+  if (endOf(certificate) < now) return "expired";
+  if (now < validity.notBefore.getTime()) return "not-yet-valid";
+  return shareLeft(validity, now) < dueBelow ? "due" : "valid";
+}
+
+/** The certificates that earlier renewals have replaced in its file. */
+export const predecessorsOf = ({ host, file }: Leaf): X509Certificate[] =>
+  host.files.filter(({ real }) => real.startsWith(file.real + keptMark)).flatMap((one) => certificatesOf(one)[0] ?? []);

@@ -1,0 +1,61 @@
+/** The surveys of hosts → the list of their certificates. Pure. */
+import type { X509Certificate } from "node:crypto";
+import type { PemFile } from "../../adapters/host/host.js";
+import { factsOf } from "../../adapters/pki/inspect.js";
+import { certificatesOf, distinctFiles, fileAt, keptMark, leavesOn, stateByDates, type Leaf } from "./leaves.js";
+import type { HostCertificate, HostCertificates } from "./report.js";
+import type { HostSurvey } from "./survey.js";
+
+/** A third of ten years is not soon. */
+const soonDays = 120;
+
+export function listingOf(hosts: readonly HostSurvey[], now: number): HostCertificates {
+  const leaves = leavesOn(hosts, now);
+  const rows = hosts.flatMap((host) => rowsOn(host, leaves, now));
+  const endsSoon = ({ state, daysLeft }: HostCertificate): boolean =>
+    state === "expired" || (state === "due" && daysLeft < soonDays);
+  return {
+    certificates: rows.filter(({ uses }) => uses.length > 0),
+    others: rows.filter((row) => row.uses.length === 0 && endsSoon(row)),
+    unknown: hosts.flatMap(unknownOn),
+  };
+}
+
+function rowsOn(host: HostSurvey, all: readonly Leaf[], now: number): HostCertificate[] {
+  const rowOf = (file: PemFile, certificate: X509Certificate, uses: HostCertificate["uses"]): HostCertificate => ({
+    host: host.name,
+    path: file.real,
+    uses,
+    state: stateByDates(certificate, now),
+    ...factsOf(certificate, now),
+  });
+  const leaves = all.filter((leaf) => leaf.host === host);
+  const caPaths = [...Object.values(host.trusted), ...host.apiServers.map(({ ca }) => ca)];
+  const caFiles = distinctFiles(caPaths.flatMap((path) => fileAt(host, path) ?? []));
+  const used = [
+    ...leaves.map(({ file, certificate, uses, state }) => ({ ...rowOf(file, certificate, uses), state })),
+    ...caFiles.flatMap((file) => certificatesOf(file).map((ca) => rowOf(file, ca, ["ca"]))),
+  ];
+  const others = distinctFiles(host.files).flatMap((file) => {
+    const [first] = certificatesOf(file);
+    const isOther = !file.real.includes(keptMark) && !used.some(({ path }) => path === file.real);
+    return first !== undefined && isOther ? [rowOf(file, first, [])] : [];
+  });
+  return [...used, ...others];
+}
+
+function unknownOn(host: HostSurvey): string[] {
+  const { name, found, apiServers, leaves, trusted, crls } = host;
+  const paths = new Set([...leaves.map(({ path }) => path), ...Object.values(trusted)]);
+  const unread = [...paths].filter((path) => path !== undefined && certificatesOf(fileAt(host, path)).length === 0);
+  const sentences = unread.map((path) => `${name}:${path} is missing, or has no readable certificate.`);
+  for (const { path, serials } of crls)
+    if (serials === undefined) sentences.push(`The CRL ${name}:${path} cannot be read.`);
+  if (found === undefined && apiServers.length === 0)
+    sentences.push(`Neither etcd nor kube-apiserver was found on ${name}.`);
+  const lacksFlags = found && (found.member.lacksFlags === true || Object.keys(found.member.flags).length === 0);
+  if (lacksFlags === true) sentences.push(`The settings of etcd on ${name} cannot all be read while it is down.`);
+  if (apiServers.length > 0 && apiServers.every(({ cert }) => cert === undefined))
+    sentences.push(`The settings of kube-apiserver on ${name} show no --etcd-certfile on that host.`);
+  return sentences;
+}

@@ -1,0 +1,98 @@
+/** Checks a renewal by new connections, since open ones outlast their certificates. */
+import { leafIn, readableCertificates } from "../../adapters/pki/leaf-certificate.js";
+import { fingerprintsOf } from "../../adapters/pki/pem.js";
+import type { Dialler } from "../../adapters/pki/served.js";
+import { canDial, obstacleText } from "../../base/tls/can-dial.js";
+import { clientSide, memberSide, type Port } from "../../base/tls/side.js";
+import { isAnyAddress } from "../../cluster-file/any-address.js";
+import type { Url } from "../../cluster-file/resolve/endpoint.js";
+import type { FoundTrust } from "../../cluster-file/workload.js";
+import type { Ports } from "../../world/open-ports.js";
+import { valueOf } from "../adopt/discovered-member.js";
+import { dialable, urlsIn, urlText } from "../adopt/urls.js";
+import { settingsOf } from "../doctor/hosts/settings.js";
+import { memberNameOn } from "./decide.js";
+import { certificatesOf, endOf, fileAt, type Leaf } from "./leaves.js";
+import type { ConnectionCheck } from "./report.js";
+import type { HostSurvey } from "./survey.js";
+
+/** Where a member's own host reaches its listeners with TLS. */
+export type Listeners = Readonly<Record<Port | "health", Url | undefined>>;
+
+export function listenersOn({ found }: HostSurvey): Listeners {
+  function listenerIn(flag: string, advertised: string): Url | undefined {
+    if (found === undefined) return undefined;
+    const { flags, container, supervisor } = found.member;
+    const withTls = (name: string): Url[] => urlsIn(valueOf(flags, name)).filter(({ scheme }) => scheme === "https");
+    const url = dialable(withTls(flag))[0] ?? withTls(flag)[0];
+    if (url === undefined || !isAnyAddress(url.host)) return url;
+    if (container?.ownNetwork !== undefined)
+      return { ...url, host: container.ownNetwork.address ?? url.host, ...container.published[url.port] };
+    const told = dialable(withTls(advertised));
+    if (supervisor.kind === "container") return told[0];
+    // An advertised address may be a balancer's.
+    return { ...url, host: told.find(({ host }) => found.observed.addresses.includes(host))?.host ?? "127.0.0.1" };
+  }
+  const client = listenerIn("listen-client-urls", "advertise-client-urls");
+  const httpFlag = "listen-client-http-urls";
+  return {
+    client,
+    peer: listenerIn("listen-peer-urls", "initial-advertise-peer-urls"),
+    health: found?.member.flags[httpFlag] === undefined ? client : listenerIn(httpFlag, httpFlag),
+  };
+}
+
+export interface MemberProof {
+  readonly host: HostSurvey;
+  /** As they are after the renewal. */
+  readonly leaves: readonly Leaf[];
+  readonly probes: Readonly<Record<Port, FoundTrust>>;
+  readonly ports: Ports;
+}
+
+const diallerOf = ({ ca = "", cert, key }: FoundTrust): Dialler =>
+  cert === undefined || key === undefined ? { ca } : { ca, cert, key: key.reveal() };
+
+export async function checkMember(proof: MemberProof, now: number): Promise<ConnectionCheck> {
+  const { host, leaves, probes, ports } = proof;
+  const of = memberNameOn(host);
+  const failed = (text: string): ConnectionCheck => ({ of, passed: false, text });
+  const listeners = listenersOn(host);
+  const leafAt = (port: Port): Leaf | undefined =>
+    leaves.find((leaf) => leaf.host === host && leaf.uses.includes(port === "peer" ? "peer" : "server"));
+  if ((listeners.client ?? listeners.peer) === undefined) return failed("its settings show no address with TLS");
+  for (const port of ["peer", "client"] as const) {
+    const url = listeners[port];
+    const leaf = leafAt(port);
+    if (url === undefined || leaf === undefined) continue;
+    const { chain, reason } = await ports.served(url, diallerOf(probes[port]));
+    const [served] = readableCertificates(chain[0]);
+    if (served === undefined) return failed(`${urlText(url)}: ${reason ?? "no certificate"}`);
+    if (!served.raw.equals(leaf.certificate.raw))
+      return failed(`${urlText(url)} presents another certificate than ${leaf.file.real}; restart that member`);
+    if (endOf(served) < now) return failed(`${urlText(url)} presents an expired certificate`);
+  }
+  const canLogIn = probes.client.cert !== undefined || host.trusted.client === undefined;
+  if (listeners.health === undefined || !canLogIn || leafAt("client")?.issuers[0] === undefined)
+    return { of, passed: true, text: "new connections get its certificates; its health was not asked" };
+  const why = await ports.whyUnhealthy(listeners.health, diallerOf(probes.client));
+  if (why !== undefined) return failed(`it is not healthy: ${why}`);
+  return { of, passed: true, text: "healthy, and new connections get its certificates" };
+}
+
+/** Only the API server has its key, so the rule of new connections judges its file. Pure. */
+export function checkApiServer(leaf: Leaf, hosts: readonly HostSurvey[], now: number): ConnectionCheck {
+  const of = `kube-apiserver on ${leaf.host.name}`;
+  const [obstacle] = hosts.flatMap((host) => {
+    if (host.found === undefined) return [];
+    const cas = certificatesOf(fileAt(host, host.trusted.client));
+    const settings = settingsOf(host.found.member.flags);
+    const dial = {
+      dialler: clientSide("kube-apiserver", { certificate: leafIn(leaf.file.certificates, cas, now) }),
+      listener: memberSide(memberNameOn(host), "client", settings, { trustedCas: fingerprintsOf(cas) }),
+      host: undefined,
+    };
+    return canDial(dial, now).obstacles.map((one) => obstacleText(dial, one));
+  });
+  return { of, passed: obstacle === undefined, text: obstacle ?? "its certificate fits the members' settings" };
+}

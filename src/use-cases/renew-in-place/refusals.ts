@@ -1,0 +1,58 @@
+/** What prevents a renewal in place as a whole. Pure. */
+import { commonNameOf } from "../../adapters/pki/pem.js";
+import { backDatedMilliseconds } from "../../adapters/pki/validity.js";
+import { byHand, quorate } from "../../base/errors/advice.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import { kubeadmCertificates } from "../adopt/pods.js";
+import { hasOwnUnit } from "../found/on-machine.js";
+import { endOf, placeOf, type Leaf } from "./leaves.js";
+import type { HostSurvey } from "./survey.js";
+
+/** @throws QuorateError E_KUBEADM, E_ADOPT_KEEPER, E_NEEDS_HOSTS where something else renews the certificates */
+export function demandNoKeeper({ name, found }: HostSurvey): void {
+  if (found === undefined) return;
+  const { member } = found;
+  if (kubeadmCertificates(member) !== undefined)
+    throw new QuorateError("E_KUBEADM", `kubeadm keeps the certificates of etcd on ${name}`, {
+      next: "run `kubeadm certs renew all` on each such node, and restart the pods of its control plane",
+    });
+  if (member.supervisor.kind === "static-pod")
+    throw new QuorateError("E_ADOPT_KEEPER", `etcd on ${name} runs in a pod, whose owner keeps its certificates`, {
+      next: "renew them with the tool that has set the pod up",
+    });
+  if (hasOwnUnit(member))
+    throw new QuorateError("E_NEEDS_HOSTS", `quorate has installed the certificates on ${name} from a cluster file`, {
+      next: "run the same command with that file, and without --ssh",
+    });
+}
+
+/** @throws QuorateError E_CERT_EXPIRED */
+export function demandValidCa(leaf: Leaf, now: number): void {
+  const expired = leaf.issuers.find((ca) => endOf(ca) < now);
+  if (expired === undefined) return;
+  const message = `the CA "${commonNameOf(expired)}" expired on ${new Date(endOf(expired)).toISOString()}`;
+  throw new QuorateError("E_CERT_EXPIRED", `${message}, so nothing that it signs is accepted`, {
+    where: placeOf(leaf),
+    remedies: [byHand`renew the CA first; ${quorate("doctor")} prints the steps`],
+  });
+}
+
+/** A new serial would undo a revocation. @throws QuorateError E_TLS_FILE */
+export function demandKnownRevocations({ name, crls }: HostSurvey): void {
+  const unread = crls.find(({ serials }) => serials === undefined);
+  if (unread === undefined) return;
+  throw new QuorateError("E_TLS_FILE", "this CRL cannot be read, so any of the certificates may be revoked", {
+    where: `${name}:${unread.path}`,
+    next: "put the CA's current CRL there, and run the same command again",
+  });
+}
+
+/** @throws QuorateError E_CERT_NOT_YET_VALID */
+export function demandTimelyClock({ name, found }: HostSurvey): void {
+  const behindMs = -(found?.member.clockSkew ?? 0);
+  if (behindMs < backDatedMilliseconds) return;
+  const message = `the clock of ${name} is ${Math.round(behindMs / 60_000)} minutes behind this machine's`;
+  throw new QuorateError("E_CERT_NOT_YET_VALID", `${message}, so it would reject a new certificate`, {
+    next: "correct the clock that is wrong, and run the same command again",
+  });
+}

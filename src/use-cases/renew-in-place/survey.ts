@@ -1,0 +1,76 @@
+/** Reads which certificates the member and the API servers of a host use. No key is read, and nothing is changed. */
+import { posix } from "node:path";
+import type { Host, PemFile } from "../../adapters/host/host.js";
+import { crlIn } from "../../adapters/pki/read-crl.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import type { Port } from "../../base/tls/side.js";
+import { valueOf } from "../adopt/discovered-member.js";
+import type { Target } from "../adopt/target.js";
+import { findMember, type FoundMember } from "../doctor/hosts/find-member.js";
+import { findApiServers, type ApiServer } from "./api-servers.js";
+import type { LeafUse } from "./report.js";
+
+export interface HostSurvey {
+  readonly name: string;
+  readonly found: FoundMember | undefined;
+  readonly apiServers: readonly ApiServer[];
+  readonly leaves: readonly { readonly use: LeafUse; readonly path: string }[];
+  /** The paths of the CAs that its member trusts. */
+  readonly trusted: Readonly<Record<Port, string | undefined>>;
+  /** The paths of the leaves' private keys. */
+  readonly keys: readonly string[];
+  /** Without serials, it could not be read. */
+  readonly crls: readonly { readonly path: string; readonly serials: readonly string[] | undefined }[];
+  readonly files: readonly PemFile[];
+}
+
+const flagPrefixes: readonly (readonly [LeafUse, string])[] = [
+  ["server", ""],
+  ["peer", "peer-"],
+  ["client", "client-"],
+  ["peer-client", "peer-client-"],
+];
+
+/** It reads every form of a CRL. A revocation counts here even if the members cannot read it. */
+const lenientVersion = "3.4.0";
+
+/** @throws QuorateError E_ADOPT_SEVERAL, E_ADOPT_KEEPER, E_NOT_ROOT, or the error of the host */
+export async function surveyHost(host: Host, target: Target, unit: string | undefined): Promise<HostSurvey> {
+  const found = await findMember(host, target, unit).catch(ifNoMember);
+  const apiServers = await findApiServers(host);
+  function pathsIn(flag: string): string[] {
+    const value = found && valueOf(found.member.flags, flag);
+    return value ? [posix.resolve(found?.member.workingDirectory ?? "/", value)] : [];
+  }
+  const ofServers = (file: "cert" | "key" | "ca"): string[] => apiServers.flatMap((server) => server[file] ?? []);
+  const leaves = [
+    ...flagPrefixes.flatMap(([use, prefix]) => pathsIn(`${prefix}cert-file`).map((path) => ({ use, path }))),
+    ...ofServers("cert").map((path) => ({ use: "api-server" as const, path })),
+  ];
+  const keys = [...flagPrefixes.flatMap(([, prefix]) => pathsIn(`${prefix}key-file`)), ...ofServers("key")];
+  const trusted = { client: pathsIn("trusted-ca-file")[0], peer: pathsIn("peer-trusted-ca-file")[0] };
+  const named = [...leaves.map(({ path }) => path), trusted.client, trusted.peer, ...ofServers("ca"), ...keys];
+  const paths = [...new Set(named)].filter((path) => path !== undefined);
+  let files: readonly PemFile[] = [];
+  await host.act([{ do: "read-pem-files", paths, answer: (read) => (files = read) }]);
+  const crlPaths = [...new Set(["client-crl-file", "peer-crl-file"].flatMap(pathsIn))];
+  const crls = await Promise.all(crlPaths.map(async (path) => ({ path, serials: await readSerials(host, path) })));
+  return { name: host.name, found, apiServers, leaves, trusted, keys, crls, files };
+}
+
+function ifNoMember(error: unknown): undefined {
+  if (error instanceof QuorateError && error.code === "E_ADOPT_NONE") return undefined;
+  throw error;
+}
+
+/** @returns no bytes when the file is not there */
+export async function readBytesOn(host: Host, path: string): Promise<Buffer> {
+  let content = Buffer.alloc(0);
+  await host.act([{ do: "read-bytes", path, answer: (bytes) => (content = Buffer.from(bytes ?? [])) }]);
+  return content;
+}
+
+async function readSerials(host: Host, path: string): Promise<readonly string[] | undefined> {
+  const crl = await crlIn(await readBytesOn(host, path), path, lenientVersion);
+  return crl !== undefined && "serials" in crl ? crl.serials : undefined;
+}
