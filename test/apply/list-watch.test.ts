@@ -71,3 +71,13 @@ test("such a script may add no entry at another URL", () => {
   watch.see({ a: answer([a, { ...b("3", false), peerUrls: ["http://c:2380"] }]) });
   expect(() => watch.demandUnchanged()).toThrow("has gained the voter 3");
 });
+
+test("a replacement counts also when the run's own learner was never seen", () => {
+  const watch = new ListWatch("9", { b: rejoining });
+  watch.see({ a: answer([a]) });
+  watch.expect({ kind: "add-member", member: "b", peerUrl });
+  watch.see({ a: answer([a, b("3", false)]) });
+  expect(() => watch.demandUnchanged()).not.toThrow();
+  watch.see({ a: answer([a, b("4", false)]) });
+  expect(() => watch.demandUnchanged()).toThrow("has gained the voter 4");
+});

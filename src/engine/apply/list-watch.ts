@@ -12,7 +12,7 @@ export class ListWatch {
   readonly #leaders = new Set<string>();
   readonly #ids = new Set<string>();
   /** The run has asked for a new entry at each of these peer URLs, and has not seen it yet. */
-  readonly #awaited = new Set<string>();
+  readonly #awaited = new Map<string, Pick<ListedMember, "isLearner">>();
   /** By peer URL: the members that the run has added as learners, and not yet promoted. */
   readonly #learners = new Map<string, string>();
   /** The plan has warned that the member's own script may replace the run's entry at these URLs. It may do so once. */
@@ -30,7 +30,7 @@ export class ListWatch {
     if (step.kind === "remove-others") this.#leaders.clear();
     if (step.kind === "promote-member") this.#learners.delete(step.peerUrl);
     if (step.kind !== "add-member") return;
-    this.#awaited.add(step.peerUrl);
+    this.#awaited.set(step.peerUrl, { isLearner: step.asVoter !== true });
     const script = this.scripts?.[step.member];
     if (script?.changes.includes("member add") === true && script.updatesMember === "no")
       this.#replaceable.add(step.peerUrl);
@@ -45,9 +45,7 @@ export class ListWatch {
         this.#leaders.add(status.memberId);
       if (!this.#leaders.has(status.memberId)) continue;
       for (const entry of listing.members) {
-        const isAwaited =
-          !this.#ids.has(entry.id) &&
-          entry.peerUrls.some((url) => this.#awaited.delete(url) || this.#replaceable.delete(url));
+        const isAwaited = !this.#ids.has(entry.id) && entry.peerUrls.some((url) => this.#admit(entry, url));
         if (isFirst || isAwaited) this.#ids.add(entry.id);
         this.#error ??= this.#ids.has(entry.id) ? this.#spoiled(entry, status.version) : foreign(entry);
       }
@@ -57,6 +55,13 @@ export class ListWatch {
   /** @throws QuorateError E_LIST_CHANGED */
   demandUnchanged(): void {
     if (this.#error !== undefined) throw this.#error;
+  }
+
+  /** Uses up what allows a new entry. One in another role than the run has asked for is the replacement already. */
+  #admit({ isLearner }: ListedMember, url: string): boolean {
+    const isOwn = this.#awaited.get(url)?.isLearner === isLearner;
+    const isReplacement = !isOwn && this.#replaceable.delete(url);
+    return this.#awaited.delete(url) || isReplacement;
   }
 
   #spoiled({ id, isLearner, peerUrls: [url = ""] }: ListedMember, version: string): QuorateError | undefined {
