@@ -63,6 +63,16 @@ describe("deviationsFrom", () => {
     expect(judge(surveyed.observation)).toEqual([]);
   });
 
+  it.each<Goal>(["running", "recovered"])(
+    "names a learner once for the goal %s, although two checks find it",
+    (goal) => {
+      const members = listed().members.map((entry) => ({ ...entry, isLearner: entry.name === "b" }));
+      const status = { ...serving().status, isLearner: true };
+      const observation = withEndpoint({ ...serving(), status, listing: { ...listed(), members } });
+      expect(judge(observation, goal)).toEqual(["b: a voter / a learner"]);
+    },
+  );
+
   it.each<[string, () => Observation, string]>([
     [
       "that does not answer",

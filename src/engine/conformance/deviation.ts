@@ -30,3 +30,8 @@ export const notSeen = (member: string | undefined, expected: string, why: strin
 });
 
 export const transient = (deviation: Deviation): Deviation => ({ ...deviation, transient: true });
+
+/** Several members, or several checks, may report the same difference. */
+export const distinct = (all: readonly Deviation[]): Deviation[] => [
+  ...new Map(all.map((one) => [JSON.stringify(one), one])).values(),
+];

@@ -11,7 +11,7 @@ import { needsHosts } from "../../cluster-file/needs-hosts.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { remainderDeviations, processDeviations, formerDeviations } from "./absent.js";
 import { configurationDeviations } from "./configuration.js";
-import type { Deviation } from "./deviation.js";
+import { distinct, type Deviation } from "./deviation.js";
 import type { Goal } from "../plan/plan.js";
 import type { Evidence, Expectation } from "./expectation.js";
 import { markerDeviations } from "./marked.js";
@@ -132,7 +132,7 @@ export function deviationsFrom(expected: Expectation<Connection>, evidence: Evid
   if (unreadable.length > 0) return unreadable.map(inWords);
   if (isOfFile(expected)) {
     const withHosts = expected.marked === undefined ? judgesOf(expected) : [markerDeviations];
-    return withHosts.flatMap((check) => check(expected, evidence)).map(inWords);
+    return distinct(withHosts.flatMap((check) => check(expected, evidence))).map(inWords);
   }
   const withoutHosts: Partial<Record<Goal, readonly Check<Connection>[]>> = upkeepJudges;
   const checks = withoutHosts[expected.goal];

@@ -15,7 +15,7 @@ export function membershipDeviations(spec: Spec, { etcd }: Observation, held: re
     ...listing.members.filter((entry) => ownerOf(spec, entry) === undefined && !isHeld(entry)).map(unexpectedMember),
   ]);
   const unlisted = mute.map(({ name }) => transient(notSeen(name, "its member list", "it did not give it")));
-  return [...distinct(found), ...unlisted];
+  return [...found, ...unlisted];
 }
 
 function entryDeviations(member: MemberSpec, entries: readonly ListedMember[]): Deviation[] {
@@ -33,8 +33,3 @@ const unexpectedMember = ({ id, name, peerUrls }: ListedMember): Deviation =>
 /** The desired member at one of an entry's peer URLs. */
 export const ownerOf = ({ members }: Spec, { peerUrls }: ListedMember): MemberSpec | undefined =>
   members.find(({ peer }) => peerUrls.includes(peer.url));
-
-/** Members that agree about a difference report it once. */
-function distinct(all: readonly Deviation[]): Deviation[] {
-  return [...new Map(all.map((one) => [JSON.stringify(one), one])).values()];
-}
