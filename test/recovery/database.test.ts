@@ -88,3 +88,19 @@ it("a nested bucket is an unknown format", async () => {
   writeFileSync(path, bytes);
   expect(storeIn(path).damage).toEqual({ kind: "unknown-format", detail: expect.stringContaining('"lease"') });
 });
+
+it("a bucket among the keys is an unknown format too", async () => {
+  const path = await database(1);
+  const bytes = readFileSync(path);
+  bytes.writeUInt32LE(1, bytes.indexOf(revisionKey(2n)) - 16);
+  writeFileSync(path, bytes);
+  expect(storeIn(path).damage).toEqual({ kind: "unknown-format", detail: expect.stringContaining('"key"') });
+});
+
+it("an old change that etcd could not decode is damage", async () => {
+  const path = await database(300);
+  const bytes = readFileSync(path);
+  bytes.writeUInt8(0x0f, bytes.indexOf(change(5).value));
+  writeFileSync(path, bytes);
+  expect(storeIn(path).damage).toEqual({ kind: "damaged-database", detail: expect.stringContaining("decoded") });
+});

@@ -5,6 +5,7 @@ import { withBoltFile, type BoltFile } from "../../adapters/etcd/database/bolt-f
 import { DamagedDatabase } from "../../adapters/etcd/database/bolt-meta.js";
 import { hashKvOf } from "../../adapters/etcd/database/hash-kv.js";
 import { changesIn, storeState } from "../../adapters/etcd/database/mvcc.js";
+import { checkDatabase } from "../../adapters/etcd/database/scan-changes.js";
 import { storedMember } from "../../adapters/etcd/wal/member-changes.js";
 import { kubeSystemIn, kubeSystemKey } from "../../data/lineage/collect.js";
 import type { DataIdentity } from "../../data/lineage/identity.js";
@@ -57,8 +58,18 @@ function damageOf(error: unknown): Damage {
 
 const reading = <T>(path: string, read: (file: BoltFile) => T): T => withBoltFile(path, read, { mayBeCut: true });
 
+function demandSound(file: BoltFile): void {
+  try {
+    checkDatabase(file);
+  } catch (error) {
+    // Only the slow check tells an unknown format of the keys from damage.
+    file.check();
+    throw error;
+  }
+}
+
 function storeOf(file: BoltFile, path: string, version: string | undefined): OpenStore {
-  file.check();
+  demandSound(file);
   const { revision, compactRevision, consistentIndex, term } = storeState(file);
   const members = Array.from(file.entries("members"), ({ key, value }) => storedMember(key.toString(), value));
   if (!members.every(({ id }) => /^[\da-f]{1,16}$/.test(id))) throw new RangeError("a member ID is invalid");
