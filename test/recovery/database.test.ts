@@ -9,6 +9,8 @@ import { patchBoltFile } from "../../src/adapters/etcd/database/bolt-patch.js";
 import { writeBoltFile } from "../../src/adapters/etcd/database/bolt-writer.js";
 import { revisionKey } from "../../src/adapters/etcd/database/mvcc.js";
 import { KeyValue } from "../../src/adapters/etcd/proto/kv.js";
+import { snapshotContent } from "../../src/data/backup/snapshot-content.js";
+import { contentOf } from "../../src/data/salvage/gather.js";
 import { storeIn } from "../../src/engine/recovery/read-store.js";
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-database-"));
@@ -103,4 +105,10 @@ it("an old change that etcd could not decode is damage", async () => {
   bytes.writeUInt8(0x0f, bytes.indexOf(change(5).value));
   writeFileSync(path, bytes);
   expect(storeIn(path).damage).toEqual({ kind: "damaged-database", detail: expect.stringContaining("decoded") });
+});
+
+it("a recovery leaves a damaged cluster version for etcd to refuse, and a restore ignores it", async () => {
+  const path = join(folder, "version");
+  await writeBoltFile(path, new Map([["cluster", [pair("clusterVersion", "3.5.x")]]]));
+  expect([contentOf(path).clusterVersion, snapshotContent(path).clusterVersion]).toEqual(["3.5.x", undefined]);
 });

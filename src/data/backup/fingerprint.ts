@@ -16,11 +16,11 @@ const deadline = 600_000;
 /** Whether this version of etcd has HashKV. */
 export const canHash = (version: string): boolean => compareVersions(version, "3.3.0") >= 0;
 
-/** The number of keys. @throws EtcdError, also when the revision is compacted */
-export async function countAt(member: Member, revision: bigint): Promise<number> {
+/** The number of keys at a revision that the member has reached. @throws EtcdError, also when the revision is compacted */
+export async function countAt(member: Member, revision: bigint, deadlineMs = deadline): Promise<number> {
   const { kv } = await member.keys();
   const all = { rangeEnd: "\0", revision, countOnly: true, serializable: true };
-  return Number((await kv.range("\0", all, { deadline })).count);
+  return Number((await kv.range("\0", all, { deadline: deadlineMs })).count);
 }
 
 /** @param hashing the hash, if it was asked for already @throws EtcdError, also when the revision is compacted */

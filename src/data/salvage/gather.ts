@@ -6,7 +6,6 @@ import { byHand, quorate, withFile, withoutFile } from "../../base/errors/advice
 import { QuorateError } from "../../base/errors/errors.js";
 import { withBoltFile } from "../../adapters/etcd/database/bolt-file.js";
 import { headBytes, metaIn } from "../../adapters/etcd/database/bolt-meta.js";
-import { storeState, type StoreState } from "../../adapters/etcd/database/mvcc.js";
 import type { LogEntry } from "../../adapters/etcd/wal/raft-log.js";
 import { storeChangedBy } from "../../adapters/etcd/wal/requests.js";
 import { emptyV2Store, parseV2Store, type V2Store } from "../../adapters/etcd/wal/v2-store.js";
@@ -15,6 +14,7 @@ import type { MemberFiles } from "./member-files.js";
 import { mendDatabase } from "./mend-database.js";
 import type { SalvageOrder } from "./order.js";
 import { replayV2, replayV3, type Replaying } from "./replay.js";
+import { contentIn, type DatabaseContent } from "../backup/snapshot-content.js";
 import type { Program } from "../backup/throw-away.js";
 
 export interface Gathering {
@@ -27,26 +27,10 @@ export interface Gathering {
   readonly copyDatabase?: ((to: string) => Promise<void>) | undefined;
 }
 
-export interface DatabaseContent extends StoreState {
-  readonly clusterVersion: string | undefined;
-  readonly removed: readonly string[];
-}
-
 const copyAttempts = 10;
 
 /** @throws DamagedDatabase */
-export const contentOf = (database: string): DatabaseContent =>
-  withBoltFile(
-    database,
-    (file) => ({
-      ...storeState(file),
-      clusterVersion: [...file.entries("cluster")]
-        .find(({ key }) => key.toString() === "clusterVersion")
-        ?.value.toString(),
-      removed: Array.from(file.entries("members_removed"), ({ key }) => key.toString()),
-    }),
-    { mayBeCut: true },
-  );
+export const contentOf = (database: string): DatabaseContent => withBoltFile(database, contentIn, { mayBeCut: true });
 
 /** @param to path of the new file @throws QuorateError E_CHANGED, E_SNAPSHOT; DamagedDatabase */
 export async function fetchDatabase({ files, order, copyDatabase }: Gathering, to: string): Promise<void> {

@@ -1,6 +1,6 @@
 import { QuorateError } from "../../base/errors/errors.js";
 import type { Member } from "../../adapters/etcd/cluster.js";
-import { prefixRange } from "../../adapters/etcd/keys/bytes.js";
+import { countAt } from "../../data/backup/fingerprint.js";
 import { withFindings } from "../observe/facts.js";
 import { compareHashes } from "../observe/hashes.js";
 import { lowestRevision, type RestoreRecord } from "../observe/restore-record.js";
@@ -49,12 +49,6 @@ async function faultsOf(name: string, member: Member, record: RestoreRecord): Pr
   const first = revision < BigInt(record.bumpedTo) ? revision : BigInt(record.bumpedTo);
   // Clients may have written since, so the keys are counted at the first revision, unless etcd has compacted it.
   const isGone = revision > first && (await member.isCompacted(first + 1n, deadlineMs));
-  const keys = isGone ? record.keys : await countKeys(member, first);
+  const keys = isGone ? record.keys : await countAt(member, first, deadlineMs);
   return [...errors, ...(keys === record.keys ? [] : [`${keys} keys`])].map((fault) => `${name}: ${fault}`);
-}
-
-export async function countKeys(member: Member, revision: bigint): Promise<number> {
-  const { key, rangeEnd } = prefixRange("");
-  const { kv } = await member.keys();
-  return Number((await kv.range(key, { rangeEnd, revision, countOnly: true }, { deadline: deadlineMs })).count);
 }

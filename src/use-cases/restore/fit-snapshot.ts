@@ -5,6 +5,7 @@ import { etcdErrorName } from "../../adapters/etcd/keys/error-names.js";
 import { awaitedLater } from "../../base/files/write-stream.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { QuorateError } from "../../base/errors/errors.js";
+import { countAt } from "../../data/backup/fingerprint.js";
 import { snapshotContent, type SnapshotContent } from "../../data/backup/snapshot-content.js";
 import { databaseIn, type DatabaseState } from "../../data/salvage/data-folder.js";
 import { commonNameIn } from "../../engine/observe/auth.js";
@@ -13,7 +14,6 @@ import type { PreparedRestore } from "../../engine/plan/restoration.js";
 import { compareVersions, lineOf } from "../../base/versions/versions.js";
 import { readOldData, type OldData } from "../../data/coordination/old-data.js";
 import { failsAs } from "../../engine/steps/ask-cluster.js";
-import { countKeys } from "../../engine/steps/check-restored.js";
 import { platformKeeps } from "../../platforms/of-cluster.js";
 import type { World } from "../../world/world.js";
 import { makeMembers } from "./make-members.js";
@@ -130,7 +130,7 @@ async function tryData(fitting: Fitting, data: string): Promise<Tried> {
   try {
     const { revision } = await scratch.member.status(statusDeadlineMs).catch(failed);
     if (revision < bumpedTo) throw unfit(fetched, `etcd ${version} starts at revision ${revision}, not at ${bumpedTo}`);
-    const keys = await countKeys(scratch.member, bumpedTo).catch(failed);
+    const keys = await countAt(scratch.member, bumpedTo, statusDeadlineMs).catch(failed);
     const expected = fetched.keys === undefined ? keys : keysAfterEdits(fetched.keys, fitting);
     if (keys !== expected) throw unfit(fetched, `etcd ${version} finds ${keys} of its ${expected} keys`);
     if (content.roots !== undefined) await tryLogin(scratch.member, spec, fetched).catch(failed);

@@ -1,7 +1,6 @@
 /** What an etcd must report after it has restored a file. */
 import { withBoltFile } from "../../../adapters/etcd/database/bolt-file.js";
 import { hashKvOf } from "../../../adapters/etcd/database/hash-kv.js";
-import { storeState } from "../../../adapters/etcd/database/mvcc.js";
 import { keyColumn, keyTableOf } from "../../keys/key-table.js";
 import type { Fingerprint } from "../fingerprint.js";
 import { snapshotContent, type SnapshotContent } from "../snapshot-content.js";
@@ -14,7 +13,6 @@ export const contentOfFile = (path: string): Fingerprint & Pick<SnapshotContent,
     const table = keyTableOf(file, new Uint8Array());
     let keys = 0;
     table.forEach((row) => (keys += Math.sign(table.get(row, keyColumn.length))));
-    const { revision, compactRevision } = storeState(file);
-    const { clusterVersion } = snapshotContent(path);
+    const { revision, compactRevision, clusterVersion } = snapshotContent(path);
     return { revision, compactRevision, keys, hashKv: hashKvOf(file), clusterVersion };
   });
