@@ -90,6 +90,17 @@ describe("on one connection", () => {
       expect(await failureOf(call())).toMatchObject({ kind: "status", status: code });
     });
 
+    it("takes the empty response of an etcd that stops as unavailable, and not as another program", async () => {
+      server.handler = (stream) => stream.respond({ ":status": 200, "content-length": "0" }, { endStream: true });
+      const { status, message, sent, cause } = await failureOf(call());
+      expect([status, message, sent, cause]).toEqual([
+        14,
+        expect.stringContaining("without an answer"),
+        true,
+        undefined,
+      ]);
+    });
+
     it.each([
       ["no message", []],
       ["two messages", ["a", "b"]],

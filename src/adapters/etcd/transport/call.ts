@@ -142,7 +142,11 @@ export class Call {
     const http = Number(headers[":status"] ?? 0);
     if (status !== undefined) this.#settle(status);
     else if (http !== 200) this.#reject(statusOfHttp(http));
-    else if (headers["content-type"]?.startsWith("application/grpc") !== true) {
+    else if (headers["content-type"] === undefined && (flags & endOfStream) !== 0) {
+      // With TLS, etcd serves gRPC through Go's HTTP server, which answers so for a call that grpc-go has dropped.
+      const message = "the server ended the call without an answer, as etcd does when it stops";
+      this.#reject({ code: grpcStatus.UNAVAILABLE, message });
+    } else if (headers["content-type"]?.startsWith("application/grpc") !== true) {
       this.#reject({ code: grpcStatus.UNKNOWN, message: "the server does not speak gRPC" });
     } else if ((flags & endOfStream) !== 0) {
       this.#reject({ code: grpcStatus.UNKNOWN, message: "the server sent headers only" });
