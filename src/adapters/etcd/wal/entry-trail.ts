@@ -10,10 +10,16 @@ export interface EntryTrail {
   /** The last entries, oldest first. */
   recent: LogEntry[];
   recentBytes: number;
+  /** Has the data of the recent entries, once that is much. */
+  ring?: Uint8Array;
 }
 
 const mostRecentEntries = 1_000;
 const mostRecentBytes = 16 << 20;
+/** Above etcd's default limit for a request. */
+const mostCopiedBytes = 2 << 20;
+/** With room for the next entry, and for the end that it does not fit into. */
+const ringBytes = mostRecentBytes + 2 * mostCopiedBytes;
 
 export const emptyTrail = (): EntryTrail => ({ first: 1n, digests: [], recent: [], recentBytes: 0 });
 
@@ -26,10 +32,25 @@ export function extendTrail(trail: EntryTrail, entry: LogEntry): void {
 
   const { recent } = trail;
   while ((recent.at(-1)?.index ?? -1n) >= entry.index) trail.recentBytes -= recent.pop()?.data.length ?? 0;
-  recent.push(entry);
+  recent.push(inRing(trail, entry));
   trail.recentBytes += entry.data.length;
   while (recent.length > mostRecentEntries || trail.recentBytes > mostRecentBytes)
     trail.recentBytes -= recent.shift()?.data.length ?? 0;
+}
+
+/**
+ * An entry's data is part of a chunk of the file. Chunks that are held for long are freed only by a full garbage
+ * collection, and pile up until then.
+ */
+function inRing(trail: EntryTrail, entry: LogEntry): LogEntry {
+  const { length } = entry.data;
+  if (trail.recentBytes < mostCopiedBytes || length > mostCopiedBytes) return entry;
+  const ring = (trail.ring ??= new Uint8Array(ringBytes));
+  const last = trail.recent.findLast(({ data }) => data.buffer === ring.buffer)?.data;
+  const end = last === undefined ? 0 : last.byteOffset + last.length;
+  const start = end + length > ringBytes ? 0 : end;
+  ring.set(entry.data, start);
+  return { ...entry, data: ring.subarray(start, start + length) };
 }
 
 export const digestAt = ({ first, digests }: EntryTrail, index: bigint): number | undefined =>

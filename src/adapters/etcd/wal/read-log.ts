@@ -28,9 +28,14 @@ export async function readLog(
   segments: readonly string[],
   open: (segment: string) => AsyncIterable<Uint8Array>,
   onEntry?: (entry: LogEntry) => void,
+  { keepsTrail = true } = {},
 ): Promise<RaftLog> {
   const log = emptyLog();
   const snapshots: SnapshotRecord[] = [];
+  const visit = (entry: LogEntry): void => {
+    if (keepsTrail) extendTrail(log.trail, entry);
+    onEntry?.(entry);
+  };
   for (const segment of segments) {
     for await (const frame of framesIn(open(segment))) {
       const record = frame.whole ? fieldsOf(frame.record) : undefined;
@@ -50,7 +55,7 @@ export async function readLog(
         break;
       }
       log.end = { segment, offset: frame.end, crc };
-      if (type === recordType.entry) addEntry(log, entryOf(fields), onEntry);
+      if (type === recordType.entry) addEntry(log, entryOf(fields), visit);
       if (type === recordType.state) setState(log, fields);
       if (type === recordType.snapshot) snapshots.push(snapshotOf(log, fields));
     }
@@ -92,18 +97,17 @@ const entryOf = (fields: Fields | undefined): LogEntry => ({
   data: bytesAt(fields, 4),
 });
 
-function addEntry(log: RaftLog, entry: LogEntry, onEntry: ((entry: LogEntry) => void) | undefined): void {
+function addEntry(log: RaftLog, entry: LogEntry, onEntry: (entry: LogEntry) => void): void {
   const { term, index } = entry;
   // A new leader overwrites entries that were not committed.
   for (const entries of [log.tail, log.changes]) while ((entries.at(-1)?.index ?? -1n) >= index) entries.pop();
   log.tail.push(entry);
-  extendTrail(log.trail, entry);
   if (entry.isChange) log.changes.push({ ...entry, data: Uint8Array.from(entry.data) });
   if (storeChangedBy(entry) === "v2") log.lastV2Index = index;
   if (index > log.lastIndex + 1n || index < log.firstIndex) log.firstIndex = index;
   log.lastTerm = term;
   log.lastIndex = index;
-  onEntry?.(entry);
+  onEntry(entry);
 }
 
 function setState(log: RaftLog, fields: Fields | undefined): void {
