@@ -13,6 +13,12 @@ export interface AddMember extends StepBase<"add-member"> {
   readonly isSpared?: true;
 }
 
+/**
+ * A member refuses to add another until its own connections are that old. One that has just joined connects again after
+ * its snapshot, so it may still refuse a start script when the leader has accepted quorate.
+ */
+const healthIntervalMs = 5_000;
+
 export const addMember: StepKind<AddMember> = {
   kind: "add-member",
   risk: "membership",
@@ -39,6 +45,8 @@ export const addMember: StepKind<AddMember> = {
     });
   },
   async run(step, context) {
+    if (context.spec.startScripts?.[step.member]?.changes.includes("member add") === true)
+      await context.world.clock.sleep(healthIntervalMs);
     const urls = context.spec.members.find(({ peer }) => peer.url === step.peerUrl)?.peerUrls ?? step.peerUrl;
     await changeCluster(
       context,
