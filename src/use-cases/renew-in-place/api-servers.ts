@@ -7,6 +7,7 @@ import { staticPodOf } from "../../engine/observe/static-pod.js";
 import { withoutShell } from "../../engine/observe/unit-command.js";
 import { observeBare } from "../adopt/read-host.js";
 import { filesOf, sectionOf, specifierFiles } from "../adopt/stopped-unit.js";
+import { apiServerFlags, valuesOfFlag } from "../../engine/observe/clients/etcd-flags.js";
 
 /** Paths are the host's. */
 export interface ApiServer {
@@ -56,9 +57,8 @@ async function serverInUnit(host: Host, name: string): Promise<ApiServer[]> {
 
 function serverOf(words: readonly string[], onHost: (path: string) => string): ApiServer {
   function pathOf(flag: string): string | undefined {
-    const index = words.findLastIndex((word) => word === flag || word.startsWith(`${flag}=`));
-    const value = words[index] === flag ? words[index + 1] : words[index]?.slice(flag.length + 1);
+    const value = valuesOfFlag(words, flag).at(-1);
     return !value || value.includes(unknown) ? undefined : posix.resolve("/", onHost(value));
   }
-  return { cert: pathOf("--etcd-certfile"), key: pathOf("--etcd-keyfile"), ca: pathOf("--etcd-cafile") };
+  return { cert: pathOf(apiServerFlags.cert), key: pathOf(apiServerFlags.key), ca: pathOf(apiServerFlags.ca) };
 }
