@@ -77,12 +77,19 @@ beforeAll(async () => {
   }
   operator = await Operator.of(lab, { members: old, more });
   await copyFile(join(operator.etcd, "etcdctl"), join(nodes[0].root, "usr/local/bin/etcdctl"));
-  await expectExit(operator, 0, "up", "--yes");
-  expect(await apiServerPids()).toEqual(["0\n", "0\n"]);
-  for (const node of nodes) await node.must("systemctl start kube-apiserver");
-  await eventually(readiness).toEqual(["200", "200"]);
 }, long);
 afterAll(() => lab?.destroy());
+
+test(
+  "stopped units only get the files, with which they start as their own user",
+  async () => {
+    await expectExit(operator, 0, "up", "--yes");
+    expect(await apiServerPids()).toEqual(["0\n", "0\n"]);
+    for (const node of nodes) await node.must("systemctl start kube-apiserver");
+    await eventually(readiness).toEqual(["200", "200"]);
+  },
+  long,
+);
 
 test(
   "a unit with another environment file is not edited, and the plan prints its line",
