@@ -2,7 +2,7 @@
 import type { Command } from "commander";
 import type { Allowances } from "../library/change/options.js";
 import { declareSecrets, type SecretOptions } from "./secrets.js";
-import { collect } from "./verb.js";
+import { collect, underHeading } from "./verb.js";
 
 export interface PlanningFlags extends SecretOptions, Allowances {}
 
@@ -21,9 +21,12 @@ export function declarePlanning(command: Command, ca: "use" | "make" = "use"): v
       collect,
     )
     .option("--accept-downtime", "restart members although the cluster is unavailable meanwhile (one or two members)")
-    .option("--drop-old-ca", "drop the old CA although clients are known to have certificates of it")
-    .option("--close-plaintext", "stop serving clients without TLS, on a cluster that had `tls: off`")
-    .option("--balancer-updated", "the balancers of `clients` have the new members, so the last old one may go")
     .option("--new-password <user>", "ask for a new password of this user (`password: prompt`); repeatable", collect);
+  underHeading(command, "When a change waits for clients", () =>
+    command
+      .option("--drop-old-ca", "drop the old CA although clients are known to have certificates of it")
+      .option("--close-plaintext", "stop serving clients without TLS, on a cluster that had `tls: off`")
+      .option("--balancer-updated", "the balancers of `clients` have the new members, so the last old one may go"),
+  );
   declareSecrets(command, { ca });
 }
