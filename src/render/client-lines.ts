@@ -19,7 +19,7 @@ export function clientLines(clients: ClientsStatus | undefined, layout: TextLayo
 function hostLines(hosts: readonly ClientHost[], { width, style }: TextLayout): string[] {
   const rows = hosts.map(({ name, state, notAfter, endpoints }) => [
     name,
-    (state === "ready" ? style.green : style.yellow)(state.replace("-", " ")),
+    (state === "ready" || state === "running" ? style.green : style.yellow)(state.replace("-", " ")),
     notAfter?.slice(0, 10) ?? "-",
     endpoints?.map(shortEndpoint).join(" ") ?? "unknown",
   ]);

@@ -155,6 +155,24 @@ test(
 );
 
 test(
+  "the API servers change to another user as authentication is enabled",
+  async () => {
+    const users = "k8s: { roles: [root], certificate: true }, flannel: { roles: [root], certificate: true }";
+    const withAuth = `${more.replace("cp2]", "cp2], etcd-user: k8s")}\nauth: { users: { ${users} } }`;
+    await Operator.of(lab, {
+      members: fresh,
+      more: withAuth.replace("cp2]", "cp2], unit: api"),
+      folder: operator.folder,
+    });
+    expect(await expectExit(operator, 1, "up", "--yes")).toContain("runs, but its host has no unit api");
+    await Operator.of(lab, { members: fresh, more: withAuth, folder: operator.folder });
+    await expectServingDuring(lab, access, async () => void (await expectExit(operator, 0, "up", "--yes")));
+    expect(await readiness()).toEqual(["200", "200"]);
+  },
+  long,
+);
+
+test(
   "a client's host that is down blocks neither a backup nor a restore",
   async () => {
     const pid = await pidOf(nodes[0], "kube-apiserver");

@@ -5,7 +5,9 @@ import type { Session } from "../session.js";
 
 /** After a change of CAs or revocations that was done in part. @returns the exit code */
 export function printTrustProblems(session: Session, result: ChangeResult): number {
+  // Those of clients were printed at the end of the run.
+  const problems = result.plan.problems.filter(({ client }) => client === undefined);
   if (result.outcome === "degraded")
-    session.note(...result.plan.problems.flatMap((problem) => problemLines(problem, session.layout)));
+    session.note(...problems.flatMap((problem) => problemLines(problem, session.layout)));
   return codeOf(result);
 }

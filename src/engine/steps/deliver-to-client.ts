@@ -35,7 +35,7 @@ export async function deliverToClient(
   const files: TextFile[] = settings === undefined ? [] : [{ ...ofRoot, path: paths.settings, text: settings.text }];
   if (step.writesCas) files.push({ ...ofRoot, path: paths.ca, text: (await world.authority.trusted()) ?? "" });
   if (step.user !== undefined) {
-    const { cert, key } = await listedClientsOf(world).pairFor(client);
+    const { cert, key } = await listedClientsOf(world).pairFor({ ...client, user: step.user });
     const ofClient = { ...ofRoot, owner: process.unit?.user ?? ofRoot.owner };
     files.push({ ...ofClient, path: paths.key, mode: "0600", text: key.reveal() });
     files.push({ ...ofClient, path: paths.cert, text: cert });

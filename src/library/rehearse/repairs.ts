@@ -129,7 +129,9 @@ async function stage(context: Context, prepared: Prepared, options: JobOptions):
   demandNotAborted(options);
   const trials = [prepared.trials ?? noTrials, asked, staged].reduce(joinedResults);
   const start = "the start of the members on the new data, with their own settings and scripts: no member is stopped";
-  return { problems, trials: { ...trials, untried: [...trials.untried, start] } };
+  const pauses = planned.plan.stages.some(({ steps }) => steps.some(({ kind }) => kind === "pause-client"));
+  const ofClients = pauses ? ["the stop and the start of the listed API servers, which lengthen the outage"] : [];
+  return { problems, trials: { ...trials, untried: [...trials.untried, start, ...ofClients] } };
 }
 
 async function storedLists({ spec, observation }: Survey, world: World): Promise<MemberList[]> {

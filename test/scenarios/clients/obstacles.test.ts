@@ -1,11 +1,11 @@
 /** What `up` does when a listed client cannot simply follow. */
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
-import { ClientsWorld } from "../../fake/clients/clients-world.js";
+import { ClientsWorld, withClients } from "../../fake/clients/clients-world.js";
 import { manifestPath } from "../../fake/clients/fake-client.js";
 import { killedIn, restore, undo } from "../../fake/restoring.js";
 import { only } from "../changes.js";
-import type { Attempt } from "../../fake/attempt.js";
+import { attempt, type Attempt } from "../../fake/attempt.js";
 
 const of = (names: string) => only(names, { tls: true });
 const urlsOf = (names: string) => of(names).members.map(({ client }) => client.url);
@@ -118,7 +118,33 @@ describe("certificates and users", () => {
     const root = { roles: ["root"], password: undefined };
     const auth = { enabled: true, exclusive: false, roles: {}, users: { root, "kube-apiserver-etcd-client": root } };
     const kinds = kindsIn(await world.change({ ...of("abc"), auth }));
-    expect(kinds.filter((kind) => kind !== "put-user")).toEqual(["update-client", "enable-auth"]);
+    expect(kinds.filter((kind) => kind !== "put-user")).toEqual(["restart-client", "enable-auth"]);
+  });
+
+  describe("another user", () => {
+    const root = { roles: ["root"], password: undefined };
+    const authFor = (user: string) => ({ enabled: true, exclusive: true, roles: {}, users: { root, [user]: root } });
+    const spec = withClients({ ...of("abc"), auth: authFor("k8s") }, "{ kubeadm: { hosts: cp1, etcd-user: k8s } }");
+    const before = () => ClientsWorld.running({ ...of("abc"), auth: authFor("kube-apiserver-etcd-client") }, one);
+
+    test("is created, the API server restarts to use it, and then the old one goes", async () => {
+      expect(kindsIn(await attempt(await before(), { spec }))).toEqual(["put-user", "restart-client", "drop-user"]);
+    });
+
+    test("gets its restart also after a kill that followed the new certificate", async () => {
+      const world = await before();
+      world.beforeChange = (session) => void (world.on("cp1").certificate.includes("of k8s") && session.kill());
+      expect((await attempt(world, { spec })).killed).toBe(true);
+      world.beforeChange = () => undefined;
+      expect(kindsIn(await attempt(world, { spec }))).toEqual(["restart-client", "drop-user"]);
+    });
+
+    test("is not applied by a renewal", async () => {
+      const world = await before();
+      world.unfitUpTo = world.issued;
+      await attempt(world, { spec, goal: "renewed" });
+      expect(world.on("cp1").certificate).toContain("certificate 2 of kube-apiserver-etcd-client");
+    });
   });
 });
 

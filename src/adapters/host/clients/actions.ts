@@ -12,6 +12,8 @@ export interface ClientProcess {
   readonly running: RunningClient | undefined;
   /** For a unit that is no API server, this is systemd's word. */
   readonly readiness: ApiServerFact;
+  /** Its unit or manifest does not exist, but a process of that program runs. */
+  readonly runsElsewhere?: boolean;
   readonly pod?: ClientPod;
   readonly unit?: ClientUnit;
 }

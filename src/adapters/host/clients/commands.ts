@@ -82,7 +82,14 @@ const pauseNoteOf = ({ paths, kind }: ListedClient): string => quotePath(`${path
 
 function observingScripts(client: ListedClient): string[] {
   if (client.unit !== undefined)
-    return [script("observe-unit", quoteUnit(client.unit), pauseNoteOf(client), Number(isApiServer(client)))];
+    return [
+      script(
+        "observe-unit",
+        quoteUnit(client.unit),
+        pauseNoteOf(client),
+        quote(isApiServer(client) ? "kube-apiserver" : "flanneld"),
+      ),
+    ];
   const pods = controlPlaneArguments(stackedNode.unitPath);
   return [script("observe-pod", ...pods), shellScript("host/places/static-pod/observe-control-plane.sh", pods)];
 }

@@ -1,11 +1,12 @@
 #!/bin/sh
 # A part of a client's observation: its systemd unit and its process. Changes nothing.
 #
-# Arguments: UNIT PAUSE_NOTE IS_API_SERVER
-# Output: the sections unit, paused, log, process, variables and readyz
+# Arguments: UNIT PAUSE_NOTE PROGRAM
+# Output: the sections unit, paused, log, namesakes, process, variables and readyz
 # Exit codes: 1 not root, or systemd does not answer; otherwise the next part follows
 
 . ../kubeadm/lib.sh
+. ../places/static-pod/pods.sh
 . ../places/static-pod/readyz.sh
 . ./process.sh
 
@@ -19,6 +20,10 @@ printf '%s\n' "$shown"
 [ ! -f "$2" ] || section paused
 
 case $shown in
+  *LoadState=not-found*)
+    section namesakes
+    print_pids "$3"
+    ;;
   *ActiveState=failed* | *ActiveState=activating*)
     section log
     journalctl --quiet --no-pager --output=cat --lines=1 "_SYSTEMD_UNIT=$1" 2>/dev/null
@@ -33,7 +38,7 @@ print_flag() {
   tr '\000' ' ' 2>/dev/null <"/proc/$main_pid/cmdline" | sed -n "s/.* --$1[= ]\([^ ]*\).*/\1/p"
 }
 
-if [ "$3" = 1 ] && [ -n "$prober" ]; then
+if [ "$3" = kube-apiserver ] && [ -n "$prober" ]; then
   address=$(print_flag bind-address)
   port=$(print_flag secure-port)
   case $address in

@@ -8,10 +8,15 @@ import type { ClientFile, ClientProcess, RunningClient } from "./actions.js";
 export const clientProcessIn = (sections: Sections, client: ListedClient): ClientProcess =>
   client.unit === undefined ? podIn(sections) : unitIn(sections, client);
 
+const absenceIn = (sections: Sections): Pick<ClientProcess, "state" | "runsElsewhere"> => ({
+  state: "absent",
+  runsElsewhere: sections.lines("namesakes").length > 0,
+});
+
 function podIn(sections: Sections): ClientProcess {
   const common = { running: runningIn(sections), readiness: apiServerIn(sections), hasFailed: false };
   const [found] = sections.all("manifest");
-  if (found === undefined) return { ...common, state: "absent" };
+  if (found === undefined) return { ...common, ...absenceIn(sections) };
   const [mode = "", owner = "", group = "", ...path] = found.words;
   const manifest = { path: path.join(" "), mode: mode.padStart(4, "0"), owner, group, text: found.body.toString() };
   const pod = { manifest, copies: sections.lines("manifest-copies"), hasStackedEtcd: sections.has("stacked") };
@@ -31,7 +36,7 @@ function unitIn(sections: Sections, client: ListedClient): ClientProcess {
   const ofActive: ApiServerFact = isApiServer(client) ? apiServerIn(sections) : { ready: "yes" };
   const readiness: ApiServerFact = active === "active" && job === "" ? ofActive : { ready: "no", why };
   const common = { running, readiness, hasFailed: active === "failed" && job === "" };
-  if (loaded !== "loaded") return { ...common, state: "absent" };
+  if (loaded !== "loaded") return { ...common, ...absenceIn(sections) };
   const unit = {
     environmentFiles: lines.flatMap((line) => /^EnvironmentFiles?=(.*) \(/.exec(line)?.[1] ?? []),
     words: /argv\[\]=(.*?) ; ignore_errors=/.exec(fields["ExecStart"] ?? "")?.[1]?.split(/\s+/) ?? [],

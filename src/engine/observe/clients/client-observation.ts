@@ -4,6 +4,7 @@ import type { ClientLeaf } from "../../../adapters/pki/authority.js";
 import type { ClientRecord } from "../../../adapters/records/ledger.js";
 import type { ClientDefinition } from "./client-settings.js";
 import type { EtcdFlags } from "./etcd-flags.js";
+import type { ListedKind } from "../../../cluster-file/clients/listed-client.js";
 
 export interface ClientsObservation {
   /** By the client's name. */
@@ -21,6 +22,7 @@ export interface UnseenClient {
 }
 
 export interface SeenClient extends ClientDefinition, Pick<ClientProcess, "state" | "hasFailed" | "readiness"> {
+  readonly kind: ListedKind;
   readonly pid: number | undefined;
   /** Its process has loaded other settings or files than its next start would. */
   readonly isStale: boolean;

@@ -44,17 +44,26 @@ export function deliveredFlagsIn({ kind }: ListedClient, text: string): EtcdFlag
 /** @param delivered the settings in quorate's file on the host */
 export function definitionOfClient(
   client: ListedClient,
-  { pod, unit, running }: ClientProcess,
+  { pod, unit, running, runsElsewhere }: ClientProcess,
   delivered: EtcdFlags | undefined,
   hasTls: boolean,
 ): ClientDefinition {
   const loaded = running && etcdFlagsIn(client.kind, running.words, running.variables);
   if (pod !== undefined) return { ...ofPod(client, pod, hasTls), loaded };
   const overrides = overridesIn(running?.words ?? unit?.words ?? []);
+  if (runsElsewhere === true) return { flags: undefined, loaded, overrides, obstacle: misplaced(client) };
   const linesToAdd = unit === undefined ? [] : linesFor(client, unit);
   if (linesToAdd.length === 0) return { flags: delivered, loaded, overrides };
   return { flags: loaded ?? etcdFlagsIn(client.kind, unit?.words ?? []), loaded, overrides, linesToAdd };
 }
+
+const misplaced = ({ kind, unit }: ListedClient): ClientObstacle =>
+  unit === undefined
+    ? { text: "runs an API server without kubeadm's manifest", next: "list the host under clients.kube-apiserver" }
+    : {
+        text: `runs, but its host has no unit ${unit}`,
+        next: `name its \`unit\` under clients.${kind}; an API server in a static pod belongs under clients.kubeadm`,
+      };
 
 function linesFor({ kind, paths }: ListedClient, { environmentFiles, words }: ClientUnit): string[] {
   const isVariable = (word: string, name: string): boolean => [`$${name}`, `\${${name}}`].includes(word);

@@ -84,6 +84,7 @@ async function see(
   return {
     ...definition,
     obstacle: definition.obstacle ?? (hasNotice(text) ? undefined : ownersFiles(client, files, delivered)),
+    kind: client.kind,
     state: process.state,
     hasFailed: process.hasFailed,
     readiness: readinessOf(client, process),

@@ -14,5 +14,7 @@ function describe(seen: SeenClient | UnseenClient): Omit<ClientHost, "name"> {
   const end = used.certificate?.notAfter;
   const files = { endpoints: loaded?.endpoints, notAfter: end === undefined ? undefined : new Date(end).toISOString() };
   if (state !== "started") return { ...files, state: state === "absent" ? "not-installed" : "stopped" };
+  // An active unit says nothing about its connection to etcd.
+  if (seen.kind === "flannel" && readiness.ready === "yes") return { ...files, state: "running" };
   return { ...files, state: ofReadiness[readiness.ready], why: readiness.ready === "yes" ? undefined : readiness.why };
 }

@@ -16,7 +16,7 @@ import { clientsIn, type ClientScene, type ClientWithFacts } from "./scene.js";
 
 export type UpdateStep = UpdateClient | RestartClient;
 
-/** "certificate" leaves the endpoints alone, since the cluster file may have edits that are not applied. */
+/** "certificate" leaves the endpoints and the user alone, since the cluster file may have edits that are not applied. */
 export type UpdateScope = "everything" | "certificate" | "restored";
 
 /** @returns undefined when nothing is to be done, or can be */
@@ -28,7 +28,8 @@ export function nextUpdate(
 ): UpdateStep | undefined {
   if (own.state === "unknown" || own.obstacle !== undefined) return undefined;
   const { name: member, paths } = client;
-  const pair = needsPair(scene, { client, own }, now) ? client.user : undefined;
+  const user = scope === "certificate" ? (own.files.certificate?.user ?? client.user) : client.user;
+  const pair = needsPair(scene, { client: { ...client, user }, own }, now) ? user : undefined;
   const update: ClientUpdate =
     scope === "certificate"
       ? { member, paths, user: own.files.settings && pair, writesCas: false, editsManifest: false, probes: [] }
@@ -89,9 +90,11 @@ function settingsUpdate(
   const to = { manifest: inManifest, delivered: { endpoints, ...tls }, owner: own.flags }[own.source];
   const flags = to === undefined || equal(to, own.flags) ? undefined : { from: own.flags, to };
   const serving = own.state === "started" ? servingPorts(scene, now).flatMap(({ urls }) => urls) : [];
+  // Open connections keep their user. The time of the CAs' file shows the need for a restart, also after a kill.
+  const changesUser = getsPair && own.files.certificate?.user !== client.user;
   return {
     settings: digestOf(text) === own.files.settings?.digest ? undefined : { text, endpoints },
-    writesCas: tls !== undefined && allowed.cas && own.files.cas !== now.trusted,
+    writesCas: tls !== undefined && allowed.cas && (own.files.cas !== now.trusted || changesUser),
     flags,
     editsManifest: flags !== undefined && own.source === "manifest",
     probes: flags?.to.endpoints.filter((url) => serving.includes(url) && !own.uses.endpoints.includes(url)) ?? [],
@@ -124,7 +127,8 @@ function needsRestart({ client, own }: ClientWithFacts, update: ClientUpdate, sc
   const readsCas = own.flags?.ca === client.paths.ca;
   const readsPair = own.flags?.cert === client.paths.cert;
   // A ready API server reads its certificate at the next handshake. One that waits out a back-off should not.
-  if (update.user !== undefined && readsPair && !(isApiServer(client) && own.isReady)) return true;
+  const takesPair = isApiServer(client) && own.isReady && update.user === own.uses.certificate?.user;
+  if (update.user !== undefined && readsPair && !takesPair) return true;
   if (scope === "certificate") return own.isStale && readsPair && !isApiServer(client);
   if (update.flags !== undefined || (update.writesCas && readsCas)) return true;
   if (update.settings !== undefined && own.source === "delivered" && !isApiServer(client)) return true;

@@ -5,7 +5,7 @@
 import { namesText } from "../../../base/errors/advice.js";
 import type { ListedClient } from "../../../cluster-file/clients/listed-client.js";
 import type { Facts } from "../../observe/facts.js";
-import { effectOf, kindOf, startsProcess } from "../../steps/kinds.js";
+import { effectOf, kindOf, startsProcess, type Step } from "../../steps/kinds.js";
 import type { PlanRequest, ProposedStage, Rule } from "../request.js";
 import { replacesExpiredCa } from "../trust-phase.js";
 import { safeUpdate, stageOfUpdates } from "./client-stages.js";
@@ -20,8 +20,8 @@ export interface Stranding extends ClientWithFacts {
 }
 
 interface Loss {
-  /** "pause": its only member is away during the stage. */
-  readonly of: "endpoints" | "overrides" | "trust" | "pause";
+  /** "risk": an update comes first if it can, and otherwise the stage goes on. */
+  readonly of: "endpoints" | "overrides" | "trust" | "risk";
   /** A clause. */
   readonly text: string;
 }
@@ -48,11 +48,24 @@ export function nextWithoutStranding(
     if (updates.length > 0) return { stage: stageOfUpdates(updates, now), held };
     const waiting = affected.filter((one) => !isAccepted(one, scene));
     if (waiting.length === 0) return { stage, held };
+    const harmless = changesUsers(stage) ? harmlessStartOf(stage, scene, now) : [];
+    if (harmless.length > 0) return { stage: { ...stage, steps: harmless }, held };
     held.push(...waiting);
     // Later rules build on the earlier ones, except that a member can join before another is removed.
     if (!stage.steps.every(({ kind }) => kind === "remove-member")) break;
   }
   return { stage: undefined, held };
+}
+
+const changesUsers = ({ steps }: ProposedStage): boolean =>
+  steps.some((step) => kindOf(step).guardedBy?.includes("auth") === true);
+
+/** A client can change to its new user once that exists, and before the old one goes. */
+function harmlessStartOf(stage: ProposedStage, scene: ClientScene, now: Facts): readonly Step[] {
+  const strands = (length: number): boolean =>
+    strandedBy({ ...stage, steps: stage.steps.slice(0, length) }, scene, now).some((one) => !isAccepted(one, scene));
+  const first = stage.steps.findIndex((_step, index) => strands(index + 1));
+  return stage.steps.slice(0, first);
 }
 
 const strandedBy = (stage: ProposedStage, scene: ClientScene, now: Facts): Stranding[] =>
@@ -72,23 +85,23 @@ function lossBy({ steps }: ProposedStage, scene: ClientScene, client: ListedClie
   if (!isServed(after)) return { of: "endpoints", text: `it is known to reach only ${namesText(usable)}` };
   if (before.overridden.some((members, index) => members.length > 0 && after.overridden[index]?.length === 0))
     return { of: "overrides", text: "its --etcd-servers-overrides would name no member any more" };
+  if (now.clients?.[client.name]?.isStale === true && steps.some((step) => kindOf(step).risk === "access"))
+    return { of: "risk", text: "it may still use its old certificate" };
   const isAway = (name: string): boolean => steps.some((step) => step.member === name && startsProcess(step));
-  return usable.every(isAway) ? { of: "pause", text: "its only member restarts" } : undefined;
+  return usable.every(isAway) ? { of: "risk", text: "its only member restarts" } : undefined;
 }
 
 function helpingUpdate(stranding: Stranding, scene: ClientScene, now: Facts): UpdateStep | undefined {
   const step = safeUpdate(scene, stranding, now);
   if (step === undefined) return undefined;
   const left = lossBy(stranding.stage, scene, stranding.client, effectOf(step, now));
-  return left === undefined || (left.of === "pause" && stranding.loss.of !== "pause") ? step : undefined;
+  return left === undefined || (left.of === "risk" && stranding.loss.of !== "risk") ? step : undefined;
 }
 
 function isAccepted({ loss, own, stage }: Stranding, { choices }: ClientScene): boolean {
-  if (loss.of === "pause") return true;
-  if (loss.of === "trust") {
-    const changesUsers = stage.steps.some((step) => kindOf(step).guardedBy?.includes("auth") === true);
-    return own.uses.certificate?.state === "revoked" || (choices.dropOldCa === true && !changesUsers);
-  }
+  if (loss.of === "risk") return true;
+  if (loss.of === "trust")
+    return own.uses.certificate?.state === "revoked" || (choices.dropOldCa === true && !changesUsers(stage));
   // A single member's new address cannot be delivered before it serves there.
   const followsAfterwards = loss.of === "endpoints" && own.source !== "owner" && own.balancers.length === 0;
   return choices.downtime === true && followsAfterwards && stage.steps.some(startsProcess);

@@ -32,8 +32,8 @@ const optionally =
     );
   };
 
-/** These say that a member could not leave, move or restart. A stage that waits for a client is the real cause. */
-const followingCodes: readonly ErrorCode[] = ["E_NOT_LEFT", "E_NOT_MOVED", "E_NO_SPARE", "E_CA_WAITS"];
+/** These name what is left undone. A stage that waits for a client is the real cause. */
+const followingCodes: readonly ErrorCode[] = ["E_NOT_LEFT", "E_NOT_MOVED", "E_NO_SPARE", "E_CA_WAITS", "E_AUTH_EXTRA"];
 
 function running(goal: GoalKind): GoalKind {
   const guarded: Rule = (request, now) => {

@@ -30,8 +30,8 @@ export async function knownClients(spec: Spec, world: RecordsWorld): Promise<Kno
 }
 
 /** A client that the cluster file lists is judged by its hosts. */
-const isListed = ({ clients = [] }: Spec, { client, etcdUser, given }: ExportRecord): boolean =>
-  clients.some(({ kind, user }) => kind === client && user === (given?.user.name ?? etcdUser));
+const isListed = ({ clients = [] }: Spec, { client, given }: ExportRecord): boolean =>
+  clients.some(({ kind, user }) => kind === client && (given === undefined || given.user.name === user));
 
 export function nameOf({ client, scope, etcdUser }: ExportRecord): string {
   const details = [scope, etcdUser && `user ${etcdUser}`].filter((detail) => detail !== undefined);
