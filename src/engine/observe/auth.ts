@@ -3,7 +3,7 @@ import { X509Certificate } from "node:crypto";
 import { EtcdError, type MemberAuth } from "../../adapters/etcd/cluster.js";
 import { rootCommonName } from "../../adapters/pki/names.js";
 import { grantText } from "../../cluster-file/grant.js";
-import type { Spec } from "../../cluster-file/spec.js";
+import { everyone, type Spec } from "../../cluster-file/spec.js";
 import type { World } from "../../world/world.js";
 import { servingUrl, type Observation } from "./observation.js";
 import type { AuthFacts, Facts } from "./facts.js";
@@ -36,7 +36,7 @@ export async function observeAuth(
   etcd: Observation["etcd"],
 ): Promise<AuthObservation | undefined> {
   if (spec.auth === undefined) return undefined;
-  const voters = spec.members.filter(({ name }) => isVoter(etcd[name]));
+  const voters = everyone(spec).filter(({ name }) => isVoter(etcd[name]));
   const self = commonNameIn((await world.authority.storedClient())?.cert);
   const unreadable = await unreadablePasswords(spec.auth, world);
   for (const voter of voters) {

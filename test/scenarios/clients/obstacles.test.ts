@@ -139,6 +139,13 @@ describe("certificates and users", () => {
       expect(kindsIn(await attempt(world, { spec }))).toEqual(["restart-client", "drop-user"]);
     });
 
+    test("is planned together with three new members, from the users that the old ones have", async () => {
+      const world = await before();
+      world.add(of("def"));
+      const { plan, report } = await attempt(world, { spec: { ...spec, members: of("def").members } });
+      expect([plan?.problems.map(({ code }) => code), report?.outcome]).toEqual([["E_LAST_API_SERVER"], "done"]);
+    });
+
     test("is not applied by a renewal", async () => {
       const world = await before();
       world.unfitUpTo = world.issued;
