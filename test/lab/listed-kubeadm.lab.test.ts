@@ -117,6 +117,20 @@ test(
 );
 
 test(
+  "an API server that crash-loops on its new files gets its manifest back",
+  async () => {
+    const before = await onEach(`cat ${manifest}`);
+    // The pod cannot follow this link.
+    await onEach("mkdir /srv/outside && ln -s /srv/outside /etc/kubernetes/pki/outside");
+    const moved = more.replace("]", "], host-dir: /etc/kubernetes/pki/outside");
+    await Operator.of(lab, { members: fresh, more: moved, folder: operator.folder });
+    expect(await expectExit(operator, 1, "up", "--yes")).toContain("It has its old files back, and is ready");
+    expect([await onEach(`cat ${manifest}`), await isApiReady(nodes[0])]).toEqual([before, true]);
+  },
+  long,
+);
+
+test(
   "kubeadm's own upgrade keeps the new endpoints",
   async () => {
     await nodes[1].must("kubeadm upgrade node phase control-plane --certificate-renewal=false", { timeout: long });

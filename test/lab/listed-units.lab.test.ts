@@ -99,6 +99,12 @@ test(
     await nodes[0].must("systemctl start flanneld");
     expect(await expectExit(operator, 0, "up", "--yes")).toContain("EnvironmentFile=/etc/flannel/etcd/flanneld.env");
     expect(await nodes[0].must("cat /etc/systemd/system/flanneld.service")).toBe(flannelUnit("/etc/default/flanneld"));
+    await install(
+      nodes[0],
+      "flanneld",
+      flannelUnit("/etc/flannel/etcd/flanneld.env\nEnvironmentFile=/etc/default/flanneld"),
+    );
+    expect(await expectExit(operator, 0, "status")).toContain("below the line with /etc/default/flanneld");
   },
   long,
 );

@@ -93,7 +93,7 @@ async function untilDone(
 ): Promise<string | undefined> {
   const { world, watcher } = context;
   const starts = step.kind === "restart-client" || step.kind === "resume-client";
-  const newPids = new Set<number>();
+  const tries = new Set<string>();
   let cause = "its host does not show the change";
   for (const until = world.clock.elapsed() + kindOf(step).timeoutMs; ; await world.clock.sleep(pauseMs)) {
     const seen = await look(step.member, context);
@@ -103,11 +103,11 @@ async function untilDone(
     const isOld = step.kind === "restart-client" && oldPid !== undefined && seen.pid === oldPid;
     if (!isOld && isReached(watcher.facts())) return undefined;
     if (starts && !isOld) {
-      if (seen.pid !== undefined) newPids.add(seen.pid);
+      if (seen.start !== undefined) tries.add(seen.start);
       // Only between two starts does the observation have the end of the log.
-      if (seen.readiness.ready === "no" && (seen.pid === undefined || newPids.size === 1)) cause = seen.readiness.why;
+      if (seen.readiness.ready === "no" && (seen.pid === undefined || tries.size <= 2)) cause = seen.readiness.why;
       if (seen.readiness.ready !== "no" && seen.isStale) cause = "it runs with other settings than the delivered ones";
-      if (seen.hasFailed || newPids.size > restartsTolerated) return cause;
+      if (seen.hasFailed || tries.size > restartsTolerated) return cause;
     }
     if (world.clock.elapsed() >= until) return cause;
   }

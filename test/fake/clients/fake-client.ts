@@ -135,11 +135,19 @@ export class FakeClient {
     const definition =
       client.kind === "kubeadm"
         ? { pod: { manifest, copies: [], hasStackedEtcd: this.hasStackedEtcd } }
-        : { unit: { environmentFiles: [this.environmentFile], words: ["program", "$KUBE_ETCD_ARGS"], user: "root" } };
+        : {
+            unit: {
+              environmentFiles: [this.environmentFile],
+              assigning: [],
+              words: ["program", "$KUBE_ETCD_ARGS"],
+              user: "root",
+            },
+          };
     return {
       ...(state !== "absent" && definition),
       state,
       hasFailed: false,
+      start: String(this.starts),
       running: process && { ...process, ageMs: this.around.clock.now() - process.startedAt },
       readiness: this.isReady ? { ready: "yes" } : { ready: "no", why: "/readyz answers 500, for etcd" },
     };

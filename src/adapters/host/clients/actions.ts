@@ -9,6 +9,8 @@ export interface ClientProcess {
   readonly state: "absent" | "stopped" | "started" | "paused" | "partly-paused";
   /** systemd has given up on it. */
   readonly hasFailed: boolean;
+  /** Differs for each start, also for one whose process ends at once. */
+  readonly start: string | undefined;
   readonly running: RunningClient | undefined;
   /** For a unit that is no API server, this is systemd's word. */
   readonly readiness: ApiServerFact;
@@ -38,6 +40,8 @@ export interface ClientPod {
 
 export interface ClientUnit {
   readonly environmentFiles: readonly string[];
+  /** Those of them that set a variable of the export. The last one wins. */
+  readonly assigning: readonly string[];
   /** Its command, with the variables as they are written. */
   readonly words: readonly string[];
   readonly user: string;

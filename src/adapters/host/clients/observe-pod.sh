@@ -3,7 +3,7 @@
 #
 # Arguments: MANIFEST_FOLDER STOPPED_FOLDER PROGRAM:FILE...
 #   The first program is the API server.
-# Output: the sections "manifest MODE UID GID PATH", stacked, namesakes, process and variables
+# Output: the sections "manifest MODE UID GID PATH", stacked, start, namesakes, process and variables
 # Exit codes: 1 not root; otherwise the next part follows
 
 . ../kubeadm/lib.sh
@@ -20,6 +20,10 @@ for manifest in "$1/${3#*:}" "$2/${3#*:}"; do
 done
 
 if [ -f "$1/etcd.yaml" ] || [ -f "$2/etcd.yaml" ]; then section stacked; fi
+
+find_pod_log "${3%%:*}"
+section start
+printf '%s\n' "$pod_log"
 
 section namesakes
 print_pids "${3%%:*}"

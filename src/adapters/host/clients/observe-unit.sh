@@ -2,7 +2,7 @@
 # A part of a client's observation: its systemd unit and its process. Changes nothing.
 #
 # Arguments: UNIT PAUSE_NOTE PROGRAM
-# Output: the sections unit, paused, log, namesakes, process, variables and readyz
+# Output: the sections unit, assigning, paused, log, namesakes, process, variables and readyz
 # Exit codes: 1 not root, or systemd does not answer; otherwise the next part follows
 
 . ../kubeadm/lib.sh
@@ -12,10 +12,15 @@
 
 demand_root
 
-properties=LoadState,ActiveState,SubState,Job,MainPID,User,EnvironmentFiles,ExecStart
+properties=LoadState,ActiveState,SubState,Job,MainPID,InvocationID,User,EnvironmentFiles,ExecStart
 shown=$(systemctl show --property="$properties" -- "$1") || fail "systemd does not show $1"
 section unit
 printf '%s\n' "$shown"
+
+section assigning
+printf '%s\n' "$shown" | sed -n 's/^EnvironmentFiles*=\(.*\) (.*/\1/p' | while IFS= read -r file; do
+  grep -lsE -e "^[[:space:]]*$etcd_variables=" -- "$file"
+done
 
 [ ! -f "$2" ] || section paused
 

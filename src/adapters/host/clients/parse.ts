@@ -14,7 +14,12 @@ const absenceIn = (sections: Sections): Pick<ClientProcess, "state" | "runsElsew
 });
 
 function podIn(sections: Sections): ClientProcess {
-  const common = { running: runningIn(sections), readiness: apiServerIn(sections), hasFailed: false };
+  const common = {
+    running: runningIn(sections),
+    readiness: apiServerIn(sections),
+    hasFailed: false,
+    start: sections.lines("start")[0],
+  };
   const [found] = sections.all("manifest");
   if (found === undefined) return { ...common, ...absenceIn(sections) };
   const [mode = "", owner = "", group = "", ...path] = found.words;
@@ -35,10 +40,16 @@ function unitIn(sections: Sections, client: ListedClient): ClientProcess {
   const why = `its unit is ${active} (${detail})${last === undefined ? "" : `; its log ends with: ${last}`}`;
   const ofActive: ApiServerFact = isApiServer(client) ? apiServerIn(sections) : { ready: "yes" };
   const readiness: ApiServerFact = active === "active" && job === "" ? ofActive : { ready: "no", why };
-  const common = { running, readiness, hasFailed: active === "failed" && job === "" };
+  const common = {
+    running,
+    readiness,
+    start: fields["InvocationID"] || undefined,
+    hasFailed: active === "failed" && job === "",
+  };
   if (loaded !== "loaded") return { ...common, ...absenceIn(sections) };
   const unit = {
     environmentFiles: lines.flatMap((line) => /^EnvironmentFiles?=(.*) \(/.exec(line)?.[1] ?? []),
+    assigning: sections.lines("assigning"),
     words: /argv\[\]=(.*?) ; ignore_errors=/.exec(fields["ExecStart"] ?? "")?.[1]?.split(/\s+/) ?? [],
     user: fields["User"] || "root",
   };

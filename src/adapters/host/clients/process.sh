@@ -1,6 +1,8 @@
 # shellcheck shell=sh
 # A function that describes a client's process.
 
+etcd_variables='(KUBE_ETCD_ARGS|FLANNELD_ETCD_(ENDPOINTS|CAFILE|CERTFILE|KEYFILE))'
+
 # print_process PID
 # Prints the sections "process PID START_TICKS UPTIME NOW" and "variables", unless the process has ended.
 print_process() {
@@ -12,5 +14,5 @@ print_process() {
   head -c 65536 "/proc/$1/cmdline" 2>/dev/null
   section variables
   tr '\000' '\n' 2>/dev/null <"/proc/$1/environ" |
-    grep -E '^(KUBE_ETCD_ARGS|FLANNELD_ETCD_(ENDPOINTS|CAFILE|CERTFILE|KEYFILE))='
+    grep -E "^$etcd_variables="
 }

@@ -21,7 +21,8 @@ export interface UnseenClient {
   readonly why: string;
 }
 
-export interface SeenClient extends ClientDefinition, Pick<ClientProcess, "state" | "hasFailed" | "readiness"> {
+export interface SeenClient
+  extends ClientDefinition, Pick<ClientProcess, "state" | "hasFailed" | "start" | "readiness"> {
   readonly kind: ListedKind;
   readonly pid: number | undefined;
   /** Its process has loaded other settings or files than its next start would. */

@@ -65,13 +65,16 @@ const misplaced = ({ kind, unit }: ListedClient): ClientObstacle =>
         next: `name its \`unit\` under clients.${kind}; an API server in a static pod belongs under clients.kubeadm`,
       };
 
-function linesFor({ kind, paths }: ListedClient, { environmentFiles, words }: ClientUnit): string[] {
+function linesFor({ kind, paths }: ListedClient, { environmentFiles, assigning, words }: ClientUnit): string[] {
   const isVariable = (word: string, name: string): boolean => [`$${name}`, `\${${name}}`].includes(word);
   const own = Object.values(flagNamesOf(kind)).filter((flag) =>
     valuesOfFlag(words, flag).some((value) => !isVariable(value, flannelVariable(flag))),
   );
   const lines: string[] = [];
-  if (!environmentFiles.includes(paths.settings)) lines.push(`EnvironmentFile=${paths.settings}`);
+  const position = environmentFiles.lastIndexOf(paths.settings);
+  const overriding = environmentFiles.slice(position + 1).findLast((file) => assigning.includes(file));
+  if (overriding !== undefined) lines.push(`below the line with ${overriding}:`);
+  if (position < 0 || overriding !== undefined) lines.push(`EnvironmentFile=${paths.settings}`);
   if (kind !== "flannel" && !words.some((word) => word.includes("KUBE_ETCD_ARGS")))
     lines.push("in ExecStart: $KUBE_ETCD_ARGS");
   if (own.length > 0) lines.push(`not in ExecStart: ${own.map((flag) => `--${flag}`).join(", ")}`);

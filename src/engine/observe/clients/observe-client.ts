@@ -86,6 +86,7 @@ async function see(
     obstacle: definition.obstacle ?? (hasNotice(text) ? undefined : ownersFiles(client, files, delivered)),
     kind: client.kind,
     state: process.state,
+    start: process.start,
     hasFailed: process.hasFailed,
     readiness: readinessOf(client, process),
     pid: process.running?.pid,
