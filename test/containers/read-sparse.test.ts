@@ -20,7 +20,7 @@ async function readSecondPart(content: Buffer, name = "db") {
   const parts: Uint8Array[] = [];
   const answer = (bytes: Uint8Array): void => void parts.push(bytes);
   const isRead = await readSparse(shell, { do: "read-part", path: join(volume, name), offset: length, length, answer });
-  return { isRead, parts, sentBytes: (await run.mock.results[0]?.value).stdout.length };
+  return { isRead, parts, sentBytes: (await run.mock.results[0]!.value).stdout.length };
 }
 
 const zerosWith = (text: string, at: number): Buffer => Buffer.alloc(length).fill(text, at, at + text.length);
