@@ -61,7 +61,8 @@ function certificateLines(rows: readonly HostCertificate[], layout: TextLayout, 
 }
 
 function remarkLines(others: readonly HostCertificate[], warnings: readonly string[], layout: TextLayout): string[] {
-  const heading = "Other certificates in these directories end soon. quorate does not renew them:";
+  const heading =
+    "Other certificates in these directories end soon, or have ended. Renew them with the tool that made them:";
   const marked = warnings.map((warning) => `! ${warning}`);
   return [
     ...(others.length === 0 ? [] : ["", ...fitted([heading], layout.width), ...certificateLines(others, layout)]),

@@ -157,6 +157,10 @@ test("a run that was killed is finished by the next, which starts all members", 
   await onMembers(`cmp ${leaf}.before-quorate-* /root/first.pem`);
 });
 
+test("members whose hosts are not named are reported", async () => {
+  expect(await expectExit(3, "certs", ...ofMembers.slice(0, 2))).toMatch(/also has etcd-host1 and etcd-host2/);
+});
+
 test("a bind mount of the file alone shows the new certificate", async () => {
   const host = lab.host("etcd-host0");
   await host.must(`sed -i '/^Type=/a BindReadOnlyPaths=${leaf}:/run/mounted.pem' /etc/systemd/system/etcd.service

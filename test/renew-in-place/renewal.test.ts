@@ -182,3 +182,9 @@ test.each([
   const site = { platform: "systemd", access: "connection", quorateWords, members: [] } as const;
   expect(instructionsFor([{ kind: "renew-certificates", members: ["a"], ...more }], site).next).toContain(command);
 });
+
+test("after a new CA, all members stop before their certificates are renewed", () => {
+  const site = { platform: "systemd", access: "connection", quorateWords: ["--ssh", "a"], members: [] } as const;
+  const { next } = instructionsFor([{ kind: "replace-ca" }], site);
+  expect(next).toMatch(/systemctl stop[^]*`quorate certs renew --ssh a`[^]*systemctl start/);
+});

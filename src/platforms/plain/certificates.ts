@@ -45,15 +45,23 @@ export function addAddress({ member, address }: RemedyOf<"add-certificate-addres
   ];
 }
 
-export function renewCa({ members }: Site): Remedy[] {
-  const { ca } = filesOf(members, "peer-");
+export function renewCa(site: Site): Remedy[] {
+  const { ca } = filesOf(site.members, "peer-");
   const sign = line("openssl", "x509", "-in", ca, "-signkey", caKey, "-days", "3650", "-out", "new-ca.crt");
   return [
     { ...say`renew the CA with ${sign}`, if: "you have the CA's key" },
     { ...say`make a new CA, and new certificates`, otherwise: true },
     say`put the new files in place of the old ones, for every member and client`,
-    { kind: "restart", members: [] },
+    ...loadNewCa(site),
   ];
+}
+
+/** A member cannot rejoin others that still run with the expired CA, or with an expired certificate of its own. */
+function loadNewCa(site: Site): Remedy[] {
+  const hosts = hostWordsOf(site);
+  if (!hosts.includes("--ssh") || site.members.some(isInPod)) return [{ kind: "restart", members: [] }];
+  const renew = say`run ${line("quorate", "certs", "renew", ...hosts)}, for certificates that have expired too`;
+  return [{ kind: "stop", members: [] }, renew, { kind: "start", members: [] }];
 }
 
 function signAgain({ certificate, key, ca }: CertificateFiles, ...options: readonly string[]): Remedy[] {

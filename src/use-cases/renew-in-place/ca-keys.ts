@@ -97,7 +97,8 @@ function keyPathsOn(host: HostSurvey, ca: X509Certificate): string[] {
   return distinctFiles(named).flatMap(({ real }) => (ofLeaves.includes(real) ? [] : [real]));
 }
 
-const next = "name the CA's key on this machine with --ca-key PATH";
+const next =
+  "add the host that has this CA's key with --ssh, or a file on this machine with --ca-key PATH, once per CA";
 
 const mismatch = (place: string, cas: readonly X509Certificate[]): QuorateError =>
   new QuorateError("E_KEY_MISMATCH", `${place}: is not the key of the CA that has signed these certificates`, {

@@ -5,6 +5,8 @@ import { factsOf } from "../../adapters/pki/inspect.js";
 import { certificatesOf, distinctFiles, fileAt, keptMark, leavesOn, stateByDates, type Leaf } from "./leaves.js";
 import type { HostCertificate, HostCertificates } from "./report.js";
 import type { HostSurvey } from "./survey.js";
+import { nameOf, valueOf } from "../adopt/discovered-member.js";
+import { namesText } from "../../base/errors/advice.js";
 
 /** A third of ten years is not soon. */
 const soonDays = 120;
@@ -58,4 +60,14 @@ function unknownOn(host: HostSurvey): string[] {
   if (apiServers.length > 0 && apiServers.every(({ cert }) => cert === undefined))
     sentences.push(`The settings of kube-apiserver on ${name} show no --etcd-certfile on that host.`);
   return sentences;
+}
+
+/** `--initial-cluster` may have the names of replaced members, so it counts only where it has more than were named. */
+export function unnamedMembers(hosts: readonly HostSurvey[], unreachable: number): string[] {
+  const members = hosts.flatMap(({ found }) => found?.member ?? []);
+  const lists = members.map(({ flags }) => new Set(valueOf(flags, "initial-cluster")?.match(/[^,=\s]+(?==)/g)));
+  const longer = lists.find(({ size }) => size > members.length + unreachable) ?? [];
+  const unread = [...longer].filter((name) => !members.some((member) => nameOf(member) === name));
+  if (unread.length === 0) return [];
+  return [`--initial-cluster also has ${namesText(unread)}, which were not read. Name each member's host with --ssh.`];
 }

@@ -74,7 +74,11 @@ export async function checkMember(proof: MemberProof, now: number): Promise<Conn
   }
   const canLogIn = probes.client.cert !== undefined || host.trusted.client === undefined;
   if (listeners.health === undefined || !canLogIn || leafAt("client")?.issuers[0] === undefined)
-    return { of, passed: true, text: "new connections get its certificates; its health was not asked" };
+    return {
+      of,
+      passed: true,
+      text: "new connections get its certificates; quorate has no credentials to ask for its health",
+    };
   const why = await ports.whyUnhealthy(listeners.health, diallerOf(probes.client));
   if (why !== undefined) return failed(`it is not healthy: ${why}`);
   return { of, passed: true, text: "healthy, and new connections get its certificates" };

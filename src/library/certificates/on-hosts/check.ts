@@ -1,5 +1,5 @@
 /** Reads the hosts again after a renewal, and waits until new connections show its result. */
-import { byHand, namesText, quorate } from "../../../base/errors/advice.js";
+import { byHand, namesText, quorate, onlyIf, otherwise } from "../../../base/errors/advice.js";
 import { QuorateError } from "../../../base/errors/errors.js";
 import { leavesOn, placeOf, type Leaf } from "../../../use-cases/renew-in-place/leaves.js";
 import { probeFor } from "../../../use-cases/renew-in-place/probes.js";
@@ -31,7 +31,10 @@ export async function checkRenewal(run: RenewalRun): Promise<ConnectionCheck[]> 
   const names = namesText(failed.map(({ of }) => of));
   throw new QuorateError("E_NOT_SERVING", `the certificates are in place, but the check of ${names} has failed`, {
     found: failed[0]?.text,
-    remedies: [byHand`name every member's host with --ssh; if you have, see ${quorate("doctor")}`],
+    remedies: [
+      onlyIf("you have replaced the CA's file", byHand`restart all members, since etcd reads it only at its start`),
+      otherwise(byHand`name every member's host with --ssh, or see ${quorate("doctor")}`),
+    ],
   });
 }
 

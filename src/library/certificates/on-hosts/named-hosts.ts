@@ -10,13 +10,14 @@ import { withCallersAccess } from "../../../world/access.js";
 import { openBareHost } from "../../../world/open-hosts.js";
 import type { ClusterOptions } from "../../context.js";
 import { ifDead } from "../../found/on-hosts.js";
+import { unnamedMembers } from "../../../use-cases/renew-in-place/listing.js";
 
 export interface CertificateHostsOptions extends HostsRequest, Pick<ClusterOptions, "sudoPassword"> {}
 
 export interface NamedHosts {
   /** Those that have answered. */
   readonly surveys: readonly HostSurvey[];
-  /** A sentence for each of the others. */
+  /** A sentence for each of the others, and for members whose hosts were not named. */
   readonly unreachable: readonly string[];
   surveyAgain(): Promise<HostSurvey[]>;
   machine(name: string): HostSpec;
@@ -60,7 +61,10 @@ async function surveyAll(options: CertificateHostsOptions, opened: Map<string, H
   if (surveys.every(({ found }) => found === undefined)) throw dead[0]?.error ?? noMember(names);
   return {
     surveys,
-    unreachable: dead.map(({ name, error }) => `The certificates on ${name} are unknown: ${whyOf(error, name)}.`),
+    unreachable: [
+      ...dead.map(({ name, error }) => `The certificates on ${name} are unknown: ${whyOf(error, name)}.`),
+      ...unnamedMembers(surveys, dead.length),
+    ],
     surveyAgain: () => Promise.all(surveys.map(({ name }) => survey(name))),
     machine,
     host,
