@@ -33,7 +33,7 @@ async function perform(begun: Begun, step: ClientStep, context: HostStageContext
     await untilAllowed(step, context);
     const before = seenOf(member, context);
     await kindOf(step).run(step, { ...doingOf(begun, context), spec: context.spec, world: context.world }, undefined);
-    const fault = await untilDone(step, before?.pid, (facts) => hasWorked(step, facts), context);
+    const fault = await untilDone(step, before, (facts) => hasWorked(step, facts), context);
     if (fault !== undefined) throw await failureAfter(step, fault, before, context);
     const readiness = seenOf(member, context)?.readiness;
     if (readiness?.ready === "unknown" && kindOf(step).risk === "restart") {
@@ -87,7 +87,7 @@ function hasWorked(step: ClientStep, now: Facts): boolean {
 /** @returns why the client has not reached the state; undefined when it has */
 async function untilDone(
   step: ClientStep,
-  oldPid: number | undefined,
+  old: SeenClient | undefined,
   isReached: (facts: Facts) => boolean,
   context: HostStageContext,
 ): Promise<string | undefined> {
@@ -100,12 +100,12 @@ async function untilDone(
     if (step.kind === "write-external-etcd")
       await watcher.seeClients({ external: await observeExternal(context, { [step.member]: seen }) });
     if (seen.state === "unknown") return seen.why;
-    const isOld = step.kind === "restart-client" && oldPid !== undefined && seen.pid === oldPid;
+    const isOld = step.kind === "restart-client" && old?.pid !== undefined && seen.pid === old.pid;
     if (!isOld && isReached(watcher.facts())) return undefined;
     if (starts && !isOld) {
-      if (seen.start !== undefined) tries.add(seen.start);
+      if (seen.start !== undefined && seen.start !== old?.start) tries.add(seen.start);
       // Only between two starts does the observation have the end of the log.
-      if (seen.readiness.ready === "no" && (seen.pid === undefined || tries.size <= 2)) cause = seen.readiness.why;
+      if (seen.readiness.ready === "no" && (seen.pid === undefined || tries.size <= 1)) cause = seen.readiness.why;
       if (seen.readiness.ready !== "no" && seen.isStale) cause = "it runs with other settings than the delivered ones";
       if (seen.hasFailed || tries.size > restartsTolerated) return cause;
     }
@@ -126,7 +126,7 @@ async function failureAfter(
   if (!step.putsBack) return withOutcome(error, "It keeps the new files, since the old ones reach no member");
   const client = clientNamed(context.spec, step.member);
   const host = listedClientsOf(context.world).hostOf(client);
-  const failing = seenOf(step.member, context)?.pid;
+  const failing = seenOf(step.member, context);
   try {
     await host.act([
       { do: "return-client-files", client, paths },
