@@ -127,7 +127,10 @@ members:
   #roles:
     # read, write or readwrite, and one key, a prefix with a star, a range, or * for everything.
     #app: [readwrite /app/*, read /shared/config, read /a .. /c]
+    #flannel: [readwrite /kubernetes/network/*]
   #users:
+    #kube-apiserver-etcd-client: { roles: [root], certificate: true }
+    #flannel: { roles: [flannel], certificate: true }
     # A password is never written here: it comes from a file, from the environment, or is asked for.
     #app:
       #roles: [app]
@@ -239,6 +242,21 @@ members:
 #drill:
   #every: 30d
   #faults: [kill-leader, kill-follower, transfer-leadership]
+
+# Programs whose endpoints and certificates `quorate up` keeps current. Their hosts are reached as under `ssh`.
+#clients:
+  #kubeadm:
+    #hosts: [cp1, cp2]
+    # The API server's pod must mount it.
+    #host-dir: /etc/kubernetes/etcd
+  #kube-apiserver:
+    #hosts: [master1]
+    #unit: kube-apiserver
+  #flannel:
+    #hosts: [node1]
+    #unit: flanneld
+    # With `auth`, this user must be there.
+    #etcd-user: flannel
 
 # Only passed on by `quorate export env`.
 #consumers:

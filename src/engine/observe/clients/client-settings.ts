@@ -13,6 +13,7 @@ import {
   type EtcdFlags,
 } from "./etcd-flags.js";
 import { externalEtcdIn } from "./external-etcd.js";
+import { adviceWord } from "../../../base/errors/advice.js";
 
 export interface ClientDefinition {
   /** The settings of its next start; undefined when they cannot be told. */
@@ -103,7 +104,7 @@ function editObstacle({ manifest, copies }: ClientPod, flags: EtcdFlags | undefi
   const sample = { endpoints: ["https://example:2379"], ca: "/ca", cert: "/cert", key: "/key" };
   if (flags !== undefined && withEtcdFlags(manifest.text, sample) !== undefined) return undefined;
   return {
-    text: `has no plain --etcd-servers in ${manifest.path}`,
+    text: `has no plain --etcd-servers in ${adviceWord(manifest.path)}`,
     next: "write that flag once, with its URLs, as an item of the container's `command`",
   };
 }
