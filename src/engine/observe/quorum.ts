@@ -74,10 +74,6 @@ export function canSpare(facts: Facts, name: string): boolean {
 /** Voters whose process runs, connected or not: whether there are enough to form or keep a cluster. */
 export const runningQuorum = (facts: Facts): Quorum => countVoters(facts, isLive);
 
-/** Voters whose hosts do not show that they have exited: one that quorate cannot ask may still vote. */
-export const possibleQuorum = (facts: Facts): Quorum =>
-  countVoters(facts, (member) => isLive(member) || member.process === "unknown");
-
 /** Whether the cluster can agree on a request, as far as is known. */
 export const canAgree = (facts: Facts): boolean => facts.quorumProven === true || runningQuorum(facts).spare >= 0;
 

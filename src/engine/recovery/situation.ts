@@ -42,7 +42,7 @@ export interface Situation {
   readonly isSupposed?: true;
   /** Gets the databases that the survey of a lost quorum fetches. */
   readonly copies?: DatabaseCopies | undefined;
-  /** A member leads, or names a leader while enough voters may still run. */
+  /** A member knows a leader. */
   readonly hasQuorum: boolean;
 }
 
