@@ -43,7 +43,6 @@ describe("a rolling restart with an invalid setting", { timeout: 600_000 }, () =
     const undone = await site.quorate("undo", newest?.run ?? "", "--yes");
     expect(undone.code, said(undone)).toBe(0);
     expect(pids(), "undo restarts no member").toEqual(after);
-    site.write({ settings: {} });
     const plan = await site.quorate("plan");
     expect(plan.code, said(plan)).toBe(0);
     await site.put("kept/1");

@@ -32,6 +32,7 @@ import type { FailedRun, WayBack } from "./way-back.js";
 import type { NewData } from "../../data/salvage/order.js";
 import type { Step } from "../steps/kinds.js";
 import type { ClientsObservation } from "../observe/clients/client-observation.js";
+import { lapsedClients } from "./lapsed-clients.js";
 
 export interface ApplyOptions<C extends Connection = Spec, W extends RunWorld = World> {
   readonly spec: C;
@@ -161,10 +162,12 @@ export async function apply(options: AnyRun): Promise<Report> {
     const { versions, expected } = options;
     const look = { world, watcher, expected, versions, before: observation, leftDown: leftDownBy(plan) };
     const finalCheck = { title: `compare the cluster with its ${isOnHosts(options) ? "file" : "goal"}`, steps: [] };
-    const deviations =
-      result.outcome === "done"
-        ? [...(await silence.during(finalCheck, () => observeFinally(look))), ...shortfalls]
-        : [];
+    const checkAll = async (): Promise<Deviation[]> => {
+      const ofMembers = await observeFinally(look);
+      if (isOnHosts(options)) shortfalls.push(...(await lapsedClients(options, plan, watcher.facts())));
+      return [...ofMembers, ...shortfalls];
+    };
+    const deviations = result.outcome === "done" ? await silence.during(finalCheck, checkAll) : [];
     const isShort = deviations.length > 0 || plan.problems.some(({ severity }) => severity === "degraded");
     const ending: Ending = {
       outcome: result.outcome === "done" && isShort ? "degraded" : result.outcome,

@@ -3,10 +3,12 @@ import { parseSpec } from "../../cluster-file/load.js";
 import { demandCurrentFile } from "../../cluster-file/replacements.js";
 import { demandNotKept } from "../../platforms/of-cluster.js";
 import { wayBack } from "../../use-cases/change/undo.js";
+import { obtainConsent } from "../consent.js";
 import type { Context } from "../context.js";
+import { replaceClusterFile } from "../write-cluster-file.js";
 import { applyQuestion, changeAndCheck } from "./change.js";
 import { planningOf, type Allowances, type ChangeOptions } from "./options.js";
-import type { ChangeResult } from "./result.js";
+import { hasEnded, type ChangeResult } from "./result.js";
 
 export interface UndoOptions extends ChangeOptions, Allowances {
   /** The name of a run, or its beginning. Default: the last run that changed the cluster file. */
@@ -23,9 +25,16 @@ export async function undo(context: Context, options: UndoOptions = {}): Promise
   const present = await readFile(current.file, "utf8");
   const usersStay = current.auth !== undefined && spec.auth === undefined;
   options.onEvent?.({ type: "undoing", undone, present, earlier: past.file, usersStay });
-  return context.inWorld({ spec, check: true, newPasswords: options.newPassword }, (_spec, world) => {
+  const result = await context.inWorld({ spec, check: true, newPasswords: options.newPassword }, (_spec, world) => {
     const planning = planningOf(spec, options);
     const change = { spec, world, planning, rewrite: past.file, question: applyQuestion(spec) };
     return changeAndCheck(context, change, options);
   });
+  // A run that was stopped before its first change leaves only the file to undo.
+  if (hasEnded(result) && result.report === undefined && options.dryRun !== true && present !== past.file) {
+    const text = `The cluster needs no change. Write the earlier cluster file of "${spec.name}" back?`;
+    await obtainConsent(options, { cluster: spec.name, text, plan: result.plan, needsName: false });
+    await replaceClusterFile(spec.file, past.file);
+  }
+  return result;
 }

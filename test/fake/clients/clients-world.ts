@@ -65,7 +65,11 @@ export class ClientsWorld extends CountingWorld {
     const session = super.session(...given);
     const { authority } = session;
     const hostOf = ({ name }: { name: string }): Host => ({
-      ...{ name, roundTrips: 0, observe: notForClients, lock: notForClients, unlock: notForClients },
+      name,
+      roundTrips: 0,
+      observe: notForClients,
+      lock: notForClients,
+      unlock: notForClients,
       close: async () => undefined,
       act: async (actions) => {
         for (const action of actions) {

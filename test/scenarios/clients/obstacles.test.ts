@@ -68,6 +68,15 @@ describe("restarts", () => {
     expect([world.on("cp1").read(manifestPath), startsIn(world), harms]).toEqual([before, [2, 0], []]);
   });
 
+  test("a client that is lost after its own restart is named at the end", async () => {
+    const world = await running(two);
+    world.beforeChange = () => {
+      if (world.on("cp2").starts > 0) world.on("cp1").failsWith = () => true;
+    };
+    const { report } = await world.change(of("def"));
+    expect(report).toMatchObject({ outcome: "degraded", deviations: [{ member: world.on("cp1").client.name }] });
+  });
+
   test("a closed port is found before anything of the client changes", async () => {
     const world = await running(two);
     world.on("cp1").closed = [of("e").members[0]!.address];

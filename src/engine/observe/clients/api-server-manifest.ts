@@ -66,7 +66,8 @@ function withFlag(text: string, flag: string, value: string): string {
   const words = wordsOf(podIn(text).container);
   const indexOf = (name: string): number => words.findLastIndex((word) => word.text.split("=")[0] === `--${name}`);
   const index = indexOf(flag);
-  const [present, next] = [words[index], words[index + 1]];
+  const present = words[index];
+  const next = words[index + 1];
   if (present === undefined)
     return insertedBefore(text, words[indexOf(apiServerFlags.endpoints)], `--${flag}=${value}`);
   return present.text.includes("=") ? replaced(text, present, `--${flag}=${value}`) : replaced(text, next, value);

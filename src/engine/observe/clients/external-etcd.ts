@@ -41,7 +41,8 @@ export function withExternalEtcd(configuration: string, flags: EtcdFlags): strin
 
 /** kubeadm 1.35 probes these. Those on the members' hosts follow the members, at their own port. */
 function httpEndpointsFor(external: YAMLMap, endpoints: readonly string[]): readonly string[] {
-  const [present, before] = [listIn(external, "httpEndpoints"), listIn(external, "endpoints")];
+  const present = listIn(external, "httpEndpoints");
+  const before = listIn(external, "endpoints");
   if (isSameSet(present, before)) return endpoints;
   const hostOf = (url: string): string => (URL.canParse(url) ? new URL(url).hostname : url);
   const [model] = present;

@@ -27,7 +27,8 @@ export function objectionToUpdate(
   if (own.state === "absent") return undefined;
   const pauses = step.kind === "restart-client" && isOnlyReady(scene, { client, own }, now);
   if (pauses && scene.choices.clients === "update-without-pause") return "it is the only ready API server";
-  const [before, after] = [reachOf(scene, client, now), reachOf(scene, client, effectOf(step, now))];
+  const before = reachOf(scene, client, now);
+  const after = reachOf(scene, client, effectOf(step, now));
   const [, obstacle] = Object.entries(after.obstacles).find(([member]) => !(member in before.obstacles)) ?? [];
   if (obstacle !== undefined && isServed(before)) return `with the new files, ${obstacle}`;
   return isServed(before) && !isServed(after) ? "no member serves at its new endpoints yet" : undefined;
