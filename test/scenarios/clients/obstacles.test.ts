@@ -71,10 +71,10 @@ describe("restarts", () => {
   test("a client that is lost after its own restart is named at the end", async () => {
     const world = await running(two);
     world.beforeChange = () => {
-      if (world.on("cp2").starts > 0) world.on("cp1").failsWith = () => true;
+      if (world.on("cp2").starts > 0) world.on("cp2").failsWith = () => true;
     };
     const { report } = await world.change(of("def"));
-    expect(report).toMatchObject({ outcome: "degraded", deviations: [{ member: world.on("cp1").client.name }] });
+    expect(report).toMatchObject({ outcome: "degraded", deviations: [{ member: world.on("cp2").client.name }] });
   });
 
   test("a closed port is found before anything of the client changes", async () => {
