@@ -3,10 +3,9 @@ import { defineConfig } from "vitest/config";
 // Other runs have their etcd on this machine. A test that looks for one does so on a host of the lab.
 process.env["QUORATE_FIND"] = "off";
 
-const life = "test/cli/life.e2e.test.ts";
-const propertySeed = "test/support/property-seed.ts";
+const smoke = "test/cli/smoke.e2e.test.ts";
 const shared = {
-  setupFiles: [propertySeed],
+  setupFiles: ["test/support/property-seed.ts"],
   // Nobody waits so long unless something hangs.
   testTimeout: 600_000,
   hookTimeout: 600_000,
@@ -24,15 +23,14 @@ export default defineConfig({
           name: "unit",
           include: ["test/**/*.test.ts"],
           exclude: ["test/**/*.e2e.test.ts", "test/lab/**"],
-          setupFiles: [propertySeed, "test/runner/each-unit-file.ts"],
           // Files share what a process has loaded, which saves a third of their time; none may leave a module replaced.
           isolate: false,
           maxWorkers: 2,
         },
       },
-      { test: { ...shared, name: "life", include: [life], fileParallelism: false } },
+      { test: { ...shared, name: "smoke", include: [smoke], fileParallelism: false } },
       {
-        test: { ...shared, name: "e2e", include: ["test/**/*.e2e.test.ts"], exclude: [life], fileParallelism: false },
+        test: { ...shared, name: "e2e", include: ["test/**/*.e2e.test.ts"], exclude: [smoke], fileParallelism: false },
       },
       {
         test: {

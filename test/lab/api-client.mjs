@@ -18,7 +18,11 @@ function send(server, path, body) {
   const headers = { "content-type": "application/json", ...(token && { authorization: `Bearer ${token}` }) };
   const method = body === undefined ? "GET" : "POST";
   return new Promise((resolve) => {
-    const sent = request(server + path, { ...tls, rejectUnauthorized: false, headers, method, timeout: 20_000 }, resolve);
+    const sent = request(
+      server + path,
+      { ...tls, rejectUnauthorized: false, headers, method, timeout: 20_000 },
+      resolve,
+    );
     sent.on("timeout", () => sent.destroy()).on("error", () => resolve(undefined));
     sent.end(body && JSON.stringify(body));
   });

@@ -44,7 +44,7 @@ function descendantsOf(pid: number): number[] {
 }
 
 /** Of a process and of the children that it has waited for; 0 when it has ended. */
-export function cpuSecondsOf(pid: number): number {
+function cpuSecondsOf(pid: number): number {
   const ticksPerSecond = 100;
   try {
     const fields = readFileSync(`/proc/${pid}/stat`, "utf8");

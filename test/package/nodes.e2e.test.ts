@@ -10,12 +10,12 @@ import { needNodes } from "./nodes.js";
 const nodes = needNodes();
 const vitest = join(project, "node_modules", "vitest", "vitest.mjs");
 const cells = oneOf("26", [...nodes.keys()]).flatMap((version) =>
-  oneOf("life", ["life", "unit"]).map((tier) => [tier, version] as const),
+  oneOf("e2e", ["e2e", "unit"]).map((tier) => [tier, version] as const),
 );
 
-test.each(cells)("the tier %s passes on Node %s", { timeout: 1_800_000 }, (tier, version) => {
+test.each(cells)("the main %s tests pass on Node %s", { timeout: 1_800_000 }, (tier, version) => {
   const node = nodes.get(version)!;
-  const files = filesOf("quick").filter((file) => tierOf(file) === tier);
+  const files = tier === "e2e" ? ["test/cli/life.e2e.test.ts"] : filesOf("all").filter((file) => tierOf(file) === tier);
   const { QUORATE_REPORT: _report, QUORATE_EXPLORE: _seed, ...env } = process.env;
   const { status, stdout, stderr } = spawnSync(node, [vitest, "run", "--project", tier, ...files], {
     cwd: project,

@@ -1,18 +1,16 @@
 /** The files that do something else with another seed, or have more versions or kill points than a fixed set runs. */
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import { project } from "../lab/folders.js";
 import { everyFile } from "./files.js";
+import { importsOf } from "./modules.js";
 
 function varies(file: string, seen: Set<string> = new Set()): boolean {
   if (seen.has(file) || !file.startsWith("test/") || !existsSync(join(project, file))) return false;
   seen.add(file);
-  const text = readFileSync(join(project, file), "utf8");
-  const imports = [...text.matchAll(/ from "([^"]+)";/g)].map(([, name = ""]) => name);
-  if (imports.some((name) => name === "fast-check" || name.endsWith("/matrix.js"))) return true;
-  const own = imports.filter((name) => name.startsWith("."));
-  return own.some((name) => varies(join(dirname(file), name.replace(/\.js$/, ".ts")), seen));
+  const imports = importsOf(file, readFileSync(join(project, file), "utf8"));
+  return imports.some((name) => name === "fast-check" || name.endsWith("/matrix.ts") || varies(name, seen));
 }
 
 export const exploredFiles = (): string[] => everyFile().filter((file) => varies(file));

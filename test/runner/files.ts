@@ -4,16 +4,16 @@ import { join } from "node:path";
 import { project } from "../lab/folders.js";
 import { gateFiles, slowUnitFiles } from "./lists.js";
 
-export type Tier = "unit" | "slow" | "life" | "e2e" | "lab";
+export type Tier = "unit" | "slow" | "smoke" | "e2e" | "lab";
 
 /** `quick` is `npm test`. */
-export type SetName = "quick" | "gate" | "all" | "explore";
+export type SetName = "quick" | "changed" | "gate" | "all" | "explore";
 
-export const lifeFile = "test/cli/life.e2e.test.ts";
+export const smokeFile = "test/cli/smoke.e2e.test.ts";
 
 /** @param file relative to the checkout */
 export function tierOf(file: string): Tier {
-  if (file === lifeFile) return "life";
+  if (file === smokeFile) return "smoke";
   if (file.endsWith(".e2e.test.ts")) return "e2e";
   if (file.endsWith(".lab.test.ts")) return "lab";
   return slowUnitFiles.includes(file) ? "slow" : "unit";
@@ -26,10 +26,10 @@ export function everyFile(): string[] {
     .sort();
 }
 
-export function filesOf(set: Exclude<SetName, "explore">): string[] {
+export function filesOf(set: Exclude<SetName, "changed" | "explore">): string[] {
   switch (set) {
     case "quick":
-      return everyFile().filter((file) => tierOf(file) === "unit" || tierOf(file) === "life");
+      return everyFile().filter((file) => ["unit", "smoke"].includes(tierOf(file)) && !gateFiles.includes(file));
     case "gate":
       return gateFiles.toSorted();
     case "all":

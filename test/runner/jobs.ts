@@ -1,4 +1,4 @@
-/** A job is one process that the queue admits: a test file, the quick unit tests together, or a check. */
+/** A job is one process that the queue admits: a test file, the unit tests together, or a check. */
 import type { Duration, Durations } from "./durations.js";
 import { tierOf, type SetName, type Tier } from "./files.js";
 import { aloneFiles } from "./lists.js";
@@ -28,20 +28,22 @@ export interface CheckJob extends Queued {
 /** The checks of each set. */
 export const scriptsOf: Readonly<Record<SetName, readonly string[]>> = {
   quick: ["check", "lint:code"],
-  gate: ["lint:imports"],
-  all: ["check", "lint:code", "lint:imports"],
+  changed: [],
+  gate: ["format:check", "lint:imports"],
+  all: ["check", "lint:code", "format:check", "lint:imports"],
   explore: [],
 };
 
 export const checkName = (script: string): string => `npm run ${script}`;
-export const unitJobName = "quick unit tests";
+const unitJobName = "unit tests";
 
 /** For a new file. */
 const unmeasured: Duration = { wallSeconds: 120, cpuSeconds: 80 };
+const secondsPerUnitFile = 0.6;
 /** A file that mostly waits still needs a core when its members start or elect a leader. */
 const lightest = 0.5;
 const heaviest = 1;
-/** The checks and the quick unit tests use two cores, and leave room for the cluster of `life`. */
+/** The checks and the unit tests use two cores, and leave room for the cluster of the smoke test. */
 const ofTwoWorkers = 2 - lightest;
 
 /** @returns the jobs in the order of a run: the longest first, and at the end those that run alone */
@@ -53,14 +55,13 @@ export function jobsOf(files: readonly string[], scripts: readonly string[], dur
   });
   const quick = files.filter((file) => tierOf(file) === "unit");
   if (quick.length > 0) {
-    const name = unitJobName;
     jobs.push({
       kind: "tests",
-      name,
+      name: unitJobName,
       tier: "unit",
       files: quick,
       weight: ofTwoWorkers,
-      expectedSeconds: secondsOf(name),
+      expectedSeconds: quick.length * secondsPerUnitFile,
     });
   }
   for (const name of files.filter((file) => tierOf(file) !== "unit")) {
@@ -72,13 +73,13 @@ export function jobsOf(files: readonly string[], scripts: readonly string[], dur
 
 function weightOf(file: string, { wallSeconds, cpuSeconds }: Duration): number {
   if (aloneFiles.includes(file)) return Infinity;
-  if (tierOf(file) === "life") return lightest;
+  if (tierOf(file) === "smoke") return lightest;
   return Math.min(heaviest, Math.max(lightest, cpuSeconds / wallSeconds));
 }
 
 /** Jobs of like weight follow each other, since a heavy one waits until lighter ones have ended. */
 function rankOf(job: Job): number {
-  if (job.kind === "tests" && job.tier === "life") return 0;
+  if (job.kind === "check" || job.tier === "smoke") return 0;
   if (job.weight === ofTwoWorkers) return 1;
   return job.weight === Infinity ? 3 : 2;
 }

@@ -5,7 +5,7 @@ import { testCache } from "../../scripts/test-cache.mjs";
 import type { Duration } from "./durations.js";
 
 export interface Entry extends Duration {
-  /** A test file, a check, or the quick unit tests together. */
+  /** A test file or a check. A unit file that shares its process has no CPU time of its own, so that is 0. */
   readonly name: string;
   readonly result: "passed" | "failed";
   readonly at: string;

@@ -1,4 +1,4 @@
-/** The runner of `npm test`, `test:gate`, `test:all` and `test:explore`. scripts/test.mjs starts it. */
+/** The runner of `npm test`, `test:changed`, `test:gate`, `test:all` and `test:explore`. scripts/test.mjs starts it. */
 import { randomInt } from "node:crypto";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -9,12 +9,14 @@ import { everyFile, filesOf } from "./files.js";
 import { checkName, jobsOf, scriptsOf } from "./jobs.js";
 import { passedNames, readLedger } from "./ledger.js";
 import { killRunning } from "./measured.js";
+import { readModules } from "./modules.js";
+import { nearestTests } from "./nearest-tests.js";
 import { optionsOf, usage, UsageError, type Options } from "./options.js";
 import { jobsOfPart } from "./parts.js";
 import { sumOf } from "./results.js";
 import { runJobs } from "./run-jobs.js";
 import { failuresOf, linesOf, type Summary } from "./summary.js";
-import { commitsSince, treeOf } from "./tree.js";
+import { changedSince, commitsSince, treeOf } from "./tree.js";
 
 interface Chosen {
   readonly files: readonly string[];
@@ -23,8 +25,17 @@ interface Chosen {
 
 const exploreMinutes = 60;
 
-function chooseByWords({ set, words }: Options): Chosen {
-  const files = set === "explore" ? exploredFiles() : filesOf(set);
+function filesOfSet({ set, since = "HEAD" }: Options): string[] {
+  if (set === "explore") return exploredFiles();
+  if (set !== "changed") return filesOf(set);
+  const changed = changedSince(project, since);
+  if (changed === undefined) throw new UsageError(`--since: "${since}" is no commit`);
+  return nearestTests(changed, readModules());
+}
+
+function chooseByWords(options: Options): Chosen {
+  const { set, words } = options;
+  const files = filesOfSet(options);
   if (words.length === 0) return { files, scripts: scriptsOf[set] };
   const unknown = words.find((word) => !files.some((file) => file.includes(word)));
   if (unknown !== undefined) throw new UsageError(`no file of this set has "${unknown}" in its path`);
@@ -73,6 +84,25 @@ async function explore({ files }: Chosen, options: Options, tree: string | undef
   }
 }
 
+/** `npm test` begins with types and lint, and ends there if one of them fails. */
+async function runSet(chosen: Chosen, options: Options, tree: string | undefined): Promise<Summary> {
+  if (options.set === "explore") return explore(chosen, options, tree);
+  const { files, scripts } = chosen;
+  const run = { tree, secondsLeft: secondsLeftOf(options.minutes ?? Infinity) };
+  const durations = readDurations();
+  if (options.set !== "quick" || scripts.length === 0) return runJobs(jobsOf(files, scripts, durations), run);
+  const counts: Summary[] = [];
+  for (const script of scripts) {
+    console.log(`Running ${checkName(script)}`);
+    const checked = await runJobs(jobsOf([], [script], durations), run);
+    if (checked.failures.length > 0) return checked;
+    counts.push(checked);
+  }
+  console.log(`Running ${files.length} test files`);
+  const tested = await runJobs(jobsOf(files, [], durations), run);
+  return { ...tested, ...sumOf([...counts, tested]) };
+}
+
 function renewDurations(): void {
   const known = readDurations();
   const names = jobsOf(everyFile(), scriptsOf.all, known).map(({ name }) => name);
@@ -82,10 +112,10 @@ function renewDurations(): void {
 }
 
 /** For the last line of .ci/run. */
-function keepCount({ set }: Options, summary: Summary): void {
+function keepCount(options: Options, summary: Summary): void {
   const folder = join(project, ".cache", "tests");
   mkdirSync(folder, { recursive: true });
-  writeFileSync(join(folder, `${set}.count`), `${summary.passed} ${failuresOf(summary).length}\n`);
+  writeFileSync(join(folder, `${options.set}.count`), `${summary.passed} ${failuresOf(summary, options).length}\n`);
 }
 
 /** @returns the exit code */
@@ -102,13 +132,12 @@ async function main(options: Options): Promise<number> {
     return 0;
   }
   const chosen = withoutPassed(choose(options), options, tree);
-  const jobs = jobsOf(chosen.files, chosen.scripts, readDurations());
-  const secondsLeft = secondsLeftOf(options.minutes ?? Infinity);
-  const summary =
-    options.set === "explore" ? await explore(chosen, options, tree) : await runJobs(jobs, { tree, secondsLeft });
+  if (options.set === "changed" && chosen.files.length === 0)
+    console.log("No unit test uses a changed file. For committed changes, add `-- --since COMMIT`.");
+  const summary = await runSet(chosen, options, tree);
   keepCount(options, summary);
-  console.log(`\nAfter ${(process.uptime() / 60).toFixed(1)} minutes:\n${linesOf(summary).join("\n")}`);
-  return failuresOf(summary).length === 0 ? 0 : 1;
+  console.log(`\nAfter ${(process.uptime() / 60).toFixed(1)} minutes:\n${linesOf(summary, options).join("\n")}`);
+  return failuresOf(summary, options).length === 0 ? 0 : 1;
 }
 
 for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => process.exit(130));

@@ -22,3 +22,9 @@ test("`npm test` has no unit test that needs a program or a download", () => {
 test.each(Object.entries(lists))("every file of %s exists", (_, files) => {
   expect(files.filter((file) => !existsSync(file))).toEqual([]);
 });
+
+test("CI runs each unit file once, and none that shares its process needs anything", () => {
+  const isUnit = (file: string) => ["unit", "slow"].includes(tierOf(file));
+  expect([...filesOf("quick"), ...filesOf("gate")].filter(isUnit).sort()).toEqual(filesOf("all").filter(isUnit));
+  expect(lists.longUnitFiles.flatMap(needsOf)).toEqual([]);
+});

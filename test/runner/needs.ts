@@ -52,7 +52,7 @@ function provideProgram(name: string): string | undefined {
 export function needsOf(file: string): string[] {
   const text = readFileSync(join(project, file), "utf8");
   const lab = ["lab", "root file system", "etcd"];
-  const ofTier = { unit: [], slow: [], life: ["one etcd"], e2e: ["etcd"], lab }[tierOf(file)];
+  const ofTier = { unit: [], slow: [], smoke: ["one etcd"], e2e: ["etcd"], lab }[tierOf(file)];
   const calls = Object.keys(byCall).filter((name) => text.includes(`${name}()`));
   const programs = [...text.matchAll(/\bneedProgram\("([\w-]+)"\)/g)].map(([, name]) => `program ${name}`);
   return [...new Set([...ofTier, ...calls, ...programs])];

@@ -12,25 +12,31 @@ export interface Options {
   readonly since: string | undefined;
   readonly part: Part | undefined;
   readonly again: boolean;
+  /** A lab that this machine cannot have is no failure. */
+  readonly allowNoLab: boolean;
   readonly seed: number | undefined;
   readonly writeDurations: boolean;
 }
 
 export class UsageError extends Error {}
 
-export const usage = `npm test | npm run test:gate  [-- WORD… --list]
-npm run test:all      [-- WORD… --list --minutes N --part K/N --since COMMIT --again --write-durations]
-npm run test:explore  [-- WORD… --list --minutes N --seed N]`;
+export const usage = `npm test              [-- WORD… --list]
+npm run test:changed  [-- WORD… --list --since COMMIT]
+npm run test:gate     [-- WORD… --list --allow-no-lab]
+npm run test:all      [-- WORD… --list --allow-no-lab --minutes N --part K/N --since COMMIT --again --write-durations]
+npm run test:explore  [-- WORD… --list --allow-no-lab --minutes N --seed N]`;
 
 const flagsBySet: Readonly<Record<SetName, readonly string[]>> = {
   quick: ["list"],
-  gate: ["list"],
-  all: ["list", "minutes", "part", "since", "again", "write-durations"],
-  explore: ["list", "minutes", "seed"],
+  changed: ["list", "since"],
+  gate: ["list", "allow-no-lab"],
+  all: ["list", "allow-no-lab", "minutes", "part", "since", "again", "write-durations"],
+  explore: ["list", "allow-no-lab", "minutes", "seed"],
 };
 
 const flags = {
   list: { type: "boolean" },
+  "allow-no-lab": { type: "boolean" },
   minutes: { type: "string" },
   part: { type: "string" },
   since: { type: "string" },
@@ -78,6 +84,7 @@ export function optionsOf(args: readonly string[]): Options {
     since: values.since,
     part: partOf(values.part),
     again: values.again === true,
+    allowNoLab: values["allow-no-lab"] === true,
     seed: wholeNumber("seed", values.seed),
     writeDurations: values["write-durations"] === true,
   };

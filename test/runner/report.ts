@@ -12,8 +12,6 @@ export type Line =
     }
   | { readonly kind: "file ended"; readonly file: string; readonly seconds: number }
   | { readonly kind: "run ended" }
-  /** Of one file among several in a process. */
-  | { readonly kind: "cpu of file"; readonly file: string; readonly seconds: number }
   /** Of processes that no parent waits for. */
   | { readonly kind: "cpu of host"; readonly seconds: number };
 

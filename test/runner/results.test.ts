@@ -37,14 +37,23 @@ test.each<[string, Line[], Exit, string[]]>([
   expect(failuresOf(lines, exit)).toEqual(failures);
 });
 
-test("a file that cannot run is a failure, except in a lab that this machine cannot have", () => {
+test("a file that cannot run is a failure, except in a lab with --allow-no-lab", () => {
   const lacks = new Map([
     ["a.lab", { need: "lab", why: "the lab needs root" }],
     ["b.e2e", { need: "program jq", why: "it needs jq" }],
   ]);
-  expect(linesOf({ passed: 7, failures: [], lacks, left: [] })).toEqual([
+  expect(linesOf({ passed: 7, failures: [], lacks, left: [] }, { allowNoLab: true })).toEqual([
     "files that did not run: 1; the lab needs root",
     "FAILED b.e2e did not run: it needs jq",
+    "7 passed, 1 failed",
+  ]);
+});
+
+test("without that flag, a lab that cannot run is a failure", () => {
+  const lacks = new Map([["a.lab", { need: "lab", why: "the lab needs root" }]]);
+  expect(linesOf({ passed: 7, failures: [], lacks, left: [] }, { allowNoLab: false }).slice(1)).toEqual([
+    "FAILED a.lab did not run: the lab needs root",
+    "--allow-no-lab accepts a run without the lab",
     "7 passed, 1 failed",
   ]);
 });

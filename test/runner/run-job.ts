@@ -10,6 +10,7 @@ import type { Entry } from "./ledger.js";
 import { downloadingFiles } from "./lists.js";
 import { runMeasured, type Measured } from "./measured.js";
 import { isRoot, type Isolate } from "./namespaces.js";
+import { showProgress } from "./progress.js";
 import { readReport, type Line } from "./report.js";
 import { countFile, failuresOfJob, sumOf, type Count } from "./results.js";
 
@@ -29,7 +30,7 @@ export interface Setting {
 
 const logs = join(project, ".cache", "tests");
 const vitest = join(project, "node_modules", "vitest", "vitest.mjs");
-const projects: Readonly<Record<Tier, string>> = { unit: "unit", slow: "unit", life: "life", e2e: "e2e", lab: "lab" };
+const projects: Readonly<Record<Tier, string>> = { unit: "unit", slow: "unit", smoke: "smoke", e2e: "e2e", lab: "lab" };
 
 /** Whether the job has listeners that would meet those of others. A lab makes its own namespaces. */
 export const needsNamespace = (job: Job): boolean =>
@@ -62,7 +63,8 @@ export async function runJob(job: Job, setting: Setting): Promise<Outcome> {
     // Each start of Node would read these CAs, and only a download needs them.
     NODE_EXTRA_CA_CERTS: downloadingFiles.includes(job.name) ? process.env["NODE_EXTRA_CA_CERTS"] : undefined,
   };
-  const measured = await runMeasured({ argv: argvOf(job), env, isolate, log, report });
+  const endProgress = job.kind === "tests" && job.tier === "unit" ? showProgress(job, report) : undefined;
+  const measured = await runMeasured({ argv: argvOf(job), env, isolate, log, report }).finally(endProgress);
   const outcome = job.kind === "check" ? ofCheck(job.name, measured) : ofTests(job, measured, readReport(report));
   if (outcome.failures.length === 0) rmSync(scratch, { recursive: true, force: true, maxRetries: 3 });
   return { ...outcome, log };
@@ -85,15 +87,15 @@ function ofTests(job: TestJob, measured: Measured, lines: readonly Line[]): Omit
   for (const file of job.files) {
     const own = lines.filter((line) => "file" in line && line.file === file);
     const count = countFile(file, own);
-    const share = { wallSeconds: secondsOf(own, "file ended"), cpuSeconds: secondsOf(own, "cpu of file") };
+    const share = { wallSeconds: secondsOf(own, "file ended"), cpuSeconds: 0 };
     counts.push(count);
     results.push({ name: file, result: resultOf(sumOf([ofJob, count])), ...(job.tier === "unit" ? share : whole) });
   }
   return { ...sumOf(counts), ...whole, results };
 }
 
-export const resultOf = ({ failures }: Count): Result["result"] => (failures.length === 0 ? "passed" : "failed");
+const resultOf = ({ failures }: Count): Result["result"] => (failures.length === 0 ? "passed" : "failed");
 
-function secondsOf(lines: readonly Line[], kind: "file ended" | "cpu of file" | "cpu of host"): number {
+function secondsOf(lines: readonly Line[], kind: "file ended" | "cpu of host"): number {
   return lines.reduce((sum, line) => (line.kind === kind ? sum + line.seconds : sum), 0);
 }

@@ -2,14 +2,13 @@
 import { readFileSync } from "node:fs";
 import { relative } from "node:path";
 import { project } from "../lab/folders.js";
-import { filesOf, tierOf } from "./files.js";
-import { unitJobName, type Job } from "./jobs.js";
+import type { Job } from "./jobs.js";
 import { append } from "./ledger.js";
 import { findIsolation } from "./namespaces.js";
 import { provideFor } from "./needs.js";
 import { Queue } from "./queue.js";
 import { sumOf, type Count } from "./results.js";
-import { needsNamespace, resultOf, runJob, type Outcome, type Result } from "./run-job.js";
+import { needsNamespace, runJob, type Outcome, type Result } from "./run-job.js";
 import { runInTurn } from "./schedule.js";
 import type { Summary } from "./summary.js";
 import { headOf, treeOf } from "./tree.js";
@@ -42,22 +41,11 @@ export async function runJobs(jobs: readonly Job[], { tree, secondsLeft, explore
       commit,
       explored,
     };
-    append(resultsOf(job, outcome).map((result) => ({ ...rounded(result), ...tested })));
+    append(outcome.results.map((result) => ({ ...rounded(result), ...tested })));
     print(job, outcome, `${counts.length}/${runnable.length}`);
   };
   const left = await runInTurn(runnable, { queue: new Queue(), secondsLeft, run, say: console.log });
   return { ...sumOf(counts), lacks, left };
-}
-
-/** The quick unit tests have a duration as a job only when all of them ran. */
-function resultsOf(job: Job, outcome: Outcome): Result[] {
-  const isEveryUnitFile =
-    job.kind === "tests" &&
-    job.tier === "unit" &&
-    job.files.length === filesOf("quick").filter((file) => tierOf(file) === "unit").length;
-  if (!isEveryUnitFile) return [...outcome.results];
-  const { wallSeconds, cpuSeconds } = outcome;
-  return [...outcome.results, { name: unitJobName, result: resultOf(outcome), wallSeconds, cpuSeconds }];
 }
 
 function rounded(result: Result): Result {
