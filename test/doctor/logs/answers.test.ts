@@ -31,6 +31,7 @@ test.each([
   ["damaged-log", "2019-03-14 09:00:00.000001 C | etcdserver: open wal error: wal: file not found"],
   ["damaged-database", "panic: page 7 already freed\n\ngoroutine 1 [running]:\ngo.etcd.io/bbolt.(*freelist).free(0x1)"],
   ["damaged-database", "panic: runtime error: index out of range\ngo.etcd.io/bbolt.(*DB).loadFreelist(0xc0)"],
+  ["member-unknown", line(5, "panic", "failed to update; member unknown")],
   ["known-bug", "panic: assertion failed: tx closed"],
   ["wrong-architecture", "exec /usr/local/bin/etcd: exec format error"],
   ["wrong-architecture", "etcd on unsupported platform without ETCD_UNSUPPORTED_ARCH=arm64 set"],
