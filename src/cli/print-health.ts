@@ -2,7 +2,7 @@ import type { Health, MemberHealth } from "../engine/observe/health.js";
 import { healthLines, healthSummary } from "../render/health-lines.js";
 import { verdictLines } from "../render/verdict-text.js";
 import { fitted } from "../render/wrap.js";
-import { flagsOfRun } from "./connection/access.js";
+import { invocationOf } from "./connection/access.js";
 import type { Session } from "./session.js";
 
 export function printHealth(session: Session, health: Health): void {
@@ -15,5 +15,5 @@ export function printHealth(session: Session, health: Health): void {
   if (health.remarks.length > 0 || !health.healthy)
     session.note(...fitted(healthSummary(health), session.layout.width));
   if (health.verdict !== undefined)
-    session.note(...verdictLines("The cluster", health.verdict, session.layout, flagsOfRun(session)));
+    session.note(...verdictLines("The cluster", health.verdict, session.layout, invocationOf(session)));
 }

@@ -1,6 +1,6 @@
 /** The command line: parse the words, run the verb, and print what it throws. */
-import { CommanderError } from "commander";
-import { accessFlagsOf, type AccessFlags } from "./connection/flags.js";
+import { CommanderError, type Command } from "commander";
+import { accessFlagsOf } from "./connection/flags.js";
 import { withEtcdctlHabits } from "./connection/words.js";
 import { withCommandAccess } from "./interrupt.js";
 import { withoutWriteOut } from "./parser/etcdctl.js";
@@ -12,18 +12,20 @@ import { quietSession } from "./quiet.js";
 import { exit, openSession, type CommonOptions, type Session } from "./session.js";
 import type { Terminal } from "./terminal.js";
 import { verbNamed } from "./verbs.js";
+import { keyWordsOf } from "./connection/key-words.js";
 
 /** @param argv without node and script. @returns the exit code; never rejects */
 export async function run(argv: readonly string[], terminal: Terminal): Promise<number> {
   let code: number = exit.done;
   let tree: Tree | undefined;
-  const sessionOf = (access?: AccessFlags): Session =>
-    openSession(terminal, { ...tree?.program.opts<CommonOptions>(), ...(access && { access }) }, argv);
+  const sessionOf = (ofCommand?: CommonOptions): Session =>
+    openSession(terminal, { ...tree?.program.opts<CommonOptions>(), ...ofCommand }, argv);
   try {
     const plugin = terminal.isKubectlPlugin === true ? withoutNamespace(argv) : undefined;
     tree = await treeOf(plugin?.argv ?? argv, terminal, async (verb, command) => {
       const flags = accessFlagsOf(command);
-      const loud = sessionOf(plugin === undefined ? flags : withKube(flags, command, plugin.namespace));
+      const access = plugin === undefined ? flags : withKube(flags, command, plugin.namespace);
+      const loud = sessionOf({ access, keyWords: keyWordsOf(command) });
       const quiet = tree?.program.opts<CommonOptions>().quiet === true ? quietSession(loud) : undefined;
       const session = quiet ?? loud;
       const { own, ignored } = sortOptions(command);
@@ -34,7 +36,7 @@ export async function run(argv: readonly string[], terminal: Terminal): Promise<
       } catch (error) {
         quiet?.release();
         const { adviseOn } = await import("./connection/site-of-run.js");
-        adviseOn(error, session, verb, command.optsWithGlobals());
+        adviseOn(error, session, verb);
         throw error;
       }
     });
@@ -53,16 +55,20 @@ export async function run(argv: readonly string[], terminal: Terminal): Promise<
 
 /**
  * Parse a command line without running it. Help and the version are printed to the terminal.
+ * @returns the command with its values; undefined after help or the version
  * @throws CommanderError when the parser refuses it, or when one of its options would be ignored
  */
-export async function parseOnly(argv: readonly string[], terminal: Terminal): Promise<void> {
+export async function parseOnly(argv: readonly string[], terminal: Terminal): Promise<Command | undefined> {
+  let parsed: Command | undefined;
   const tree = await treeOf(argv, terminal, async (_, command) => {
+    parsed = command;
     const [flag] = sortOptions(command).ignored;
     if (flag !== undefined) command.error(`${flag} has no effect on \`${callOf(command)}\``);
   });
   await tree.program.parseAsync(tree.words, { from: "user" }).catch((error: unknown) => {
     if (!(error instanceof CommanderError && error.exitCode === 0)) throw error;
   });
+  return parsed;
 }
 
 function treeOf(argv: readonly string[], terminal: Terminal, act: Act): Promise<Tree> {

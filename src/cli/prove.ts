@@ -7,7 +7,9 @@ import { hasEnded, type ChangeResult } from "../library/change/result.js";
 import { healthJson } from "../render/health-lines.js";
 import { printHealth } from "./print-health.js";
 import { codeOf } from "./print-result.js";
-import { exit, fileOption, type Session } from "./session.js";
+import { exit, type Session } from "./session.js";
+import { advisedCommand } from "../base/errors/advised-command.js";
+import { invocationOf } from "./connection/access.js";
 
 /** Print the health that was checked after a run that was applied fully or partly. @returns the exit code */
 export function printProof(session: Session, result: ChangeResult): number {
@@ -25,13 +27,14 @@ const isFirstStart = ({ plan }: ChangeResult): boolean => plan.goal === "running
 
 /** Commands to use, check and stop the cluster. Under npm, they need `npx`, since quorate is not on the PATH. */
 function howToGoOn(session: Session, spec: Spec): string[] {
-  const call = session.terminal.env["npm_execpath"] === undefined ? "quorate" : "npx quorate";
-  const named = fileOption(session);
+  const program = session.terminal.env["npm_execpath"] === undefined ? [] : ["npx"];
+  const call = (...args: readonly string[]): string =>
+    [...program, ...advisedCommand(invocationOf(session), args)].map(adviceWord).join(" ");
   const lines = [
-    ["use it", `eval "$(${call} export etcdctl${named})"`],
+    ["use it", `eval "$(${call("export", "etcdctl")})"`],
     ["", `${etcdctlOf(spec, session.terminal.cwd)} put hello world`],
-    ["check it", `${call} status${named}`],
-    ["stop it", `${call} stop${named}   (\`${call} destroy${named}\` also removes the data)`],
+    ["check it", call("status")],
+    ["stop it", `${call("stop")}   (\`${call("destroy")}\` also removes the data)`],
   ] as const;
   return lines.map(([label, text]) => `  ${session.layout.style.dim(label.padEnd(11))}${text}`);
 }

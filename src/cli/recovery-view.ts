@@ -6,7 +6,7 @@ import type { RecoverResult } from "../library/upkeep/recover.js";
 import { diagnosisJson, setAsideJson } from "../render/diagnosis-json.js";
 import { diagnosisLines } from "../render/diagnosis-text.js";
 import { setAsideLines } from "../render/set-aside-text.js";
-import { flagsOfRun } from "./connection/access.js";
+import { invocationOf } from "./connection/access.js";
 import type { Session } from "./session.js";
 
 export function printDiagnosis(session: Session, event: JobEvent): void {
@@ -19,7 +19,7 @@ export function printDiagnosis(session: Session, event: JobEvent): void {
   session.event(diagnosisJson(recovery.plan.cluster, recovery));
   session.print(
     ...(repairs > 0 ? ["", "After the repair:"] : []),
-    ...diagnosisLines(recovery, session.layout, flagsOfRun(session)),
+    ...diagnosisLines(recovery, session.layout, invocationOf(session)),
   );
 }
 
@@ -33,6 +33,6 @@ export function printSurvivor(session: Session, { plan, survivor }: Pick<Recover
   if (missing.length === 0) return;
   session.print(
     `Not members yet: ${missing.join(", ")}.`,
-    `When their hosts are back, or replaced, run ${quorateText(flagsOfRun(session), "recover")} again.`,
+    `When their hosts are back, or replaced, run ${quorateText(invocationOf(session), "recover")} again.`,
   );
 }

@@ -9,12 +9,10 @@ import { fitted } from "../render/wrap.js";
 import type { OnEvent } from "./follow-job.js";
 import { printSnapshotNotes } from "./keys/snapshot-options.js";
 import type { Session } from "./session.js";
-import { vaultWordsOf, type VaultOptions } from "./vault-options.js";
+import type { VaultOptions } from "./vault-options.js";
 
 interface ViewFlags extends VaultOptions {
   readonly dryRun?: boolean | undefined;
-  readonly passphraseFile?: string | undefined;
-  readonly sudoPasswordFile?: string | undefined;
 }
 
 export function restoreView(session: Session, flags: ViewFlags): OnEvent {
@@ -34,23 +32,13 @@ export function restoreView(session: Session, flags: ViewFlags): OnEvent {
     printSnapshotNotes(session, event);
     if (event.type === "restore-chosen") {
       ({ record } = event.restore);
-      const access = keysAccessOf(event.spec, event.restore, keyWordsOf(flags));
+      const access = keysAccessOf(event.spec, event.restore, flags.allowUnsigned);
       session.event({ type: "restore", ...restoreJson(event.spec, event.restore, access) });
       session.print(...restoreLines(event.spec, event.restore, session.layout.width, access));
     }
     if (event.type === "result" && event.result.outcome === "done" && record !== undefined && !dryRun)
       session.print(...fitted(restoredLines(record), session.layout.width));
   };
-}
-
-function keyWordsOf(flags: ViewFlags): string[] {
-  const { allowUnsigned, passphraseFile, sudoPasswordFile } = flags;
-  return [
-    ...vaultWordsOf(flags),
-    ...(allowUnsigned === true ? ["--allow-unsigned"] : []),
-    ...(passphraseFile === undefined ? [] : ["--passphrase-file", passphraseFile]),
-    ...(sudoPasswordFile === undefined ? [] : ["--sudo-password-file", sudoPasswordFile]),
-  ];
 }
 
 function printCa(session: Session, { tls }: Spec, folder: string | undefined): void {

@@ -14,6 +14,7 @@ export interface CommonOptions {
   /** False with --no-color. */
   readonly color?: boolean;
   readonly access?: AccessFlags;
+  readonly keyWords?: readonly string[];
 }
 
 export interface Session {
@@ -28,6 +29,8 @@ export interface Session {
   readonly fileFrom: "flag" | "variable" | "default";
   /** etcdctl's flags, as far as the verb has them. */
   readonly access: AccessFlags;
+  /** As in `Invocation`. */
+  readonly keyWords: readonly string[];
   /** Where nothing names a cluster, the members' files are looked for on this machine. */
   readonly isForRepair?: boolean | undefined;
   /** Print lines on standard output; nothing with --json. Control characters in them are made visible. */
@@ -48,8 +51,9 @@ export interface Session {
   event(value: object): void;
 }
 
-/** The option that names the cluster file in an advised command; "" for the file that is read by default. */
-export const fileOption = ({ file }: Session): string => (file === "cluster.yaml" ? "" : ` -f ${adviceWord(file)}`);
+/** A variable names the file for the next command too. */
+export const fileWords = ({ file, fileFrom }: Pick<Session, "file" | "fileFrom">): string[] =>
+  fileFrom === "flag" && file !== "cluster.yaml" ? ["-f", file] : [];
 
 /** Exit codes. Only `plan` and `keys diff` use `changes`. */
 export const exit = { done: 0, trouble: 1, changes: 2, degraded: 3, interrupted: 130 } as const;
@@ -60,6 +64,7 @@ export const format = 1;
 export function openSession(terminal: Terminal, options: CommonOptions, argv: readonly string[] = []): Session {
   const json = options.json === true;
   const style = styleOf(options.color !== false && terminal.colour);
+  const file = fileOf(options, terminal);
   let shown: readonly string[] = [];
   let held = false;
   /** The carriage return is needed because the terminal may echo Ctrl-C and leave the cursor behind it. */
@@ -76,12 +81,19 @@ export function openSession(terminal: Terminal, options: CommonOptions, argv: re
   const oneLine = (line: string): string => printable(line).replaceAll(/[\n\t]/g, " ");
   return {
     terminal,
-    layout: { style, width: terminal.width, brief: options.verbose !== true, cwd: terminal.cwd },
+    layout: {
+      style,
+      width: terminal.width,
+      brief: options.verbose !== true,
+      cwd: terminal.cwd,
+      fileWords: fileWords(file),
+    },
     json,
     verbose: options.verbose === true,
     command: ["quorate", ...withoutPasswords(argv).map(adviceWord)].join(" "),
-    ...fileOf(options, terminal),
+    ...file,
     access: options.access ?? {},
+    keyWords: options.keyWords ?? [],
     print: (...lines) => write(terminal.out, json ? [] : lines),
     note: (...lines) => write(terminal.err, json ? [] : lines),
     warn: (...lines) => write(terminal.err, lines),

@@ -53,10 +53,6 @@ export function declareVault(command: Command, { vault = true } = {}): void {
 export const keyArguments = (session: Session, options: VaultOptions): string[] =>
   storeWords({ ...storeOptionsOf(session, options), from: [] });
 
-/** The locations and keys as they were typed, for an advised command on backups. */
-export const vaultWordsOf = ({ vault, signingKey, identity, backupPassphraseFile }: VaultOptions): string[] =>
-  storeWords({ from: vault, signingKey, identities: identity, passphraseFile: backupPassphraseFile });
-
 export function storeOptionsOf(session: Session, options: VaultOptions): StoreOptions {
   const { cwd, env, interactive } = session.terminal;
   const file = (path: string | undefined): string | undefined => (path ? resolve(cwd, path) : undefined);

@@ -1,6 +1,5 @@
 /** All that is needed to talk to a cluster: endpoints and a login. */
 import { adviceWord } from "../base/errors/advice.js";
-import type { Sudo } from "../base/errors/remedy.js";
 import type { BackupSpec } from "./backup-spec.js";
 import type { HealSpec } from "./heal.js";
 import type { Login } from "./login.js";
@@ -10,6 +9,7 @@ import type { MemberList } from "./member-list.js";
 import type { ReleaseSpec } from "./release-spec.js";
 import type { Spec } from "./spec.js";
 import type { Workload, WorkloadRequest } from "./workload.js";
+import type { Invocation } from "../base/errors/advised-command.js";
 
 export type { Login };
 
@@ -17,7 +17,7 @@ export type { Login };
  * A `Spec` is one by its shape, so a changed copy of a spec never has stale endpoints. `connectionTo` makes one without
  * a cluster file.
  */
-export interface Connection {
+export interface Connection extends Invocation {
   /** The cluster's name in messages and backups. */
   readonly name: string;
   /** A connection file with endpoints has given the name. */
@@ -57,9 +57,6 @@ export interface Connection {
   readonly file?: string | undefined;
   /** Absolute folder for records that a connection file names. Absent: the user's state folder, by cluster ID. */
   readonly records?: string | undefined;
-  /** The words that select this connection on a command line. They contain no secret. */
-  readonly words?: readonly string[] | undefined;
-  readonly sudo?: Sudo | undefined;
 }
 
 /** etcdctl's `--dial-timeout`, `--command-timeout`, `--keepalive-time` and `--keepalive-timeout`. */
@@ -94,6 +91,6 @@ export const hasClusterFile = (connection: Connection): boolean =>
 /** Whether the members can be asked only with a client certificate from the operator's records. */
 export const needsRecordedClient = (connection: Connection): boolean => specBehind(connection)?.tls !== undefined;
 
-/** What an advised command must repeat to reach the same cluster: "", or flags that begin with a space. */
+/** The words of a connection as JSON and bundles have them: "", or flags that begin with a space. */
 export const connectionFlags = ({ words = [] }: Pick<Connection, "words">): string =>
   words.map((word) => ` ${adviceWord(word)}`).join("");

@@ -1,6 +1,6 @@
 /** The spec of members in containers, for the plans that repair them. */
 import { posix } from "node:path";
-import { byHand, onlyIf, onVaults, quorate, withBlank } from "../base/errors/advice.js";
+import { byHand, onlyIf, quorate, withBlank } from "../base/errors/advice.js";
 import { QuorateError } from "../base/errors/errors.js";
 import type { Connection } from "./connection.js";
 import { foundMember, specOfFound } from "./found-spec.js";
@@ -35,7 +35,7 @@ export function specOfWorkload(connection: Connection, workload: Workload, recor
     throw new QuorateError("E_DATA_ELSEWHERE", `the data of ${member.name} is on no volume that a helper can share`, {
       where: member.name,
       remedies: [
-        byHand`${withBlank(onVaults("restore", "--to-dir", "DIRECTORY"))} writes a backup as data directories, which you can mount as volumes`,
+        byHand`${withBlank(quorate("restore", "--to-dir", "DIRECTORY"))} writes a backup as data directories, which you can mount as volumes`,
         ...remedies.map((remedy) => onlyIf("a member has failed", remedy)),
       ],
     });

@@ -9,6 +9,7 @@ import { keeps, type Platform } from "./platform.js";
 import { certificateFlags } from "./signs.js";
 import { memberAt, type Site, type SiteMember } from "./site.js";
 import { line, say } from "./words.js";
+import { advisedCommand } from "../base/errors/advised-command.js";
 
 export const instructionsFor = (
   remedies: readonly Remedy[],
@@ -27,7 +28,7 @@ export const instructionsFor = (
       if (own === undefined) return inFile ?? plainWay(remedy, site);
       return remedy.kind === "start" && remedy.isAwaited === true ? [...own, say`wait until it serves`] : own;
     },
-    complete: (command) => withSudo(completed(command, site, platform), site),
+    complete: (command) => completed(command, site, platform),
     applies: ({ access }) => access === undefined || (access === "with-file") === (site.access === "cluster-file"),
   });
 
@@ -49,10 +50,11 @@ function withSudo(command: Command, { sudo, members }: Site): Command {
 
 function completed(command: Command, site: Site, platform: Platform): Command {
   const { argv, flags } = command;
-  if (flags === undefined) return command;
-  if (flags === "etcdctl") return etcdctlAt(command, site, platform);
-  const ofVaults = flags === "vaults" ? (site.vaultWords ?? []) : [];
-  return { ...command, argv: [...argv, ...site.quorateWords, ...ofVaults] };
+  if (flags === undefined) return withSudo(command, site);
+  if (flags === "etcdctl") return withSudo(etcdctlAt(command, site, platform), site);
+  const present = { words: site.quorateWords, keyWords: site.vaultWords, sudo: site.sudo };
+  const reading = flags === "vaults" ? { readsBackups: true } : {};
+  return { ...command, argv: advisedCommand(present, argv.slice(1), reading) };
 }
 
 /** Without an endpoint, etcdctl would ask whatever listens on this machine. */

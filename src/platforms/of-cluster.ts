@@ -17,6 +17,7 @@ export const siteOfCluster = (cluster: Connection): Site => ({
   canRepair: cluster.canRepair,
   owner: cluster.workload?.owner,
   quorateWords: cluster.words ?? [],
+  vaultWords: cluster.keyWords,
   kubectlWords: kubectlWordsOfFile(cluster),
   sudo: cluster.sudo,
   members: cluster.workload?.members.map(inContainer) ?? cluster.machines?.members.map(onMachine) ?? [],

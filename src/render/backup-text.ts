@@ -12,6 +12,7 @@ import type { TextLayout } from "./error-text.js";
 import { size } from "./size.js";
 import { titledTable } from "./table.js";
 import { fitted, hanging } from "./wrap.js";
+import type { Invocation } from "../base/errors/advised-command.js";
 
 /** 40s, 12m, 5h or 3d; "?" for a time that is unknown or in the future. */
 export function shortSpan(milliseconds = NaN): string {
@@ -65,21 +66,18 @@ function comparisonGaps({ compared, member, version, source }: Manifest, unseen:
 /**
  * What an operator must know about a new backup, one paragraph each.
  * @param unseen voters that no endpoint has led to
- * @param flags what an advised command must repeat without a cluster file
- * @param vaultFlags the same with the locations and keys, for a command on backups
  */
 export function backupWarnings(
   { name, manifest }: Backup,
   passedOver: readonly PassedOver[],
   unseen: readonly string[] = [],
-  flags = "",
-  vaultFlags = flags,
+  invocation: Invocation = {},
 ): string[] {
   const { stale, lineage, v2Missing, controlPlaneMissing, neededToken } = manifest;
   const hasHosts = !isOfConnection(manifest);
   const warnings = passedOver.map(({ member, reason, message }) => {
-    const rebuild = hasHosts ? `, then ${quorateText(flags, "rebuild", member)}` : "";
-    const next = reason === "differs" ? ` See ${quorateText(flags, "hash-check")}${rebuild}.` : "";
+    const rebuild = hasHosts ? `, then ${quorateText(invocation, "rebuild", member)}` : "";
+    const next = reason === "differs" ? ` See ${quorateText(invocation, "hash-check")}${rebuild}.` : "";
     return `${member} was not used: it ${message}.${next}`;
   });
   warnings.push(...comparisonGaps(manifest, unseen));
@@ -88,8 +86,8 @@ export function backupWarnings(
     warnings.push(`The files of the control plane are not in this backup: ${controlPlaneMissing}.`);
   if (neededToken !== undefined) warnings.push(tokenWarning(neededToken));
   if (lineage?.breaksFrom !== undefined) {
-    const back = hasHosts ? `${quorateText(vaultFlags, "restore")} brings that backup back` : "restore that backup";
-    const accept = quorateText(vaultFlags, "backup", "--accept-break");
+    const back = hasHosts ? `${quorateText(invocation, "restore")} brings that backup back` : "restore that backup";
+    const accept = quorateText(invocation, "backup", "--accept-break");
     warnings.push(
       `This copy does not continue backup ${lineage.breaksFrom}, so it is restored only by its name, and nothing was ` +
         `pruned. If the cluster has lost its data, ${back}. If its data is right, run ${accept}.`,
@@ -97,7 +95,7 @@ export function backupWarnings(
   } else if (stale !== undefined)
     warnings.push(
       `This copy may lack writes or have wrong data: ${stale}. It does not count as a backup, and is restored only ` +
-        (hasHosts ? `by its name: ${quorateText(vaultFlags, "restore", name)}.` : `by its name, ${name}.`),
+        (hasHosts ? `by its name: ${quorateText(invocation, "restore", name)}.` : `by its name, ${name}.`),
     );
   return warnings;
 }

@@ -6,6 +6,7 @@ import type { SkippedKey } from "../data/coordination/live-writes.js";
 import { bytesField, keyText } from "../data/keys/key-text.js";
 import { count } from "./plan-text.js";
 import { hanging } from "./wrap.js";
+import { advisedCommand, type Invocation } from "../base/errors/advised-command.js";
 
 const mostNamed = 20;
 
@@ -30,8 +31,8 @@ const election =
 
 /** How `keys restore` is called for the same data and cluster as a restore. */
 export interface KeysAccess {
-  readonly program: readonly string[];
-  readonly flags: readonly string[];
+  readonly invocation: Invocation;
+  readonly source: readonly string[];
 }
 
 /** @returns the command that replaces a kept value by the old one; undefined where `keys restore` cannot */
@@ -39,7 +40,8 @@ export function commandForOld(one: Definition, access: KeysAccess | undefined): 
   if (access === undefined || one.gets === "old" || one.api === "v2" || !one.isInOldData) return undefined;
   // Without --exact, only `config` is written over a key of Patroni.
   const exact = one.role === "config" ? [] : ["--exact"];
-  return [...access.program, "keys", "restore", one.key, ...exact, ...access.flags].map(adviceWord).join(" ");
+  const args = ["keys", "restore", one.key, ...exact, ...access.source];
+  return advisedCommand(access.invocation, args, { readsBackups: true }).map(adviceWord).join(" ");
 }
 
 function keptText(one: Definition, access: KeysAccess | undefined): string {

@@ -11,10 +11,15 @@ import { count } from "./plan-text.js";
 import { entryLines, setAsideLines } from "./set-aside-text.js";
 import { table } from "./table.js";
 import { hanging, wrap } from "./wrap.js";
+import type { Invocation } from "../base/errors/advised-command.js";
 
 const heading = ["MEMBER", "READ", "TERM", "LAST", "COMMIT", "APPLIED", "REVISION", "HASH"];
 
-export function diagnosisLines({ diagnosis, survivors }: Diagnosed, { width }: TextLayout, flags = ""): string[] {
+export function diagnosisLines(
+  { diagnosis, survivors }: Diagnosed,
+  { width }: TextLayout,
+  invocation: Invocation = {},
+): string[] {
   const { summary, choice, record, setAside = [] } = diagnosis;
   const rows = survivors.map(survivorJson).map((one) => {
     const last = one.lastIndex && `${one.lastTerm}/${one.lastIndex}`;
@@ -36,7 +41,7 @@ export function diagnosisLines({ diagnosis, survivors }: Diagnosed, { width }: T
       ? [
           "",
           ...wrap(`Continuing from ${choice.survivor} means:`, width),
-          ...costs(choice, flags, record?.bumpTo).flatMap(item),
+          ...costs(choice, invocation, record?.bumpTo).flatMap(item),
         ]
       : []),
     ...leadersLines(diagnosis, width),
@@ -56,7 +61,7 @@ function leadersLines({ coordination, record }: Diagnosis, width: number): strin
     : ["", "Since writes may be lost, leaders and locks may be those of the past:", ...lines];
 }
 
-function costs({ loss, source, survivor, saved = 0n }: Choice, flags: string, bumpTo = "0"): string[] {
+function costs({ loss, source, survivor, saved = 0n }: Choice, invocation: Invocation, bumpTo = "0"): string[] {
   const { keep, revision, unapplied, ahead, unread, named } = loss;
   const replayed = unapplied > 0n ? `, and at most ${unapplied} more from its log` : "";
   return [
@@ -66,7 +71,7 @@ function costs({ loss, source, survivor, saved = 0n }: Choice, flags: string, bu
       : []),
     ...(source.mending === undefined ? [] : [`Possibly lost: ${mendingNotes(source.mending).join("; ")}.`]),
     ...(source.mending !== undefined && saved !== 0n
-      ? [`A backup may have those writes: compare this with ${quorateText(flags, "restore", "--dry-run")}.`]
+      ? [`A backup may have those writes: compare this with ${quorateText(invocation, "restore", "--dry-run")}.`]
       : []),
     dropped(loss),
     ...ahead.map(
@@ -85,7 +90,9 @@ function costs({ loss, source, survivor, saved = 0n }: Choice, flags: string, bu
       : []),
     ...(saved === "unknown" ? ["The backup locations could not be read; a backup may have later revisions."] : []),
     ...(saved !== "unknown" && saved > revision + unapplied
-      ? [`The backups reach revision ${saved}: ${quorateText(flags, "restore", "--revision", "latest")} loses less.`]
+      ? [
+          `The backups reach revision ${saved}: ${quorateText(invocation, "restore", "--revision", "latest")} loses less.`,
+        ]
       : []),
     `${survivor} serves clients alone until the others have joined. Alarms are cleared.`,
     bumpTo === "0"

@@ -15,6 +15,7 @@ import type { Failure } from "../engine/apply/events.js";
 import type { Style } from "./style.js";
 import { spreadLines } from "./table.js";
 import { hanging } from "./wrap.js";
+import { quorateText } from "../base/errors/instructions.js";
 
 export interface TextLayout {
   readonly style: Style;
@@ -24,6 +25,8 @@ export interface TextLayout {
   readonly brief?: boolean;
   /** A brief plan gives the paths of local members from this directory. */
   readonly cwd?: string;
+  /** The flag that names the cluster file, for the command that prints what `brief` leaves out. */
+  readonly fileWords?: readonly string[];
 }
 
 interface Message {
@@ -58,10 +61,10 @@ export const warningLines = (warnings: readonly QuorateError[], layout: TextLayo
       : messageLines({ sign: "!", ...messageOf(warning) }, layout),
   );
 
-const riskyVersionLines = (version: string, { style, width }: TextLayout): string[] =>
+const riskyVersionLines = (version: string, { style, width, fileWords }: TextLayout): string[] =>
   hanging(
     `${style.yellow("!")} `,
-    `etcd ${version} has known risks (E_VERSION_RISKY); see \`quorate plan --verbose\``,
+    `etcd ${version} has known risks (E_VERSION_RISKY); see ${quorateText({ words: fileWords }, "plan", "--verbose")}`,
     width,
   );
 

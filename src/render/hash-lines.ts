@@ -3,8 +3,14 @@ import { quorateText } from "../base/errors/instructions.js";
 import type { HashComparison } from "../engine/observe/hashes.js";
 import { table } from "./table.js";
 import { wrap } from "./wrap.js";
+import type { Invocation } from "../base/errors/advised-command.js";
 
-export function hashLines(compared: HashComparison, width: number, { hasHosts = true, flags = "" } = {}): string[] {
+export function hashLines(
+  compared: HashComparison,
+  width: number,
+  invocation: Invocation = {},
+  hasHosts = true,
+): string[] {
   const { members, odd } = compared;
   const hasRevisions = members.some(({ own }) => own !== undefined && own.lacks.length > 0);
   const rows = members.map(({ name, hash, compactRevision, own, why }) => [
@@ -17,14 +23,14 @@ export function hashLines(compared: HashComparison, width: number, { hasHosts = 
   return [
     ...table([["MEMBER", "HASH", "COMPACTED", ...(hasRevisions ? ["REVISION"] : []), ""], ...rows], width),
     ...(hasRevisions ? wrap("They have applied the same Raft entries, and have different revisions.", width) : []),
-    ...hashSummary(compared, hasHosts, flags).flatMap((sentence) => wrap(sentence, width)),
+    ...hashSummary(compared, hasHosts, invocation).flatMap((sentence) => wrap(sentence, width)),
   ];
 }
 
 function hashSummary(
   { revision, members, verdict: is, odd, majority }: HashComparison,
   hasHosts: boolean,
-  flags: string,
+  invocation: Invocation,
 ): string[] {
   if (is === "equal") return [`All ${members.length} members have the same data at revision ${revision}.`];
   if (is === "open") return ["Not every member could be compared; no difference between members was proven."];
@@ -36,7 +42,7 @@ function hashSummary(
       `${odd.join(", ")} differs from the majority; remove it from the cluster, and add it again with an empty data directory.`,
     ];
   return [
-    `${odd.join(", ")} differs from the majority; ${quorateText(flags, "rebuild", odd[0] ?? "MEMBER")} takes its data from the others.`,
+    `${odd.join(", ")} differs from the majority; ${quorateText(invocation, "rebuild", odd[0] ?? "MEMBER")} takes its data from the others.`,
   ];
 }
 

@@ -1,7 +1,6 @@
 /** What `doctor --fix` does about a diagnosis, or why it does not. */
-import { namesText, wordsOfFlags } from "../base/errors/advice.js";
-import { commandText } from "../base/errors/instructions.js";
-import { hasRepairs } from "../engine/diagnosis/evidence/access.js";
+import { namesText } from "../base/errors/advice.js";
+import { hasRepairs, invocationIn } from "../engine/diagnosis/evidence/access.js";
 import type { ClusterEvidence } from "../engine/diagnosis/evidence/cluster-evidence.js";
 import type { NoRepair, Repair } from "../engine/diagnosis/repair.js";
 import { platformOf, siteOf } from "../engine/diagnosis/site-of.js";
@@ -9,6 +8,7 @@ import type { IdleHealing } from "../engine/diagnosis/advice/idle-healing.js";
 import { hasTwoVoters } from "../platforms/site.js";
 import type { TextLayout } from "./error-text.js";
 import { fitted, hanging } from "./wrap.js";
+import { quorateText } from "../base/errors/instructions.js";
 
 /** A clause that follows "can". */
 function actionText(repair: Repair): string {
@@ -59,8 +59,8 @@ function offerText(repair: Repair | NoRepair, evidence: ClusterEvidence): string
 }
 
 function fixText({ access }: ClusterEvidence, ...flags: readonly string[]): string {
-  const sudo = access.sudo === undefined ? [] : ["sudo"];
-  return commandText({ argv: [...sudo, "quorate", "doctor", "--fix", ...flags, ...wordsOfFlags(access.flags)] });
+  // Unlike the diagnosis, the repair needs root wherever the member's host does.
+  return quorateText({ ...invocationIn(access), sudo: access.sudo && "had" }, "doctor", "--fix", ...flags);
 }
 
 /** For a cluster that should heal itself, and would not. */

@@ -3,7 +3,7 @@ import { describeLoss } from "../engine/copies/reverting.js";
 import type { Spec } from "../cluster-file/spec.js";
 import type { RestoreRecord } from "../engine/observe/restore-record.js";
 import type { PreparedRestore } from "../engine/plan/restoration.js";
-import { platformOfCluster, siteOfCluster } from "../platforms/of-cluster.js";
+import { platformOfCluster } from "../platforms/of-cluster.js";
 import { commandForOld, coordinationLines, type KeysAccess } from "./coordination-text.js";
 import { elapsed } from "./duration.js";
 import { count } from "./plan-text.js";
@@ -22,18 +22,13 @@ export function expectedMs({ members }: Spec, prepared: PreparedRestore): number
   return 15_000 + restartMs + (fence === true ? 2 : 1) * measuredMs + (members.length * snapshot.length) / uploadSpeed;
 }
 
-/** @param keyWords the flags of this run that have named backup locations and keys */
 export function keysAccessOf(
   spec: Spec,
   { sourceWords }: PreparedRestore,
-  keyWords: readonly string[] = [],
+  allowsUnsigned: boolean = false,
 ): KeysAccess | undefined {
   if (sourceWords === undefined) return undefined;
-  const { sudo, quorateWords } = siteOfCluster(spec);
-  return {
-    program: sudo === "had" ? ["sudo", "quorate"] : ["quorate"],
-    flags: [...sourceWords, ...quorateWords, ...keyWords],
-  };
+  return { invocation: spec, source: [...sourceWords, ...(allowsUnsigned ? ["--allow-unsigned"] : [])] };
 }
 
 export function restoreLines(spec: Spec, prepared: PreparedRestore, width: number, access?: KeysAccess): string[] {

@@ -1,12 +1,13 @@
 /** The status as a table with one line per member, and remarks below. */
 import { quorateText } from "../base/errors/instructions.js";
-import { connectionFlags, type Connection } from "../cluster-file/connection.js";
+import type { Connection } from "../cluster-file/connection.js";
 import { elapsed, until } from "./duration.js";
 import type { TextLayout } from "./error-text.js";
 import { share, size } from "./size.js";
 import type { StatusRow, UnexpectedRow } from "./status-rows.js";
 import { titledTable } from "./table.js";
 import { fitted } from "./wrap.js";
+import type { Invocation } from "../base/errors/advised-command.js";
 
 const paint = {
   leader: "green",
@@ -27,7 +28,7 @@ export function statusTable(
   layout: TextLayout,
   wide = false,
   arePods = false,
-  flags = "",
+  invocation: Invocation = {},
 ): string[] {
   const { style, width } = layout;
   const cells = rows.map((row) => ({
@@ -52,7 +53,7 @@ export function statusTable(
   return [
     ...titledTable(cells, layout),
     ...fitted(
-      rows.flatMap((row) => remarks(row, flags)),
+      rows.flatMap((row) => remarks(row, invocation)),
       width,
     ),
   ];
@@ -67,7 +68,6 @@ export function membersTable(
   layout: TextLayout,
   wide = false,
 ): string[] {
-  const flags = connectionFlags(cluster);
   const { style, width } = layout;
   const cells = rows.map((row) => ({
     MEMBER: row.member,
@@ -83,14 +83,14 @@ export function membersTable(
     ALARMS: row.alarms.length === 0 ? "-" : style.red(row.alarms.join(" ")),
     ...(wide && { URL: row.url || "-" }),
   }));
-  const notes = [...rows.flatMap((row) => remarks(row, flags)), style.dim(uncheckedIn(cluster))];
+  const notes = [...rows.flatMap((row) => remarks(row, cluster)), style.dim(uncheckedIn(cluster))];
   return [...titledTable(cells, layout, ["URL"]), ...fitted(notes, width)];
 }
 
 const uncheckedIn = (cluster: Connection): string =>
   cluster.workload === undefined
     ? "Not checked: units, disks and logs, which need a cluster file and its hosts."
-    : `Not checked: volumes and logs, which \`quorate doctor${connectionFlags(cluster)}\` reads.`;
+    : `Not checked: volumes and logs, which ${quorateText(cluster, "doctor")} reads.`;
 
 const inUseCell = ({ dbSize, dbSizeInUse }: StatusRow): string =>
   dbSize === undefined || dbSizeInUse === undefined ? "-" : share(dbSizeInUse, dbSize);
@@ -127,21 +127,23 @@ function apiCell({ apiServer }: StatusRow, style: TextLayout["style"]): string {
   return { yes: "ready", no: style.red("not ready"), unknown: style.yellow("unknown") }[apiServer.ready];
 }
 
-const listRemarks = (flags: string) => ({
+const listRemarks = (invocation: Invocation) => ({
   current: undefined,
   former: undefined, // valid until the CA that signed it is dropped
-  stale: `its CRL is out of date; ${quorateText(flags, "up")} updates it`,
+  stale: `its CRL is out of date; ${quorateText(invocation, "up")} updates it`,
   foreign: "its CRL is not in this machine's records",
-  missing: `it has no CRL, so it accepts revoked certificates; see ${quorateText(flags, "plan")}`,
+  missing: `it has no CRL, so it accepts revoked certificates; see ${quorateText(invocation, "plan")}`,
 });
 
 function remarks(
   { member, why, host, certificate, fragmented, revocations, apiServer }: StatusRow,
-  flags = "",
+  invocation: Invocation = {},
 ): string[] {
   const unasked = apiServer?.ready === "unknown" ? `its API server cannot be asked: ${apiServer.why}` : undefined;
-  const loose = fragmented ? `much of its database file is free; \`quorate defrag${flags}\` shrinks it` : undefined;
-  const list = revocations === undefined ? undefined : listRemarks(flags)[revocations];
+  const loose = fragmented
+    ? `much of its database file is free; ${quorateText(invocation, "defrag")} shrinks it`
+    : undefined;
+  const list = revocations === undefined ? undefined : listRemarks(invocation)[revocations];
   const texts = [why, host, unasked, loose, list, ...(certificate?.state === "wrong" ? certificate.reasons : [])];
   return texts.flatMap((text) => {
     if (text === undefined) return [];

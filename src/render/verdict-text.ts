@@ -3,6 +3,7 @@ import { quorateText } from "../base/errors/instructions.js";
 import type { ClusterVerdict, UnfinishedRun } from "../engine/observe/verdict.js";
 import type { TextLayout } from "./error-text.js";
 import { hanging } from "./wrap.js";
+import type { Invocation } from "../base/errors/advised-command.js";
 
 const looks = {
   healthy: { sign: "✓", colour: "green" },
@@ -13,7 +14,12 @@ const looks = {
 
 const indent = 11;
 
-export function verdictLines(cluster: string, verdict: ClusterVerdict, layout: TextLayout, flags = ""): string[] {
+export function verdictLines(
+  cluster: string,
+  verdict: ClusterVerdict,
+  layout: TextLayout,
+  invocation: Invocation = {},
+): string[] {
   const { state, causes, next } = verdict;
   const { sign, colour } = looks[state];
   const lacksCause = causes.length === 0 && verdict.members.some((one) => ["silent", "failing"].includes(one.state));
@@ -28,14 +34,14 @@ export function verdictLines(cluster: string, verdict: ClusterVerdict, layout: T
     ...(causes.some((cause) => cause.next === next) ? [] : labelled("next", next ?? "", layout)),
     ...labelled(
       "note",
-      verdict.unfinishedRun === undefined ? "" : unfinishedText(verdict.unfinishedRun, flags),
+      verdict.unfinishedRun === undefined ? "" : unfinishedText(verdict.unfinishedRun, invocation),
       layout,
     ),
   ];
 }
 
-const unfinishedText = ({ run, command }: UnfinishedRun, flags: string): string =>
-  `the last run has not finished: ${command}. ${quorateText(flags, "log", run)} shows how far it is`;
+const unfinishedText = ({ run, command }: UnfinishedRun, invocation: Invocation): string =>
+  `the last run has not finished: ${command}. ${quorateText(invocation, "log", run)} shows how far it is`;
 
 function labelled(label: string, text: string, { style, width }: TextLayout): string[] {
   if (text === "") return [];

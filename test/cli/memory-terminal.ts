@@ -37,7 +37,7 @@ function open(sitting: Sitting) {
 }
 
 /** Rejects when the parser refuses these arguments. Nothing is run. */
-export const parse = (argv: readonly string[]): Promise<void> => parseOnly(argv, open({}).terminal);
+export const parse = (argv: readonly string[]) => parseOnly(argv, open({}).terminal);
 
 /** Runs quorate with these arguments. */
 export async function quorate(argv: readonly string[], sitting: Sitting = {}): Promise<Said> {

@@ -23,7 +23,7 @@ const configWith = (present: DefinitionValues["present"]): DefinitionValues[] =>
 function planOf(present: DefinitionValues["present"]): string {
   const definitions = judgeDefinitions(configWith(present), true);
   const coordination = { leftOut: [], keptByExact: [], locks: [], leasedKeys: 0, definitions };
-  return coordinationLines(coordination, 80, { program: ["quorate"], flags: ["--from", "7"] }).join("\n");
+  return coordinationLines(coordination, 80, { invocation: {}, source: ["--from", "7"] }).join("\n");
 }
 
 test("the plan names each changed setting without its value, and the way back", () => {

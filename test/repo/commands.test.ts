@@ -3,7 +3,9 @@ import { readFileSync } from "node:fs";
 import { CommanderError } from "commander";
 import { describe, expect, test } from "vitest";
 import { parse } from "../cli/memory-terminal.js";
-import { commandsInPage, commandsInSource, type FoundCommand } from "./find-commands.js";
+import { commandsInPage, commandsInProse, commandsInSource, type FoundCommand } from "./find-commands.js";
+import { commandsInCalls } from "./commands-in-calls.js";
+import { strayWords } from "./landing.js";
 import { root, trackedFiles } from "./source-texts.js";
 
 /** What the parser says of a command that is right as far as it goes. */
@@ -14,11 +16,11 @@ const incomplete: readonly string[] = [
   "commander.help",
 ];
 
-/** @returns undefined when the parser accepts the command */
+/** @returns undefined when the parser accepts the command, and each word lands where it is meant */
 async function refusalOf({ words, isMention }: FoundCommand): Promise<string | undefined> {
   try {
-    await parse(words);
-    return undefined;
+    const parsed = await parse(words);
+    return parsed && strayWords(words, parsed)[0];
   } catch (error) {
     if (!(error instanceof CommanderError)) throw error;
     const hasOnlyNames = words.every((word) => /^[a-z-]+$/.test(word));
@@ -31,7 +33,7 @@ async function refusedIn(paths: readonly string[], find: (text: string) => Found
   const refused: string[] = [];
   for (const path of paths) {
     const text = readFileSync(`${root}${path}`, "utf8");
-    for (const command of text.includes("quorate ") ? find(text) : []) {
+    for (const command of /quorate[ ("T]|onVaults/.test(text) ? find(text) : []) {
       const key = JSON.stringify(command);
       if (!refusals.has(key)) refusals.set(key, await refusalOf(command));
       const refusal = refusals.get(key);
@@ -81,6 +83,10 @@ describe("the check", () => {
     "`quorate up --force`",
     "`quorate backup ls --dry-run`",
     "Run `quorate rebuild`",
+    "`quorate restore --kube BACKUP`",
+    "`quorate restore FILE`",
+    "`quorate backup --vault --no-verify`",
+    "`quorate state rebuild now`",
     "```\nquorate rebuild\n```",
   ])("refuses %j", async (page) => {
     expect(await Promise.all(commandsInPage(page).map(refusalOf))).toEqual([expect.any(String)]);
@@ -95,4 +101,13 @@ test("the parser accepts every command in the READMEs, the docs and the runbook"
 test("the parser accepts every command in alerts, advice, errors and examples", async () => {
   const paths = trackedFiles("src/*.ts", "src/*.tsx");
   expect(await refusedIn(paths, commandsInSource)).toEqual([]);
+});
+
+test("the parser accepts every command that is built from words", async () => {
+  expect(await refusedIn(trackedFiles("src/*.ts"), commandsInCalls)).toEqual([]);
+});
+
+test("the parser accepts every command of the recorded advice", async () => {
+  const paths = trackedFiles("test/*/recorded/*.txt", "test/*golden*/*");
+  expect(await refusedIn(paths, commandsInProse)).toEqual([]);
 });

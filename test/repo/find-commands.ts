@@ -22,7 +22,7 @@ const examples: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** `quorate` where a shell takes it as the program. */
-const programInLine = /(?:^|[;|(]|&&|\$ )\s*(?:sudo |npx )?quorate +(?=\S)/g;
+const programInLine = /(?:^|[;|(]|&&|\$ |\b(?:cmd|command|shell|run): |^\s*- )\s*(?:sudo |npx )?quorate +(?=\S)/g;
 /** The words up to an operator, a redirection, a comment, or the column with an explanation. */
 const argumentsInLine = /^(?:"[^"]*"|'[^']*'|(?! {2}| #)[^;|&<>)])*/;
 
@@ -36,22 +36,23 @@ function commandsInLine(line: string, isMention: boolean): FoundCommand[] {
   });
 }
 
-function commandsInProse(prose: string): FoundCommand[] {
+export function commandsInProse(prose: string): FoundCommand[] {
   return [...prose.matchAll(/(\brun\s+)?`([^`]+)`/gi)].flatMap(([, run, code = ""]) =>
     commandsInLine(code.replaceAll(/\s+/g, " "), run === undefined),
   );
 }
 
-/** Lines of a block that is printed output count only after a prompt. */
+/** Lines of a block that is printed output count only after a prompt, or between backticks. */
 export function commandsInPage(page: string): FoundCommand[] {
   const block = /^ *```(\w*)\n(.*?)^ *```$/gms;
   const lines = [...page.matchAll(block)].flatMap(([, kind = "", content = ""]) =>
     content
       .replaceAll("\\\n", "")
       .split("\n")
-      .filter((line) => ["", "sh"].includes(kind) || /^\s*\$ /.test(line)),
+      .filter((line) => ["", "sh", "bash", "yaml"].includes(kind) || /^\s*\$ /.test(line)),
   );
-  return [...lines.flatMap((line) => commandsInLine(line, false)), ...commandsInProse(page.replaceAll(block, ""))];
+  const prose = [page.replaceAll(block, ""), ...[...page.matchAll(block)].map(([, , content = ""]) => content)];
+  return [...lines.flatMap((line) => commandsInLine(line, false)), ...prose.flatMap(commandsInProse)];
 }
 
 const verbNames: string = verbs.map(({ name }) => name).join("|");

@@ -28,7 +28,7 @@ export const etcdctl = (...args: readonly string[]): Command => ({ argv: ["etcdc
 
 export const withBlank = (given: Command): Command => ({ ...given, hasBlank: true });
 
-/** A verb that works on backups, and so also gets the flags that have named the vaults. */
+/** A verb that reads keys, and is to read them from the backup locations of the present command. */
 export const onVaults = (...args: readonly string[]): Command => ({ argv: ["quorate", ...args], flags: "vaults" });
 
 export const again: RemedyOf<"repeat"> = { kind: "repeat" };

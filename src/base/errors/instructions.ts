@@ -1,6 +1,7 @@
 /** The one place where remedies become words and commands. Pure. */
-import { adviceWord, wordsOfFlags } from "./advice.js";
+import { adviceWord } from "./advice.js";
 import type { ByHand, Command, Instructions, Remedy, Step } from "./remedy.js";
+import { advisedCommand, type Invocation } from "./advised-command.js";
 
 /** What a place adds to remedies. platforms/instructions.ts makes one of a `Site`. */
 export interface Way {
@@ -101,9 +102,9 @@ function stepOf({ words }: ByHand, way: Way): Step {
   };
 }
 
-/** A command in a sentence that is no remedy. @param flags as `connectionFlags` gives them */
-export const quorateText = (flags: string, ...args: readonly string[]): string =>
-  commandText({ argv: ["quorate", ...args, ...wordsOfFlags(flags)] });
+/** A command in a sentence that is no remedy. */
+export const quorateText = (present: Invocation, ...args: readonly string[]): string =>
+  commandText({ argv: advisedCommand(present, args) });
 
 /** A backtick, a control character or a mark of direction in outside text would end the command, or hide a part. */
 export function commandText({ argv }: Command): string {

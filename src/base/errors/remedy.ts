@@ -122,7 +122,7 @@ export interface ByHand {
 
 export interface Command {
   readonly argv: readonly string[];
-  /** The flags that are added to reach the cluster: quorate's, those and the vaults', or etcdctl's. */
+  /** The flags that are added to reach the cluster: quorate's or etcdctl's. vaults: see `onVaults`. */
   readonly flags?: "quorate" | "vaults" | "etcdctl" | undefined;
   /** etcdctl may choose any of its endpoints, so it gets only one that is not this member's. */
   readonly avoids?: string | undefined;

@@ -1,9 +1,10 @@
 /** A unit runs without this shell's flags and variables, so its cluster must be in a file. */
 import { QuorateError } from "../../base/errors/errors.js";
-import { connectionFlags, specBehind, type Connection } from "../../cluster-file/connection.js";
+import { specBehind, type Connection } from "../../cluster-file/connection.js";
 import type { Session } from "../session.js";
 import type { VaultOptions } from "../vault-options.js";
 import { contextOf } from "../world.js";
+import { quorateText } from "../../base/errors/instructions.js";
 
 export interface ScheduledFile {
   readonly connection: Connection;
@@ -19,6 +20,6 @@ export async function scheduledFile(session: Session, options: VaultOptions): Pr
   const records = specBehind(connection)?.stateDir ?? connection.records;
   if (file !== undefined && records !== undefined) return { connection, file, records };
   throw new QuorateError("E_USAGE", "a schedule needs a file that names the cluster", {
-    next: `write one with \`quorate init${connectionFlags(connection)}\`, and run this command without these flags`,
+    next: `write one with ${quorateText(connection, "init")}, and run this command without these flags`,
   });
 }

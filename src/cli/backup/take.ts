@@ -1,5 +1,5 @@
 /** `quorate backup`. */
-import { connectionFlags, specBehind, type Connection } from "../../cluster-file/connection.js";
+import { specBehind, type Connection } from "../../cluster-file/connection.js";
 import { rowsOf } from "../../data/backup/rows.js";
 import { backup as takeBackup } from "../../library/backups/backup.js";
 import { pinText, tidiedTexts } from "../../render/backup-policy-text.js";
@@ -18,8 +18,9 @@ import type { Round } from "../../use-cases/backup/backup-round.js";
 import type { ConnectionFlags } from "../connection/flags.js";
 import { followJob } from "../follow-job.js";
 import { exit, type Session } from "../session.js";
-import { vaultWordsOf, type VaultOptions } from "../vault-options.js";
+import { type VaultOptions } from "../vault-options.js";
 import { contextOf } from "../world.js";
+import { quorateText } from "../../base/errors/instructions.js";
 
 interface Options extends VaultOptions, ConnectionFlags {
   readonly ifDue?: boolean;
@@ -70,7 +71,9 @@ const etcdAdvice =
   "--no-verify leaves the test restore out.";
 
 export function keyAdvice(path: string, connection: Connection): string {
-  const how = specBehind(connection) ? "`quorate state export` includes it" : "there, name it with --signing-key";
+  const how = specBehind(connection)
+    ? `${quorateText(connection, "state", "export")} includes it`
+    : "there, name it with --signing-key";
   const shared = "Other machines that back up this cluster should sign with it too, by --signing-key.";
   return `A restore needs the new signing key ${path}. Keep a copy on another machine; ${how}. ${shared}`;
 }
@@ -128,10 +131,8 @@ function print(
     session.warn(...signedLines("!", `Before this backup, in ${vault}: ${message}. ${mountAdvice}`, layout));
   for (const unknown of taken?.unknownKeys ?? [])
     session.warn(...signedLines("!", unknownKeyWarning(unknown, connection.file !== undefined), layout));
-  const flags = connectionFlags(connection);
-  const vaultFlags = flags + connectionFlags({ words: vaultWordsOf(options) });
   if (taken !== undefined)
-    for (const text of backupWarnings(taken.backup, passedOver, taken.unseen, flags, vaultFlags))
+    for (const text of backupWarnings(taken.backup, passedOver, taken.unseen, connection))
       session.warn(...signedLines("!", text, layout));
   session.note(...vaultProblemLines(problems, layout));
 }

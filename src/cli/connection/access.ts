@@ -3,18 +3,19 @@ import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { QuorateError } from "../../base/errors/errors.js";
 import { endpointIn } from "../../cluster-file/connection-to.js";
-import { connectionFlags, specBehind, type Connection } from "../../cluster-file/connection.js";
+import { specBehind, type Connection } from "../../cluster-file/connection.js";
 import type { UserLogin } from "../../cluster-file/login.js";
 import type { Access } from "../../library/cluster-source.js";
 import type { ClusterOptions } from "../../library/context.js";
 import { fitted } from "../../render/wrap.js";
-import type { Session } from "../session.js";
+import { fileWords, type Session } from "../session.js";
 import type { AccessFlags } from "./flags.js";
 import { connectionFromFlags, timeoutsOf, wordsOf, type Chosen } from "./from-flags.js";
-import { withSudoOfRun } from "./sudo.js";
+import { isUnderSudo } from "./sudo.js";
 import { targetOfRun } from "./target.js";
 import { userLoginOf } from "./user.js";
 import { passwordVariables } from "./variables.js";
+import type { Invocation } from "../../base/errors/advised-command.js";
 
 /** A verb may open several contexts, but asks for a password and names the cluster only once. */
 interface Memory {
@@ -41,13 +42,18 @@ export function changedSession(session: Session, changes: Partial<Session>): Ses
 
 export const clusterOfRun = (session: Session): Connection | undefined => memoryOf(session).cluster;
 
-/** As `connectionFlags`, for the cluster that the verb has read. */
-export const flagsOfRun = (session: Session): string =>
-  connectionFlags(clusterOfRun(session) ?? { words: fileWords(session) });
+/** For advised commands: the cluster that the verb has read, or else its file. */
+export const invocationOf = (session: Session): Invocation => clusterOfRun(session) ?? invocationOfFile(session);
 
-/** A variable names the file for the next command too. */
-export const fileWords = ({ file, fileFrom }: Session): string[] =>
-  fileFrom === "flag" && file !== "cluster.yaml" ? ["-f", file] : [];
+/** Adds what the operator has typed besides the cluster's own flags. */
+const asInvoked = <C extends Invocation>(session: Session, cluster: C): C => ({
+  ...cluster,
+  ...(session.keyWords.length > 0 && { keyWords: session.keyWords }),
+  ...(isUnderSudo(session) && { sudo: "had" }),
+});
+
+/** For advised commands after `init`, whose new file replaces the flags. */
+export const invocationOfFile = (session: Session): Invocation => asInvoked(session, { words: fileWords(session) });
 
 /**
  * @param secrets for the hosts of `--ssh`
@@ -62,7 +68,7 @@ export function accessOf(session: Session, secrets: Pick<ClusterOptions, "sudoPa
     const words = ofFile.words ?? fileWords(session);
     const cluster = await withAccessFlags(
       session,
-      withSudoOfRun(session, words.length === 0 ? ofFile : { ...ofFile, words }),
+      asInvoked(session, words.length === 0 ? ofFile : { ...ofFile, words }),
     );
     memoryOf(session).cluster = cluster;
     return cluster;
@@ -153,7 +159,7 @@ const searchHere = async (session: Session): Promise<Chosen> =>
 
 async function connectAndName(session: Session, choose: (session: Session) => Promise<Chosen>): Promise<Connection> {
   const { connection: chosen, origin, title, notes } = await choose(session);
-  const connection = withSudoOfRun(session, chosen);
+  const connection = asInvoked(session, chosen);
   const isFileThere = existsSync(resolve(session.terminal.cwd, session.file));
   const found =
     (connection.workload ?? connection.machines)?.title ??

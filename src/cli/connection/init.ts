@@ -8,11 +8,13 @@ import { readConnectionText } from "../../cluster-file/load-connection.js";
 import { count } from "../../render/plan-text.js";
 import { fitted } from "../../render/wrap.js";
 import { openClusterApi } from "../../world/open.js";
-import { exit, fileOption, type Session } from "../session.js";
+import { exit, type Session } from "../session.js";
 import { createClusterFile } from "../write-cluster-file.js";
 import { connectionFromFlags } from "./from-flags.js";
 import { flagTarget, targetOfRun } from "./target.js";
 import { flagsInVariables } from "./variables.js";
+import { quorateText } from "../../base/errors/instructions.js";
+import { invocationOfFile } from "./access.js";
 
 export async function initConnection(
   session: Session,
@@ -84,6 +86,9 @@ function print(session: Session, { file, name, members, sought }: Connection): v
   session.answer({ file, cluster: name, endpoints: members.map(({ client }) => client.url) });
   const content =
     sought === undefined ? `${name}, ${count(members.length, "endpoint")}` : "each command finds the members again";
-  const lines = [`Wrote ${session.file}: ${content}.`, `Next: run \`quorate status${fileOption(session)}\`.`];
+  const lines = [
+    `Wrote ${session.file}: ${content}.`,
+    `Next: run ${quorateText(invocationOfFile(session), "status")}.`,
+  ];
   session.print(...fitted(lines, session.layout.width));
 }

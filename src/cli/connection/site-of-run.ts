@@ -5,25 +5,23 @@ import { QuorateError, QuorateErrors } from "../../base/errors/errors.js";
 import { instructionsFor } from "../../platforms/instructions.js";
 import { siteOfCluster } from "../../platforms/of-cluster.js";
 import type { Site } from "../../platforms/site.js";
-import type { Session } from "../session.js";
-import { vaultWordsOf, type VaultOptions } from "../vault-options.js";
+import { fileWords, type Session } from "../session.js";
 import type { Verb } from "../verb.js";
-import { clusterOfRun, fileWords } from "./access.js";
+import { clusterOfRun } from "./access.js";
 import { wordsOf } from "./from-flags.js";
 import { isUnderSudo } from "./sudo.js";
 import { flagTarget } from "./target.js";
 
 /** Gives the remedies of what a verb has thrown their words. */
-export function adviseOn(thrown: unknown, session: Session, verb: Verb, options: VaultOptions): void {
-  const site = siteOfRun(session, verb, options);
+export function adviseOn(thrown: unknown, session: Session, verb: Verb): void {
+  const site = siteOfRun(session, verb);
   for (const error of thrown instanceof QuorateErrors ? thrown.problems : [thrown])
     if (error instanceof QuorateError) error.putInWords((remedies) => instructionsFor(remedies, site));
 }
 
-function siteOfRun(session: Session, { readsNoClusterFile }: Verb, options: VaultOptions): Site {
-  const vaultWords = vaultWordsOf(options);
+function siteOfRun(session: Session, { readsNoClusterFile }: Verb): Site {
   const cluster = clusterOfRun(session);
-  if (cluster !== undefined) return { ...siteOfCluster(cluster), vaultWords };
+  if (cluster !== undefined) return siteOfCluster(cluster);
   const usesFile =
     readsNoClusterFile !== true &&
     flagTarget(session.access) === undefined &&
@@ -31,7 +29,7 @@ function siteOfRun(session: Session, { readsNoClusterFile }: Verb, options: Vaul
   return {
     access: usesFile ? "cluster-file" : "connection",
     quorateWords: [...(usesFile ? fileWords(session) : []), ...wordsOf(session.access)],
-    vaultWords,
+    vaultWords: session.keyWords,
     sudo: isUnderSudo(session) ? "had" : undefined,
     members: [],
   };

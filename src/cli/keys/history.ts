@@ -1,8 +1,7 @@
 /** `quorate keys history KEY`. */
 import type { KeyValue } from "../../adapters/etcd/keys/api.js";
-import { adviceWord, byHand, onVaults } from "../../base/errors/advice.js";
+import { adviceWord, byHand, quorate } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
-import { connectionFlags } from "../../cluster-file/connection.js";
 import type { HistoryEntry } from "../../data/keys/history-entry.js";
 import { keyArgument, parseKey } from "../../data/keys/key-text.js";
 import { storedFormOf } from "../../data/kubernetes/decode/stored-form.js";
@@ -20,6 +19,7 @@ import type { ObjectOptions } from "./object-options.js";
 import { printEach } from "./output.js";
 import { printSnapshotNotes } from "./snapshot-options.js";
 import { choiceOf, isLiving, type SourceOptions } from "./source.js";
+import { quorateText } from "../../base/errors/instructions.js";
 
 type HistoryOptions = SourceOptions & Pick<ObjectOptions, "showSecrets">;
 
@@ -65,7 +65,7 @@ function noChange(key: string, leftOut: readonly string[]): QuorateError {
   const message = `none of these revisions has the key ${key}`;
   const [oldest] = leftOut;
   if (oldest === undefined) return new QuorateError("E_NO_KEY", message);
-  const read = onVaults("keys", "history", keyArgument(parseKey(key)), "--from", oldest);
+  const read = quorate("keys", "history", keyArgument(parseKey(key)), "--from", oldest);
   return new QuorateError("E_NO_KEY", `${message}, but ${notRead(leftOut)}`, { remedies: [byHand`run ${read}`] });
 }
 
@@ -74,7 +74,7 @@ function laterChangesNote(session: Session, key: string): string {
   const note = "The cluster may have gone on since then.";
   const cluster = clusterOfRun(session);
   if (cluster === undefined) return note;
-  return `${note} \`quorate keys history ${adviceWord(key)}${connectionFlags(cluster)}\` reaches the present.`;
+  return `${note} ${quorateText(cluster, "keys", "history", key)} reaches the present.`;
 }
 
 /** Of a value that is not Kubernetes', nothing is shown. */

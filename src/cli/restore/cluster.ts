@@ -1,5 +1,4 @@
 /** `quorate restore` of a whole cluster. */
-import { connectionFlags } from "../../cluster-file/connection.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { restore } from "../../library/restore/restore.js";
 import { followChange } from "../follow-change.js";
@@ -11,6 +10,8 @@ import { demandNamedCluster } from "../typed-name.js";
 import { contextOf } from "../world.js";
 import type { ClusterJob } from "./job.js";
 import { printRestorePlan } from "./print-plan.js";
+import { adviceWord } from "../../base/errors/advice.js";
+import { advisedCommand } from "../../base/errors/advised-command.js";
 
 /** @returns the exit code */
 export async function restoreCluster(
@@ -33,9 +34,7 @@ export async function restoreCluster(
 }
 
 function offerWayBack(session: Session, spec: Spec): void {
-  session.event({ type: "restore-undoable", command: `quorate restore --undo${connectionFlags(spec)}` });
-  session.note(
-    "The restore is unfinished, and the old data is kept. To return to it instead:",
-    `  quorate restore --undo${connectionFlags(spec)}`,
-  );
+  const command = advisedCommand(spec, ["restore", "--undo"]).map(adviceWord).join(" ");
+  session.event({ type: "restore-undoable", command });
+  session.note("The restore is unfinished, and the old data is kept. To return to it instead:", `  ${command}`);
 }

@@ -3,7 +3,6 @@ import { hostname } from "node:os";
 import { resolve } from "node:path";
 import { QuorateError } from "../../base/errors/errors.js";
 import { demandLinux } from "../../base/files/demand-linux.js";
-import { connectionFlags } from "../../cluster-file/connection.js";
 import { makeFolders, ownerOf } from "../../adapters/schedule/account.js";
 import { programFolders } from "../../adapters/schedule/environment.js";
 import { sandboxOf } from "../../adapters/schedule/sandbox.js";
@@ -15,6 +14,7 @@ import { exit, type Session } from "../session.js";
 import { keyArguments } from "../vault-options.js";
 import type { Configured, ServeOptions } from "./options.js";
 import { reachLines } from "./reach.js";
+import { quorateText } from "../../base/errors/instructions.js";
 
 const startTimeoutMs = 60_000;
 
@@ -28,7 +28,7 @@ export async function install(
   const { dryRun = false, show = false, remove = false } = options;
   if (connect !== undefined && !remove)
     throw new QuorateError("E_USAGE", "a unit needs a file that names the cluster", {
-      next: `write one with \`quorate init${connectionFlags(await connect())}\`, and run this command without these flags`,
+      next: `write one with ${quorateText(await connect(), "init")}, and run this command without these flags`,
     });
   if (!dryRun && !show && process.getuid?.() !== 0)
     throw new QuorateError("E_PERMISSION", "only root may change the units of the system", {

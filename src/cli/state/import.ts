@@ -3,7 +3,7 @@ import { resolve } from "node:path";
 import { importRecords } from "../../adapters/records/import.js";
 import { readIdentityFile, readStateFile } from "../../adapters/records/state-file.js";
 import { quorateText } from "../../base/errors/instructions.js";
-import { flagsOfRun } from "../connection/access.js";
+import { invocationOf } from "../connection/access.js";
 import { secretsOf, type SecretOptions } from "../secrets.js";
 import { exit, type Session } from "../session.js";
 
@@ -38,6 +38,6 @@ export async function run(session: Session, [file = ""]: readonly string[], opti
   if (done.clusterFileDiffers) session.note(`! ${session.file} differs from the exported one; it was not changed`);
   if (done.movedTo !== undefined) session.print(`The earlier records are in ${done.movedTo}.`);
   if (!done.hasCaKey) session.note("! without the CA's key: certificates cannot be issued from this machine");
-  session.print(`Run ${quorateText(flagsOfRun(session), "plan")} to compare with the hosts.`);
+  session.print(`Run ${quorateText(invocationOf(session), "plan")} to compare with the hosts.`);
   return exit.done;
 }

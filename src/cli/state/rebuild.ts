@@ -4,7 +4,7 @@ import { platformKeeps } from "../../platforms/of-cluster.js";
 import { whileLocked } from "../../use-cases/change/locking.js";
 import { rebuildRecords } from "../../use-cases/set-up/rebuild-records.js";
 import { demandConsent } from "../ask.js";
-import { flagsOfRun } from "../connection/access.js";
+import { invocationOf } from "../connection/access.js";
 import type { SecretOptions } from "../secrets.js";
 import { exit, type Session } from "../session.js";
 import { inWorld } from "../world.js";
@@ -26,7 +26,7 @@ export async function run(session: Session, _: readonly string[], options: Rebui
     );
     session.note(...rebuilt.unread.map(({ member, why }) => `! ${member} could not be read: ${why}`));
     if (rebuilt.clientOf !== undefined) session.note(...caNotice(session, rebuilt.clientOf));
-    session.print(`Run ${quorateText(flagsOfRun(session), "plan")} to compare with the hosts.`);
+    session.print(`Run ${quorateText(invocationOf(session), "plan")} to compare with the hosts.`);
     return rebuilt.unread.length === 0 ? exit.done : exit.degraded;
   });
 }
@@ -39,6 +39,6 @@ const keyNotice = [
 
 const caNotice = (session: Session, member: string): string[] => [
   `! The CA's key is lost, so nothing can be signed. quorate connects with the certificate of ${member}.`,
-  `! Replace the CA with ${quorateText(flagsOfRun(session), "certs", "rotate-ca")}. Where etcd's authentication is on, this certificate is no user that`,
+  `! Replace the CA with ${quorateText(invocationOf(session), "certs", "rotate-ca")}. Where etcd's authentication is on, this certificate is no user that`,
   "! etcd knows: create one of its common name with the role root first, with a password that you have.",
 ];

@@ -6,7 +6,7 @@ import { adoptionJson, adoptionLines } from "../../render/adoption-text.js";
 import { problemLines } from "../../render/error-text.js";
 import { targetsOf } from "../../use-cases/adopt/target.js";
 import { inspectAdoption, takeOver, type AdoptOptions, type Subject } from "../adoption.js";
-import { flagsOfRun } from "../connection/access.js";
+import { invocationOf } from "../connection/access.js";
 import { declareLogin } from "../login.js";
 import { declareSecrets } from "../secrets.js";
 import { exit, type Session } from "../session.js";
@@ -78,7 +78,7 @@ export const verb: Verb = {
     );
     if (problems.some(({ code: one }) => one === "E_ADOPT_UNVERIFIED"))
       session.print(
-        `Nothing was repaired: ${quorateText(flagsOfRun(session), "recover", "--dry-run")} shows what is broken.`,
+        `Nothing was repaired: ${quorateText(invocationOf(session), "recover", "--dry-run")} shows what is broken.`,
       );
     return exit.done;
   },

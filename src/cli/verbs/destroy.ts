@@ -11,6 +11,7 @@ import type { Session } from "../session.js";
 import { declareName, demandName } from "../typed-name.js";
 import { collect, examples, type ChangeOptions, type Verb } from "../verb.js";
 import { contextOf } from "../world.js";
+import { quorateText } from "../../base/errors/instructions.js";
 
 interface DestroyOptions extends SecretOptions, ChangeOptions {
   readonly name?: string;
@@ -42,12 +43,12 @@ export async function destroyCluster(session: Session, context: Context, options
 }
 
 /** What is kept: parts of the operator's records, and what the plan reported as kept on the hosts. */
-function keptPaths({ stateDir }: Spec, { problems }: Plan): string[] {
+function keptPaths(spec: Spec, { problems }: Plan): string[] {
   const onHosts = problems.flatMap(({ code, member, found = "" }) =>
     code === "E_KEPT" ? found.split(", ").map((path) => `${member ?? ""}:${path}`) : [],
   );
   return [
-    `${stateDir} (journals, snapshots, backups and their signing key; \`quorate log\` prints the journals)`,
+    `${spec.stateDir} (journals, snapshots, backups and their signing key; ${quorateText(spec, "log")} prints the journals)`,
     ...onHosts,
   ];
 }

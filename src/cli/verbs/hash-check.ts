@@ -1,5 +1,5 @@
 /** `quorate hash-check`: compare the members' data. */
-import { connectionFlags, specBehind } from "../../cluster-file/connection.js";
+import { specBehind } from "../../cluster-file/connection.js";
 import { hashCheck } from "../../library/inspect/health.js";
 import { hashJson, hashLines } from "../../render/hash-lines.js";
 import { declareConnection, type ConnectionFlags } from "../connection/flags.js";
@@ -24,7 +24,7 @@ export const verb: Verb = {
     const hasHosts = specBehind(connection) !== undefined;
     session.answer(hashJson(connection.name, compared));
     session[compared.verdict === "equal" ? "print" : "note"](
-      ...hashLines(compared, session.layout.width, { hasHosts, flags: connectionFlags(connection) }),
+      ...hashLines(compared, session.layout.width, connection, hasHosts),
     );
     return { equal: exit.done, differ: exit.degraded, open: exit.trouble }[compared.verdict];
   },

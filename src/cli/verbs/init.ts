@@ -8,11 +8,13 @@ import { init, type InitRequest } from "../../use-cases/set-up/init.js";
 import { declareConnection } from "../connection/flags.js";
 import { initConnection } from "../connection/init.js";
 import { declareLogin, loginOf, type LoginOptions } from "../login.js";
-import { exit, fileOption, type Session } from "../session.js";
+import { exit, type Session } from "../session.js";
 import { collect, examples, numberOf, underHeading, type Verb } from "../verb.js";
 import { createClusterFile, demandNoClusterFile } from "../write-cluster-file.js";
 import { askForCluster } from "../init-questions.js";
 import { isLocalCluster } from "../../cluster-file/local-cluster.js";
+import { quorateText } from "../../base/errors/instructions.js";
+import { invocationOfFile } from "../connection/access.js";
 
 interface InitOptions extends Omit<InitRequest, "members" | "version" | "ssh" | "tls">, LoginOptions {
   readonly member?: readonly string[];
@@ -102,6 +104,6 @@ function print(session: Session, spec: Spec): void {
   const where = isLocalCluster(spec) ? "on this machine" : "on Linux hosts";
   session.print(
     `Wrote ${session.file}: ${cluster}, ${count(members.length, "member")} ${where}.`,
-    `Next: check it, then run \`quorate plan${fileOption(session)}\` and \`quorate up${fileOption(session)}\`.`,
+    `Next: check it, then run ${quorateText(invocationOfFile(session), "plan")} and ${quorateText(invocationOfFile(session), "up")}.`,
   );
 }

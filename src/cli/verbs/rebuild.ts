@@ -3,7 +3,7 @@ import type { HashComparison } from "../../engine/observe/hashes.js";
 import type { JobEvent } from "../../library/events.js";
 import { rebuild } from "../../library/upkeep/rebuild.js";
 import { hashJson, hashLines } from "../../render/hash-lines.js";
-import { flagsOfRun } from "../connection/access.js";
+import { invocationOf } from "../connection/access.js";
 import { declareWorkload } from "../connection/flags.js";
 import { followChange } from "../follow-change.js";
 import { forRepair } from "../connection/for-repair.js";
@@ -59,6 +59,6 @@ async function rebuildMember(session: Session, member: string, options: RebuildO
 /** @returns the exit code: 0 only when all members are known to have the same data */
 export function printHashes(session: Session, cluster: string, compared: HashComparison): number {
   session.event({ type: "hashes", ...hashJson(cluster, compared) });
-  session.print("", ...hashLines(compared, session.layout.width, { flags: flagsOfRun(session) }));
+  session.print("", ...hashLines(compared, session.layout.width, invocationOf(session)));
   return compared.verdict === "equal" ? exit.done : exit.degraded;
 }

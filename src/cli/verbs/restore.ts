@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { Option } from "commander";
-import { byHand, onVaults } from "../../base/errors/advice.js";
+import { byHand, quorate } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { declareConnection } from "../connection/flags.js";
 import { forRepair } from "../connection/for-repair.js";
@@ -64,6 +64,6 @@ function demandVault(session: Session, from: string | undefined): void {
   if (from === undefined || !/^(?:latest|proven|\d+(?:-[\w.-]+)?)$/.test(from)) return;
   if (existsSync(resolve(session.terminal.cwd, from))) return;
   throw new QuorateError("E_USAGE", `here --from names a backup location, and there is no directory ${from}`, {
-    remedies: [byHand`to restore that backup, leave out the word --from: ${onVaults("restore", from)}`],
+    remedies: [byHand`to restore that backup, leave out the word --from: ${quorate("restore", from)}`],
   });
 }

@@ -14,7 +14,7 @@ const exportState: Subcommand = {
   declare(command) {
     declarePassphrase(command)
       .argument("[file]", "default: NAME-state.age; - is standard output")
-      .option("--recipient <age1...>", "encrypt for this age recipient; repeatable", collect)
+      .option("--recipient <recipient>", "encrypt for this age recipient (age1…); repeatable", collect)
       .option("--without-ca-key", "leave out the CA's private key, for instance for a CI secret");
     examples(command, [
       ["quorate state export", "ask for a passphrase, write NAME-state.age"],

@@ -6,7 +6,7 @@ import { idleHealingLines } from "../../render/repair-text.js";
 import { membersTable, statusTable, unexpectedLines } from "../../render/status-table.js";
 import { verdictLines } from "../../render/verdict-text.js";
 import { fitted } from "../../render/wrap.js";
-import { flagsOfRun } from "../connection/access.js";
+import { invocationOf } from "../connection/access.js";
 import { declareConnection } from "../connection/flags.js";
 import { declareSecrets } from "../secrets.js";
 import { codeOfStatus, readStatus, type StatusFlags } from "../status/read.js";
@@ -38,7 +38,7 @@ export const verb: Verb = {
     const report = await readStatus(session, options);
     const { verdict, backup, healing, members, connection, rows, unexpected, trouble } = report;
     session.answer(report.json);
-    session.print(...verdictLines(connection.name, verdict, session.layout, flagsOfRun(session)), "");
+    session.print(...verdictLines(connection.name, verdict, session.layout, invocationOf(session)), "");
     const wide = options.output === "wide";
     if (members === undefined)
       session.print(
@@ -48,7 +48,7 @@ export const verb: Verb = {
           session.layout,
           wide,
           platformOfCluster(connection).hasControlPlane === true,
-          flagsOfRun(session),
+          invocationOf(session),
         ),
       );
     else session.print(...membersTable(rows, connection, session.layout, wide));

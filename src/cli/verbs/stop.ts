@@ -1,7 +1,7 @@
 /** `quorate stop`: end every process; the data is kept. */
 import { quorateText } from "../../base/errors/instructions.js";
 import { stop } from "../../library/change/stop.js";
-import { flagsOfRun } from "../connection/access.js";
+import { invocationOf } from "../connection/access.js";
 import { followChange } from "../follow-change.js";
 import { codeOf } from "../print-result.js";
 import { declareUpkeep, type UpkeepOptions } from "../upkeep-verb.js";
@@ -23,7 +23,7 @@ export const verb: Verb = {
     const { cluster } = result.plan;
     if (result.report?.outcome === "done")
       session.print(
-        `Every member of ${cluster} is stopped. Its data is kept; ${quorateText(flagsOfRun(session), "up")} starts it again.`,
+        `Every member of ${cluster} is stopped. Its data is kept; ${quorateText(invocationOf(session), "up")} starts it again.`,
       );
     return codeOf(result);
   },

@@ -4,7 +4,7 @@ import { undo } from "../../library/change/undo.js";
 import type { JobEvent } from "../../library/events.js";
 import { unifiedDiff } from "../../render/diff.js";
 import { diffLines } from "../../render/diff-text.js";
-import { flagsOfRun } from "../connection/access.js";
+import { invocationOf } from "../connection/access.js";
 import { followChange } from "../follow-change.js";
 import { declarePlanning, type PlanningFlags } from "../planning-flags.js";
 import { printProof } from "../prove.js";
@@ -49,5 +49,5 @@ function printUndone(session: Session, event: JobEvent): void {
 
 const usersStay = (session: Session): string[] => [
   "! The earlier file has no `auth`, so users, roles and authentication stay as they are.",
-  `  To turn authentication off, write \`enabled: false\` under \`auth\` first, and run ${quorateText(flagsOfRun(session), "up")}.`,
+  `  To turn authentication off, write \`enabled: false\` under \`auth\` first, and run ${quorateText(invocationOf(session), "up")}.`,
 ];

@@ -3,7 +3,7 @@ import { quorateText } from "../../base/errors/instructions.js";
 import { lockHolders, unlock } from "../../library/change/unlock.js";
 import type { HeldLock } from "../../use-cases/change/locking.js";
 import { demandConsent } from "../ask.js";
-import { flagsOfRun } from "../connection/access.js";
+import { invocationOf } from "../connection/access.js";
 import { declareSecrets, type SecretOptions } from "../secrets.js";
 import { exit } from "../session.js";
 import { examples, notes, type Verb } from "../verb.js";
@@ -44,7 +44,7 @@ export const verb: Verb = {
     if (ended.length === 0) return exit.done;
     session.answer({ locked: false, ended });
     session.print(
-      `The lock is free. ${quorateText(flagsOfRun(session), "plan")} shows what the aborted run left to do.`,
+      `The lock is free. ${quorateText(invocationOf(session), "plan")} shows what the aborted run left to do.`,
     );
     return exit.done;
   },

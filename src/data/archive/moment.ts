@@ -5,7 +5,7 @@ import { chooseBackup } from "../backup/choose.js";
 import { errorOf } from "../backup/failure.js";
 import { ownAndEarlier } from "../backup/owner.js";
 import type { Store } from "../backup/store.js";
-import { adviceWord, byHand, onVaults } from "../../base/errors/advice.js";
+import { adviceWord, byHand, quorate } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { chainOf, firstChain, readChain, type Chain } from "./chain.js";
 import { endTime } from "./read-segment.js";
@@ -97,6 +97,6 @@ function notArchived(what: string, chain: Chain | undefined, when = ""): Quorate
   const gap = afterGap === undefined ? "" : `; revisions ${end + 1n} to ${afterGap - 1n} are missing`;
   const message = `${what} cannot be reached: the archive of ${backup.name} ends at revision ${end}${when}${gap}`;
   return new QuorateError("E_NOT_ARCHIVED", message, {
-    remedies: [byHand`choose \`--revision ${adviceWord(String(end))}\`, or see ${onVaults("archive", "status")}`],
+    remedies: [byHand`choose \`--revision ${adviceWord(String(end))}\`, or see ${quorate("archive", "status")}`],
   });
 }

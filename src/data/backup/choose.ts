@@ -1,4 +1,4 @@
-import { byHand, joined, onVaults } from "../../base/errors/advice.js";
+import { byHand, joined, quorate } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { isAfterBreak, isStale, type Backup, type Catalogue, type Refused } from "./backup.js";
 import { errorOf, type VaultProblem } from "./failure.js";
@@ -82,7 +82,7 @@ function chooseNewest(catalogue: Catalogue, which: "proven" | "latest"): Backup 
   demandOneHistory({ backups, refused }, found[0]);
   if (chosen !== undefined) return chosen;
   throw new QuorateError("E_BACKUP_ABSENT", "no backup is restore-tested", {
-    remedies: [byHand`run ${onVaults("backup", "verify")}, or name the backup ${found[0].name}`],
+    remedies: [byHand`run ${quorate("backup", "verify")}, or name the backup ${found[0].name}`],
   });
 }
 
@@ -91,7 +91,7 @@ function demandOne(which: string, names: readonly string[], shown: readonly Back
   if (choices.length <= 1) return;
   throw new QuorateError("E_BACKUP_ABSENT", `"${which}" is ambiguous: ${choices.join(", ")}`, {
     found: summariesOf(shown),
-    remedies: [byHand`give the whole name of a backup; ${onVaults("backups")} lists them`],
+    remedies: [byHand`give the whole name of a backup; ${quorate("backups")} lists them`],
   });
 }
 
@@ -132,14 +132,14 @@ function demandNoContender(newest: Backup, contenders: readonly Backup[], { endp
   });
   throw new QuorateError("E_BACKUP_ABSENT", message, {
     found: described.join("; "),
-    remedies: [byHand`name the backup that has the right data (${howToName}); ${onVaults("backups")} lists all`],
+    remedies: [byHand`name the backup that has the right data (${howToName}); ${quorate("backups")} lists all`],
   });
 }
 
 function demandOneHistory(catalogue: Pick<Catalogue, "backups" | "refused">, newest: Backup): void {
   const rivals = rivalsIn(catalogue).filter(({ backup }) => backup.manifest.cluster === newest.manifest.cluster);
   if (rivals[0] === undefined) return;
-  const accept = onVaults("backup", "--accept-break");
+  const accept = quorate("backup", "--accept-break");
   throw new QuorateError("E_BACKUP_BREAK", rivals[0].message, {
     found: summariesOf([newest, ...rivals.map(({ backup }) => backup)]),
     remedies: [
@@ -165,7 +165,7 @@ function noneCounts(stale: readonly Backup[], catalogue: Catalogue): QuorateErro
     return new QuorateError("E_BACKUP_ABSENT", "no backup is known to be of this cluster", {
       found: summariesOf(counted.length > 0 ? counted : backups),
       remedies: [
-        byHand`to use the backup of another cluster ID or host, name it (${howToName}); ${onVaults("backups")} lists all`,
+        byHand`to use the backup of another cluster ID or host, name it (${howToName}); ${quorate("backups")} lists all`,
       ],
     });
   return refused[0] ? errorOf(refused[0]) : absent("there is no backup", catalogue);
@@ -175,6 +175,6 @@ function absent(message: string, { elsewhere = [] }: Catalogue): QuorateError {
   if (elsewhere[0] === undefined) return new QuorateError("E_BACKUP_ABSENT", message);
   return new QuorateError("E_BACKUP_ABSENT", `${message} in the default location of these members`, {
     found: `backups of members with the same name on another host, in ${elsewhere.join(", ")}`,
-    remedies: [byHand`see ${onVaults("backups", "--vault", elsewhere[0])}, and name a backup with the same --vault`],
+    remedies: [byHand`see ${quorate("backups", "--vault", elsewhere[0])}, and name a backup with the same --vault`],
   });
 }

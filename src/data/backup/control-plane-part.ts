@@ -1,7 +1,7 @@
 /** What the nodes of kubeadm's control plane share. With it, new hosts become nodes. It is always encrypted. */
 import { posix } from "node:path";
 import * as z from "zod/mini";
-import { byHand, onVaults } from "../../base/errors/advice.js";
+import { byHand, quorate } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { Backup } from "./backup.js";
 import { readJson } from "./fetch.js";
@@ -60,5 +60,5 @@ export async function fetchControlPlane(store: Store, backup: Backup): Promise<C
 
 export const controlPlaneFailure = (backup: string, why: string): QuorateError =>
   new QuorateError("E_CONTROL_PLANE_FILES", `backup ${backup} is stored without the control plane's files: ${why}`, {
-    remedies: [byHand`correct that, and run ${onVaults("backup")}`],
+    remedies: [byHand`correct that, and run ${quorate("backup")}`],
   });

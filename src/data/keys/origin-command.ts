@@ -1,5 +1,5 @@
 /** Advised commands that read keys again from where they came. */
-import { onVaults, quorate } from "../../base/errors/advice.js";
+import { quorate } from "../../base/errors/advice.js";
 import type { Command } from "../../base/errors/remedy.js";
 import type { KeyValue } from "../../adapters/etcd/keys/api.js";
 import type { KeyOrigin, KeySet } from "./key-set.js";
@@ -8,7 +8,7 @@ import { keyText } from "./key-text.js";
 /** @param origin undefined for the running cluster's own history */
 export function commandOn(origin: KeyOrigin | undefined, ...args: readonly string[]): Command {
   if (origin === undefined) return quorate(...args);
-  if ("backup" in origin) return onVaults(...args, "--from", origin.backup);
+  if ("backup" in origin) return quorate(...args, "--from", origin.backup);
   return quorate(...args, "--snapshot", origin.file, ...(origin.skipHashCheck === true ? ["--skip-hash-check"] : []));
 }
 

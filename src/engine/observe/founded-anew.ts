@@ -6,7 +6,7 @@
  */
 import { clusterIdOf, memberIdOf } from "../../adapters/etcd/identity.js";
 import type { Reachable } from "../../adapters/host/host.js";
-import { byHand, joined, onVaults, quorate } from "../../base/errors/advice.js";
+import { byHand, joined, quorate } from "../../base/errors/advice.js";
 import type { Instructions } from "../../base/errors/remedy.js";
 import { hasClusterFile, specBehind, type Connection } from "../../cluster-file/connection.js";
 import { initialMembers } from "../../cluster-file/flags/initial-cluster.js";
@@ -148,7 +148,7 @@ export function replacedData(
 export function replacedDataStep(spec: Spec, name: string): Instructions {
   const accept = hasClusterFile(spec)
     ? byHand`or, if this data is right, ${quorate("up", "--replace-data", name)}`
-    : byHand`or, if this data is right, ${onVaults("backup", "--accept-break")}, and restore that backup`;
+    : byHand`or, if this data is right, ${quorate("backup", "--accept-break")}, and restore that backup`;
   return adviceFor(spec, byHand`run ${quorate("restore")}`, joined("; ", accept));
 }
 

@@ -16,6 +16,7 @@ import type { Clock } from "../../base/time/clock.js";
 import type { Endpoints } from "./health.js";
 import { quorumOf } from "./quorum.js";
 import { compareRevisions, type MemberRevision } from "./revisions.js";
+import type { Invocation } from "../../base/errors/advised-command.js";
 
 export interface MemberHash {
   readonly name: string;
@@ -51,12 +52,12 @@ const statusDeadline = 3_000;
 /** Milliseconds for one member to hash its database: about a second per gigabyte. */
 export const hashDeadline = 300_000;
 
-/** Never rejects because of a member: its error is part of the result. @param flags for advised commands */
+/** Never rejects because of a member: its error is part of the result. @param invocation for advised commands */
 export async function compareHashes(
   { members }: Endpoints,
   cluster: Cluster,
   clock: Pick<Clock, "sleep">,
-  flags = "",
+  invocation: Invocation = {},
 ): Promise<HashComparison> {
   for (let attempt = 1; ; attempt += 1) {
     const asked = await Promise.all(members.map((member) => askStatus(member, cluster)));
@@ -66,7 +67,7 @@ export async function compareHashes(
       const answering = members.filter((_, index) => !(asked[index]?.status instanceof EtcdError));
       const revisions = await compareRevisions(answering, cluster, () => clock.sleep(pause));
       const compared = hashes.map((one) => ({ ...plain(one), own: revisions.find(({ name }) => name === one.name) }));
-      return judgeHashes(revision, compared, flags);
+      return judgeHashes(revision, compared, invocation);
     }
     await clock.sleep(pause);
   }
@@ -122,7 +123,11 @@ function plain({ answer, ...rest }: Answer): MemberHash {
  * have compacted the same history and run the same version of etcd: what remains after a compaction differs between
  * versions, even between patch releases (etcd-io/etcd#18474).
  */
-export function judgeHashes(revision: bigint | undefined, members: readonly MemberHash[], flags = ""): HashComparison {
+export function judgeHashes(
+  revision: bigint | undefined,
+  members: readonly MemberHash[],
+  invocation: Invocation = {},
+): HashComparison {
   const hashed = members.filter(({ hash }) => hash !== undefined);
   const alike = (one: MemberHash): readonly MemberHash[] =>
     hashed.filter((other) => other.hash === one.hash && !differInRevision(one, other));
@@ -134,7 +139,7 @@ export function judgeHashes(revision: bigint | undefined, members: readonly Memb
   const equal = members.length > 0 && members.every(isAsFirst);
   return {
     revision,
-    members: members.map((one) => withReason(one, right.length > 0 ? right : hashed, flags)),
+    members: members.map((one) => withReason(one, right.length > 0 ? right : hashed, invocation)),
     verdict: different ? "differ" : equal ? "equal" : "open",
     odd: odd.map(({ name }) => name),
     agreeing: right.map(({ name }) => name),
@@ -149,7 +154,7 @@ const differInRevision = (a: MemberHash, b: MemberHash): boolean =>
   a.own?.lacks.includes(b.name) === true || b.own?.lacks.includes(a.name) === true;
 
 /** @param others members of the majority; all members with a hash when there is no majority */
-function withReason(member: MemberHash, others: readonly MemberHash[], flags: string): MemberHash {
+function withReason(member: MemberHash, others: readonly MemberHash[], invocation: Invocation): MemberHash {
   const other = others.find(({ hash }) => hash !== member.hash);
   if (other === undefined && member.hash !== undefined && member.own?.isBehind === true)
     return { ...member, why: `not compared in full: it has only reached revision ${member.own.revision}` };
@@ -157,7 +162,7 @@ function withReason(member: MemberHash, others: readonly MemberHash[], flags: st
     return member;
   const why =
     member.version === other.version
-      ? `compacted at revision ${member.compactRevision}, ${other.name} at ${other.compactRevision}; write a key, run ${quorateText(flags, "compact", "--keep", "0")}, and check again`
+      ? `compacted at revision ${member.compactRevision}, ${other.name} at ${other.compactRevision}; write a key, run ${quorateText(invocation, "compact", "--keep", "0")}, and check again`
       : `it runs etcd ${member.version}, ${other.name} ${other.version}, and versions may hash the same data differently; check again when all run one version`;
   return { ...member, why: `not comparable: ${why}` };
 }

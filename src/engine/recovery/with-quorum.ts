@@ -1,7 +1,7 @@
 /** The diagnosis of a cluster that has a leader: at most single members need a repair. */
 import { invariant } from "../../base/errors/errors.js";
 import { quorateText } from "../../base/errors/instructions.js";
-import { connectionFlags, hasClusterFile } from "../../cluster-file/connection.js";
+import { hasClusterFile } from "../../cluster-file/connection.js";
 import { isSuccessorOf } from "../../cluster-file/replaced-member.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import { clusterTargetOf, hasPlace, wasFound } from "../../cluster-file/target.js";
@@ -124,7 +124,7 @@ const isListedElsewhere =
 
 /** @param away the members whose hosts are not reached */
 function toDoAbout({ spec, facts }: Situation, away: readonly string[]): string {
-  const run = (...words: readonly string[]): string => quorateText(connectionFlags(spec), ...words);
+  const run = (...words: readonly string[]): string => quorateText(spec, ...words);
   const host = `the host of ${away.join(", ")}`;
   if (!hasClusterFile(spec)) {
     const naming = clusterTargetOf(spec).kind === "machines" ? ", and name every host with --ssh" : "";

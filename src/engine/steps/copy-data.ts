@@ -1,5 +1,4 @@
 import { quorateText } from "../../base/errors/instructions.js";
-import { connectionFlags } from "../../cluster-file/connection.js";
 import { memberNamed } from "../../cluster-file/spec.js";
 import { adviceWord, byHand, quorate } from "../../base/errors/advice.js";
 import { invariant, QuorateError } from "../../base/errors/errors.js";
@@ -55,7 +54,7 @@ function stageSurvivor(step: CopyData, data: NewData, context: StepContext): Pro
   invariant(files !== undefined, "the new data is that of another member");
   const total = files.reduce((sum, { length }) => sum + length, 0);
   if (total >= (quotaOf(context.spec, { dbSizeQuota: 0n }) ?? Infinity)) {
-    const recoverSpace = quorateText(connectionFlags(context.spec), "recover-space");
+    const recoverSpace = quorateText(context.spec, "recover-space");
     context.warn(`the database fills its quota, so etcd will reject writes: run ${recoverSpace} afterwards`);
   }
   return stage({ ...step, files, staged: step.copies.map(({ to }) => to), owner: step.user }, data, context);

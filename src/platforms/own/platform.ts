@@ -1,5 +1,5 @@
 /** The members that quorate runs from a cluster file. Its verbs are their repairs. */
-import { byHand, namesText, onVaults, quorate } from "../../base/errors/advice.js";
+import { byHand, namesText, quorate } from "../../base/errors/advice.js";
 import type { Command, Remedy } from "../../base/errors/remedy.js";
 import type { Platform } from "../platform.js";
 import { memberAt, type Site } from "../site.js";
@@ -61,7 +61,7 @@ export function byVerbs(remedy: Remedy, site: Site): readonly Remedy[] | undefin
 }
 
 function runWithout(gone: readonly string[], ...args: readonly string[]): Remedy {
-  const verb = args[0] === "restore" ? onVaults(...args) : quorate(...args);
+  const verb = quorate(...args);
   if (gone.length === 0) return byHand`run ${verb}`;
   const flags = gone.flatMap((name) => ["--gone", known(name, "MEMBER")]);
   const repair: Command = { ...line("quorate", ...args, ...flags), flags: verb.flags };

@@ -4,6 +4,7 @@ import { isIpHost } from "../../cluster-file/any-address.js";
 import { isInContainer, isInPod } from "../signs.js";
 import { memberAt, membersAt, type Site, type SiteMember } from "../site.js";
 import { known, line, membersText, say, type Word } from "../words.js";
+import { quorate } from "../../base/errors/advice.js";
 
 interface CertificateFiles {
   readonly certificate: Word;
@@ -15,9 +16,8 @@ const caKey: Word = { blank: "CA_KEY" };
 
 export function renewCertificates({ members: names, isForced }: RemedyOf<"renew-certificates">, site: Site): Remedy[] {
   const members = membersAt(site, names);
-  const hosts = hostWordsOf(site);
-  if (hosts.includes("--ssh") && !members.some(isInPod)) {
-    const renew = line("quorate", "certs", "renew", ...(isForced ? ["--force"] : []), ...hosts);
+  if (site.quorateWords.includes("--ssh") && !members.some(isInPod)) {
+    const renew = quorate("certs", "renew", ...(isForced ? ["--force"] : []));
     return [say`run ${renew}; add --ssh for each API server's host, and --ca-key if no host has the CA's key`];
   }
   const hasPeerTls = members.some(({ settings }) => settings?.["peer-cert-file"] !== undefined);
@@ -27,12 +27,6 @@ export function renewCertificates({ members: names, isForced }: RemedyOf<"renew-
     ...signAgain(files),
   ];
 }
-
-const hostFlags: readonly (string | undefined)[] = ["--ssh", "--unit", "--become"];
-
-/** `certs renew` takes none of etcdctl's flags for certificates and timeouts. */
-const hostWordsOf = ({ quorateWords: words }: Site): string[] =>
-  words.filter((word, index) => hostFlags.includes(word) || hostFlags.includes(words[index - 1]));
 
 export function addAddress({ member, address }: RemedyOf<"add-certificate-address">, site: Site): Remedy[] {
   const files = filesOf([memberAt(site, member)], "peer-");
@@ -58,9 +52,8 @@ export function renewCa(site: Site): Remedy[] {
 
 /** A member cannot rejoin others that still run with the expired CA, or with an expired certificate of its own. */
 function loadNewCa(site: Site): Remedy[] {
-  const hosts = hostWordsOf(site);
-  if (!hosts.includes("--ssh") || site.members.some(isInPod)) return [{ kind: "restart", members: [] }];
-  const renew = say`run ${line("quorate", "certs", "renew", ...hosts)}, for certificates that have expired too`;
+  if (!site.quorateWords.includes("--ssh") || site.members.some(isInPod)) return [{ kind: "restart", members: [] }];
+  const renew = say`run ${quorate("certs", "renew")}, for certificates that have expired too`;
   return [{ kind: "stop", members: [] }, renew, { kind: "start", members: [] }];
 }
 

@@ -1,5 +1,5 @@
 /** Sets and ends the pin of a backup, in every location that has it. */
-import { byHand, onVaults } from "../../base/errors/advice.js";
+import { byHand, quorate } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { Backup, Catalogue, Pin } from "../../data/backup/backup.js";
 import { readCatalogue } from "../../data/backup/catalogue.js";
@@ -22,7 +22,7 @@ export function demandFreeLabel(catalogue: Catalogue, label: string, own?: Backu
   const holder = ownAndEarlier(catalogue).backups.find(({ name, pin }) => pin?.label === label && name !== own?.name);
   if (holder === undefined) return;
   throw new QuorateError("E_USAGE", `backup ${holder.name} has the label ${label} already`, {
-    remedies: [byHand`choose another label, or run ${onVaults("backup", "unpin", holder.name)}`],
+    remedies: [byHand`choose another label, or run ${quorate("backup", "unpin", holder.name)}`],
   });
 }
 

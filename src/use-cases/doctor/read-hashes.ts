@@ -6,6 +6,7 @@ import type { ClusterEvidence, SourceReport } from "../../engine/diagnosis/evide
 import { compareHashes, hashDeadline } from "../../engine/observe/hashes.js";
 import type { ConnectionWorld } from "../../world/world.js";
 import { isStruggling, servingMembers } from "./serving.js";
+import { invocationIn } from "../../engine/diagnosis/evidence/access.js";
 
 export interface Hashes {
   readonly byMember: ReadonlyMap<string, StatusEvidence["hash"]>;
@@ -25,7 +26,7 @@ export async function readHashes(
 ): Promise<Hashes> {
   const voters = servingMembers(evidence).filter(({ api }) => !api.isLearner && api.isProxy !== true);
   if (voters.length < 2) return { byMember: new Map(), sources: [] };
-  const check = quorateText(evidence.access.flags, "hash-check");
+  const check = quorateText(invocationIn(evidence.access), "hash-check");
   const without = (state: SourceReport["state"], why: string): Hashes => ({
     byMember: new Map(),
     sources: [{ kind: "hashes", state, why: `${why}; ${check} compares them` }],

@@ -11,6 +11,7 @@ import type { ClusterEvidence, SourceReport } from "../../engine/diagnosis/evide
 import type { ConnectionWorld } from "../../world/world.js";
 import { isConnectionLost } from "./lost-members.js";
 import { isStruggling, servingMembers, type Serving } from "./serving.js";
+import { invocationIn } from "../../engine/diagnosis/evidence/access.js";
 
 export interface ReadUsage {
   readonly usage?: UsageEvidence | undefined;
@@ -31,7 +32,7 @@ export async function readUsage(
   const serving = servingMembers(evidence).filter(({ api }) => !api.isLearner);
   if (serving.length === 0) return { sources: [] };
   const report = (state: SourceReport["state"], why: string): SourceReport[] => [
-    { kind: "usage", state, why: `${why}; ${quorateText(evidence.access.flags, "du")} reads all` },
+    { kind: "usage", state, why: `${why}; ${quorateText(invocationIn(evidence.access), "du")} reads all` },
   ];
   const [reader] = serving.filter((member) => !isStruggling(member)).sort((a, b) => burdenOf(a) - burdenOf(b));
   if (reader === undefined) return { sources: report("skipped", "the members are overloaded") };

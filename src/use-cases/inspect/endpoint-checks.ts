@@ -3,7 +3,7 @@ import { adviceFor } from "../../platforms/of-cluster.js";
 import { byHand, quorate } from "../../base/errors/advice.js";
 import { ifEtcdFails, isProxyListing, type Cluster, type ListedMember } from "../../adapters/etcd/cluster.js";
 import { QuorateError } from "../../base/errors/errors.js";
-import { connectionFlags, type Connection, type MemberEndpoint } from "../../cluster-file/connection.js";
+import type { Connection, MemberEndpoint } from "../../cluster-file/connection.js";
 import { withMembers, type ConnectionHealth } from "../../engine/observe/endpoint-health.js";
 import { compareHashes, judgeHashes, type HashComparison, type MemberHash } from "../../engine/observe/hashes.js";
 import { healthDeadline, isSound, proveHealth, type Health } from "../../engine/observe/health.js";
@@ -65,12 +65,11 @@ async function listAt(
 export async function endpointHashes(connection: Connection, api: Api): Promise<HashComparison> {
   const seen = await observeMembers(connection, api);
   const { listing } = seen;
-  const flags = connectionFlags(connection);
   const isListed = ({ peer }: MemberEndpoint): boolean => peer !== undefined;
   const reached = seen.connection.members.filter(
     (member) => (isListed(member) && serves(seen, member)) || servingAt(seen, member)?.twinOf !== undefined,
   );
-  const compared = await compareHashes({ members: reached }, api.cluster, api.clock, flags);
+  const compared = await compareHashes({ members: reached }, api.cluster, api.clock, connection);
   const rows = seen.connection.members.flatMap((member): MemberHash[] => {
     const hash = compared.members.find(({ name }) => name === member.name);
     const id = listing?.members.find((entry) => memberOf(seen, entry) === member)?.id;
@@ -90,7 +89,7 @@ export async function endpointHashes(connection: Connection, api: Api): Promise<
       found: rows.map(({ name, why }) => `${name}: ${why}`).join("\n"),
       ...adviceFor(connection, byHand`see ${quorate("status")}`),
     });
-  return judgeHashes(compared.revision, rows, flags);
+  return judgeHashes(compared.revision, rows, connection);
 }
 
 const withoutHash = ({ name, client }: MemberEndpoint, memberId: string | undefined, why: string): MemberHash => ({

@@ -3,7 +3,6 @@ import { randomUUID } from "node:crypto";
 import { ifEtcdFails } from "../../adapters/etcd/cluster.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { quorateText } from "../../base/errors/instructions.js";
-import { connectionFlags } from "../../cluster-file/connection.js";
 import { LeaseLock } from "../../engine/apply/lease-lock.js";
 import { holderOf } from "../../engine/apply/lock.js";
 import { healthDeadline } from "../../engine/observe/health.js";
@@ -144,11 +143,11 @@ class Mover {
   }
 
   #stopped(why: string): QuorateError {
-    const flags = connectionFlags(this.site.connection);
+    const { connection } = this.site;
     const undo =
-      this.run.goal.direction === "forward" ? `, or go back with ${quorateText(flags, "migrate", "--undo")}` : "";
+      this.run.goal.direction === "forward" ? `, or go back with ${quorateText(connection, "migrate", "--undo")}` : "";
     return new QuorateError("E_MIGRATE", `no further pod is replaced: ${why}`, {
-      next: `find the cause with ${quorateText(flags, "doctor")}; then run the same command again${undo}`,
+      next: `find the cause with ${quorateText(connection, "doctor")}; then run the same command again${undo}`,
     });
   }
 }

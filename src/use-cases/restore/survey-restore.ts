@@ -1,5 +1,5 @@
 /** Adds to a survey what a restore needs: continues the one that the hosts record, or prepares a new one. */
-import { byHand, onVaults, quorate } from "../../base/errors/advice.js";
+import { byHand, quorate } from "../../base/errors/advice.js";
 import { everyone } from "../../cluster-file/spec.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { factsOf } from "../../engine/observe/facts-of.js";
@@ -90,7 +90,7 @@ function toContinue(
     });
   if (isSame) return record;
   return new QuorateError("E_UNFINISHED", `the restore of ${record.source} is unfinished`, {
-    remedies: [byHand`${onVaults("restore")} continues it; to give it up for this one, add --anew`],
+    remedies: [byHand`${quorate("restore")} continues it; to give it up for this one, add --anew`],
   });
 }
 

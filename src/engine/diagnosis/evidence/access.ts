@@ -1,5 +1,5 @@
 /** What advised commands must repeat to reach a cluster. Pure. */
-import { adviceWord } from "../../../base/errors/advice.js";
+import { adviceWord, wordsOfFlags } from "../../../base/errors/advice.js";
 import { connectionFlags, hasClusterFile, type Connection } from "../../../cluster-file/connection.js";
 import type { Login } from "../../../cluster-file/login.js";
 import { wasFound } from "../../../cluster-file/target.js";
@@ -8,6 +8,7 @@ import { releasedKeysOf } from "../../../platforms/kubeadm/released.js";
 import { issuerOf, kubectlWordsOfFile } from "../../../platforms/of-cluster.js";
 import type { Access } from "./cluster-evidence.js";
 import { storeWords } from "../../../data/backup/store-words.js";
+import type { Invocation } from "../../../base/errors/advised-command.js";
 
 export const accessToFiles: Access = { kind: "files", flags: "" };
 
@@ -32,6 +33,7 @@ export function accessTo(connection: Connection, files?: Pick<Login, "ca" | "cer
     kind: hasClusterFile(connection) ? "cluster-file" : "connection",
     ...(connection.canRepair === true && { canRepair: true }),
     flags: connectionFlags(connection),
+    ...(connection.keyWords !== undefined && { vaultFlags: connectionFlags({ words: connection.keyWords }) }),
     ...(kubectlWords !== undefined && { kubectlFlags: connectionFlags({ words: kubectlWords }) }),
     ...(connection.sudo !== undefined && { sudo: connection.sudo }),
     // The URLs and certificates of members that were found may lead nowhere from this machine.
@@ -42,10 +44,16 @@ export function accessTo(connection: Connection, files?: Pick<Login, "ca" | "cer
   };
 }
 
-/** Without these flags, an advised backup would go to another location, or be signed with a new key. */
+export const invocationIn = ({ flags, vaultFlags = "", sudo }: Access): Invocation => ({
+  words: wordsOfFlags(flags),
+  keyWords: wordsOfFlags(vaultFlags),
+  sudo,
+});
+
+/** A program gives its backup locations and keys as options. An advised backup needs them as flags. */
 export function withVaults(access: Access, options: StoreOptions = {}): Access {
   const words = storeWords(options);
-  return words.length === 0 ? access : { ...access, vaultFlags: connectionFlags({ words }) };
+  return words.length === 0 ? access : { vaultFlags: connectionFlags({ words }), ...access };
 }
 
 /** `--user` alone names etcdctl's default endpoint, so a member that a search has found must be named beside it. */

@@ -100,7 +100,7 @@ export interface Access extends ReleasedAccess {
   readonly owner?: string | undefined;
   /** What a command of quorate must repeat to reach the cluster: "", or flags that begin with a space. */
   readonly flags: string;
-  /** The same for the backup locations and their keys. */
+  /** The same for the backup locations, keys, and files with passwords. */
   readonly vaultFlags?: string | undefined;
   /** The same for etcdctl; absent when no endpoint is known. */
   readonly etcdctlFlags?: string | undefined;

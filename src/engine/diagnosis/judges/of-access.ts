@@ -1,7 +1,7 @@
 /** Why quorate cannot ask members, which may serve all other clients. */
 import { failureCodes, type Listener } from "../../../adapters/etcd/cluster.js";
 import { refusalIn, type Refusal } from "../../../adapters/etcd/keys/error-names.js";
-import { byHand, command, joined, namesText, onlyIf, quorate, withBlank } from "../../../base/errors/advice.js";
+import { byHand, joined, namesText, onlyIf, quorate, withBlank } from "../../../base/errors/advice.js";
 import { catalogue } from "../../../base/errors/catalogue.js";
 import type { ErrorCode } from "../../../base/errors/errors.js";
 import type { Remedy } from "../../../base/errors/remedy.js";
@@ -17,7 +17,7 @@ import { underExpiredCa } from "./tls/expiry.js";
 import { refusesQuorate } from "./tls/own-handshakes.js";
 import { timeText } from "./tls/refusals.js";
 
-const importRecords = withBlank(command("quorate", "state", "import"));
+const importRecords = withBlank(quorate("state", "import", "FILE"));
 
 /** quorate logs in with a copy of a certificate from a member's host. */
 const hasCopiedLogin = (evidence: ClusterEvidence): boolean => platformOf(evidence).certificatesOf !== undefined;

@@ -1,14 +1,5 @@
 /** Faults of members that give their status and answer reads, so that only further questions show them. */
-import {
-  byHand,
-  command,
-  joined,
-  namesText,
-  onlyIf,
-  onVaults,
-  quorate,
-  withBlank,
-} from "../../../base/errors/advice.js";
+import { byHand, command, joined, namesText, onlyIf, quorate, withBlank } from "../../../base/errors/advice.js";
 import type { Remedy } from "../../../base/errors/remedy.js";
 import { quorumOf } from "../../observe/quorum.js";
 import type { ClusterEvidence, MemberEvidence } from "../evidence/cluster-evidence.js";
@@ -107,7 +98,7 @@ const logBehindDatabase = judgeBySight({
 /** The database is whole, although Raft's numbers have begun again. A restore gives it a log that fits. */
 function toNewLog({ access }: ClusterEvidence, [first]: readonly MemberEvidence[]): Remedy[] {
   if (access.kind === "cluster-file")
-    return [byHand`run ${onVaults("backup", "--accept-break")}, and then ${onVaults("restore")}`];
+    return [byHand`run ${quorate("backup", "--accept-break")}, and then ${quorate("restore")}`];
   // etcdctl takes a snapshot from one endpoint only.
   const save = withBlank(command("etcdctl", "snapshot", "save", "FILE"));
   return [

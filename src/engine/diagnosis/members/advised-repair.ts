@@ -1,6 +1,6 @@
 /** The triage's choice as advice, for an operator who has quorate's repairs. Judges call it, and choose none. Pure. */
 import { failureCodes } from "../../../adapters/etcd/cluster.js";
-import { byHand, command, namesText, onlyIf, onVaults, quorate, withBlank } from "../../../base/errors/advice.js";
+import { byHand, command, namesText, onlyIf, quorate, withBlank } from "../../../base/errors/advice.js";
 import type { Remedy, RemedyOf } from "../../../base/errors/remedy.js";
 import { isSuccessorOf } from "../../../cluster-file/replaced-member.js";
 import { hasRepairs } from "../evidence/access.js";
@@ -26,7 +26,7 @@ export function advisedRepair(evidence: ClusterEvidence): Remedy[] {
   const mayHaveNoCopy =
     choice.kind === "read" && wreckIn(evidence).members.every(({ state }) => state === "damaged" || state === "empty");
   if (mayHaveNoCopy)
-    return [{ kind: "recover" }, onlyIf("that finds no usable data", byHand`run ${onVaults("restore")}`)];
+    return [{ kind: "recover" }, onlyIf("that finds no usable data", byHand`run ${quorate("restore")}`)];
   return [{ kind: "recover", ...(choice.kind === "remove" && { gone: choice.members }) }];
 }
 

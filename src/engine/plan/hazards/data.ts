@@ -2,7 +2,7 @@ import type { DataFact } from "../../../adapters/host/host.js";
 import { byHand, joined, quorate, withFile } from "../../../base/errors/advice.js";
 import { quorateText } from "../../../base/errors/instructions.js";
 import type { Remedy } from "../../../base/errors/remedy.js";
-import { connectionFlags, hasClusterFile } from "../../../cluster-file/connection.js";
+import { hasClusterFile } from "../../../cluster-file/connection.js";
 import { adviceFor } from "../../../platforms/of-cluster.js";
 import { denied } from "../../diagnosis/etcd-failure.js";
 import { factsAbout, type Facts, type MemberFacts } from "../../observe/facts.js";
@@ -17,6 +17,7 @@ import { misplacedData } from "./misplaced.js";
 import { markerAdvice } from "./ownership.js";
 import { elsewhere } from "./places.js";
 import { supervisorOf } from "../../../adapters/host/places/supervisors.js";
+import type { Invocation } from "../../../base/errors/advised-command.js";
 
 /** A member is never started on data that is not its own, and never without data that it had before. */
 export const dataHazards: HazardCheck = (context) =>
@@ -102,18 +103,18 @@ const isLeftAlone = (facts: Facts): boolean => facts.formed !== "no" && canServe
 function leaveAlone({ spec, facts }: HazardContext, problem: Problem): Problem {
   if (isLeftAlone(facts)) return { ...problem, severity: "degraded", next: mountFirst };
   const isAllLost = Object.values(facts.members).every(({ data }) => data === "absent");
-  return isAllLost ? { ...problem, ...adviceFor(spec, ...beginAnew(connectionFlags(spec))) } : problem;
+  return isAllLost ? { ...problem, ...adviceFor(spec, ...beginAnew(spec)) } : problem;
 }
 
 const mountFirst = "if its disk is not mounted, mount it; then run the same command again when the other members serve";
 
 /** `destroy` is only text, so that a program which runs `commands` in order does not destroy what it has restored. */
-const beginAnew = (flags: string): Remedy[] => [
+const beginAnew = (invocation: Invocation): Remedy[] => [
   byHand`mount the disk and run the same command again; if the data is gone for good, ${quorate("restore")} brings a backup back`,
   withFile(
     joined(
       ", or ",
-      byHand`${quorateText(flags, "destroy")} and then ${quorateText(flags, "up")} make an empty cluster`,
+      byHand`${quorateText(invocation, "destroy")} and then ${quorateText(invocation, "up")} make an empty cluster`,
     ),
   ),
 ];

@@ -1,7 +1,6 @@
 /** quorate changes a host only where the member is its own, or where nothing is. `hazards` applies this to every goal. */
 import { basename } from "node:path";
 import { quorateText } from "../../../base/errors/instructions.js";
-import { connectionFlags } from "../../../cluster-file/connection.js";
 import { everyone, type MemberSpec } from "../../../cluster-file/spec.js";
 import { adviceWord, byHand, quorate, withFile, withoutFile } from "../../../base/errors/advice.js";
 import { markerPath, type DataUser, type Reachable } from "../../../adapters/host/host.js";
@@ -175,7 +174,7 @@ function unitRefusal(place: Place, runs: boolean): Problem {
     );
   }
   const option = goal.goal === "recovered" && !hasFiles(host) ? "--replace-data" : "--move-aside";
-  const verb = goal.fences === true ? "the same command" : quorateText(connectionFlags(context.spec), "up");
+  const verb = goal.fences === true ? "the same command" : quorateText(context.spec, "up");
   const next = `check the host and \`service.unit\` in the cluster file. To replace that unit, run \`${supervisorOf(context.spec).advice.stop(member)}\` there, and ${verb} with ${option} ${adviceWord(name)}`;
   return foreign(place, message, next);
 }

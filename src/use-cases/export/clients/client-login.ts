@@ -5,6 +5,7 @@ import type { Spec } from "../../../cluster-file/spec.js";
 import type { World } from "../../../world/world.js";
 import type { ClientSettings } from "../../../cluster-file/clients/client-kind.js";
 import { missingLines, type NeededUser } from "../../../cluster-file/needed-user.js";
+import { quorateText } from "../../../base/errors/instructions.js";
 
 export interface LoginCheck {
   /** The user's lines that the cluster file lacks while authentication is not enabled. */
@@ -18,18 +19,19 @@ export interface LoginCheck {
  * @throws QuorateError E_SPEC_AUTH, with the lines that the cluster file needs; E_AUTH_PASSWORD
  */
 export async function checkLogin(
-  { auth, file }: Spec,
+  spec: Spec,
   { passwords }: Pick<World, "passwords">,
   needed: NeededUser,
   isNamed: boolean,
 ): Promise<LoginCheck> {
+  const { auth, file } = spec;
   const mustLogIn = auth?.enabled === true || (isNamed && needed.needsPassword);
   if (auth === undefined && !mustLogIn) return { authLines: [], login: undefined, warnings: [] };
   const authLines = missingLines(auth ?? { roles: {}, users: {} }, needed);
   if (authLines.length > 0 && mustLogIn) throw unfitUser(file, needed, authLines);
   const password = authLines.length === 0 && needed.needsPassword ? await passwords.of(needed.name) : undefined;
   if (password === undefined) return { authLines, login: undefined, warnings: [] };
-  const unapplied = `etcd may not have this password of the user ${needed.name} yet; run \`quorate up\``;
+  const unapplied = `etcd may not have this password of the user ${needed.name} yet; run ${quorateText(spec, "up")}`;
   const warnings = (await passwords.isCurrent(needed.name)) ? [] : [unapplied];
   return { authLines, login: { user: needed.name, password: password.reveal() }, warnings };
 }

@@ -19,6 +19,7 @@ import {
   tlsFilesIn,
   type TlsFiles,
 } from "../../../cluster-file/clients/every-kind.js";
+import { quorateText } from "../../../base/errors/instructions.js";
 
 type ExportWorld = Pick<World, "authority" | "passwords" | "ledger">;
 type Signing = Pick<AuthorityOptions, "passphrase" | "warn">;
@@ -107,12 +108,15 @@ function pairToSupply({ cert, key }: TlsFiles, commonName: string): string {
   );
 }
 
-function warningsOf({ tls, auth, etcd }: Spec, { usesGateway }: ClientKind): string[] {
+function warningsOf(spec: Spec, { usesGateway }: ClientKind): string[] {
+  const { tls, auth, etcd } = spec;
   const warnings: string[] = [];
   if (tls === undefined) warnings.push("the cluster has no TLS: whoever reaches it can read and write all keys");
   else if (auth?.enabled !== true)
     warnings.push("unless etcd's authentication is enabled, this client can read and write all keys");
   if (usesGateway && etcd.settings["enable-grpc-gateway"] === "false")
-    warnings.push("this client needs the HTTP gateway; remove `enable-grpc-gateway`, and run `quorate up`");
+    warnings.push(
+      `this client needs the HTTP gateway; remove \`enable-grpc-gateway\`, and run ${quorateText(spec, "up")}`,
+    );
   return warnings;
 }

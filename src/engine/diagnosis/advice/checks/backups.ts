@@ -1,5 +1,5 @@
 /** Backups that are overdue, damaged or out of reach. */
-import { byHand, command, onVaults, quorate } from "../../../../base/errors/advice.js";
+import { byHand, command, quorate } from "../../../../base/errors/advice.js";
 import type { Check, Draft } from "../advice.js";
 import type { AdvisedCluster } from "../input.js";
 
@@ -14,7 +14,7 @@ export const adviseOnBackups = ({ overdue, problems }: NonNullable<AdvisedCluste
     what,
     source,
     why: "if the cluster is lost now, more writes may be lost than the cluster file allows for",
-    do: [byHand`run ${onVaults("backup")}, and see ${quorate("backup", "schedule", "--show")}`],
+    do: [byHand`run ${quorate("backup")}, and see ${quorate("backup", "schedule", "--show")}`],
   })),
   ...problems.map(({ vault, code, message }): Draft => ({
     id: "vault-problem",
@@ -22,6 +22,6 @@ export const adviseOnBackups = ({ overdue, problems }: NonNullable<AdvisedCluste
     what: `${vault}: ${message}`,
     source,
     why: "a restore may not get the newest backup from this backup location",
-    do: [byHand`see ${onVaults("backups")} and ${command("quorate", "explain", code)}`],
+    do: [byHand`see ${quorate("backups")} and ${command("quorate", "explain", code)}`],
   })),
 ];

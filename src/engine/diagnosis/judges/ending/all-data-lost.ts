@@ -1,5 +1,5 @@
 /** The loss of every copy is the headline, whatever each member does about its own. */
-import { byHand, onlyIf, onVaults } from "../../../../base/errors/advice.js";
+import { byHand, onlyIf, quorate } from "../../../../base/errors/advice.js";
 import type { MemberState } from "../../../triage/wreck.js";
 import { hasRepairs } from "../../evidence/access.js";
 import type { MemberEvidence } from "../../evidence/cluster-evidence.js";
@@ -25,7 +25,7 @@ export const allDataLost: Judge = {
     const isEmptied = members.some(({ state }) => state === "empty");
     const isInUse = evidence.members.some((member) => isLed(member) && !isEmpty(member));
     const repair = isEmptied ? unlessUnmounted(advisedRepair(evidence)) : advisedRepair(evidence);
-    const accept = onlyIf("the new cluster was meant", byHand`run ${onVaults("backup", "--accept-break")} instead`);
+    const accept = onlyIf("the new cluster was meant", byHand`run ${quorate("backup", "--accept-break")} instead`);
     return [
       {
         members: namesIn(members),

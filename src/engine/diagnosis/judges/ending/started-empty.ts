@@ -1,4 +1,4 @@
-import { byHand, namesText, onlyIf, onVaults, otherwise } from "../../../../base/errors/advice.js";
+import { byHand, namesText, onlyIf, otherwise, quorate } from "../../../../base/errors/advice.js";
 import type { Remedy } from "../../../../base/errors/remedy.js";
 import { compareLineage, reasonText } from "../../../../data/lineage/compare.js";
 import { hasRepairs } from "../../evidence/access.js";
@@ -83,7 +83,7 @@ function notContinuingBackup(evidence: ClusterEvidence): Found[] | undefined {
       evidence: [`the data does not continue the backup of ${takenAt}: ${why}`],
       remedies: [
         ...waysBack(evidence),
-        onlyIf("that was meant", byHand`run ${onVaults("backup", "--accept-break")}, which ends this finding`),
+        onlyIf("that was meant", byHand`run ${quorate("backup", "--accept-break")}, which ends this finding`),
       ],
       prevent: "keep the volumes when the containers are replaced",
     },

@@ -8,6 +8,7 @@ import type { ClusterEvidence } from "../../evidence/cluster-evidence.js";
 import type { Finding } from "../../finding.js";
 import { keptRevisionsOf, keyCountOf, type Content } from "./content.js";
 import { databasesOf, fillText } from "./fullness.js";
+import { invocationIn } from "../../evidence/access.js";
 
 export const spaceExceeded = "mvcc: database space exceeded";
 
@@ -15,7 +16,7 @@ type Common = Pick<Finding, "members" | "symptom" | "impact" | "certainty" | "te
 
 export function aboutQuota({ access }: ClusterEvidence, content: Content): Common {
   const { members, isAlarmed, certainty } = content;
-  const du = quorateText(access.flags, "du");
+  const du = quorateText(invocationIn(access), "du");
   return {
     members,
     symptom: isAlarmed
