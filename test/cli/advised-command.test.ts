@@ -8,7 +8,7 @@ import { keyWordsOf } from "../../src/cli/connection/key-words.js";
 import { callOf, treeFor } from "../../src/cli/parser/tree.js";
 import { verbs } from "../../src/cli/verbs.js";
 import { fakeTerminal } from "./fake-terminal.js";
-import { parse } from "./memory-terminal.js";
+import { parsedCommand } from "./memory-terminal.js";
 
 const secrets = ["--password", "--auth-jwt-token"];
 const repeatable = [...accessOptions().map(({ long }) => long!), ...keyFlags].filter(
@@ -54,11 +54,11 @@ test.each([
   ["restore --vault v --passphrase-file p", "restore --undo", "--passphrase-file p"],
   ["state import s --passphrase-file p", "plan", ""],
 ])("after `%s`, `%s` gets `%s`", async (typed, args, added) => {
-  const present = (await parse(typed.split(" ")))!;
+  const present = (await parsedCommand(typed.split(" ")))!;
   const invocation = { words: wordsOf(accessFlagsOf(present)), keyWords: keyWordsOf(present) };
   const [, ...advised] = advisedCommand(invocation, args.split(" "));
   expect(advised.join(" ")).toBe(`${args} ${added}`.trim());
-  expect(await parse(advised)).toBeDefined();
+  expect(await parsedCommand(advised)).toBeDefined();
 });
 
 test("a command keeps sudo, and a target that it does not take, so that it never acts on another cluster", () => {

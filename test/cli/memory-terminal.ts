@@ -37,7 +37,10 @@ function open(sitting: Sitting) {
 }
 
 /** Rejects when the parser refuses these arguments. Nothing is run. */
-export const parse = (argv: readonly string[]) => parseOnly(argv, open({}).terminal);
+export const parsedCommand = (argv: readonly string[]) => parseOnly(argv, open({}).terminal);
+
+/** The same, without the result. */
+export const parse = (argv: readonly string[]): Promise<void> => parsedCommand(argv).then(() => undefined);
 
 /** Runs quorate with these arguments. */
 export async function quorate(argv: readonly string[], sitting: Sitting = {}): Promise<Said> {

@@ -17,7 +17,8 @@ export function commandsInCalls(source: string): FoundCommand[] {
     const all = ts.isCallExpression(node) ? argumentsOf(node) : [];
     if (all[0] === undefined || !ts.isStringLiteral(all[0])) return;
     const end = all.findIndex(ts.isSpreadElement);
-    const sample = all[0].text === "export" && all.length === 2 ? "flannel" : "1";
+    // The subcommand of `export` may be computed too.
+    const sample = all[0].text === "export" ? "flannel" : "1";
     const words = (end < 0 ? all : all.slice(0, end)).map((word) => (ts.isStringLiteral(word) ? word.text : sample));
     found.push({ words, isMention: end >= 0 });
   }

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { CommanderError } from "commander";
 import { describe, expect, test } from "vitest";
-import { parse } from "../cli/memory-terminal.js";
+import { parsedCommand } from "../cli/memory-terminal.js";
 import { commandsInPage, commandsInProse, commandsInSource, type FoundCommand } from "./find-commands.js";
 import { commandsInCalls } from "./commands-in-calls.js";
 import { strayWords } from "./landing.js";
@@ -19,7 +19,7 @@ const incomplete: readonly string[] = [
 /** @returns undefined when the parser accepts the command, and each word lands where it is meant */
 async function refusalOf({ words, isMention }: FoundCommand): Promise<string | undefined> {
   try {
-    const parsed = await parse(words);
+    const parsed = await parsedCommand(words);
     return parsed && strayWords(words, parsed)[0];
   } catch (error) {
     if (!(error instanceof CommanderError)) throw error;
