@@ -13,7 +13,9 @@ export async function demandSavedPlan({ terminal }: Session, path: string, plan:
   const text = demandText(readPlan(terminal.cwd, path), path, "E_USAGE");
   if (text.includes(digestOf(plan))) return;
   throw new QuorateError("E_NOT_CONFIRMED", `this is not the plan in ${path}; nothing was changed`, {
-    remedies: [byHand`review the new plan: ${quorate("plan")}`],
+    remedies: [
+      byHand`another file, other flags or a new leader give other steps; review the new plan: ${quorate("plan")}`,
+    ],
   });
 }
 

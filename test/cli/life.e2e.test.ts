@@ -241,6 +241,11 @@ describe.each(onVersion("3.5.30"))("three members of etcd %s on this machine", (
       });
   }
 
+  test("a first `backup --quiet` still says that its new key must be kept", async () => {
+    const { code, stdout, stderr } = await operator.quorate("backup", "--quiet", "--no-verify");
+    expect([code, stdout, stderr]).toEqual([0, "", expect.stringContaining("A restore needs the new signing key")]);
+  });
+
   test("`restore` brings back what `backup` has saved and proven, and nothing later", async () => {
     const etcdctl = await etcdctlOfCluster();
     etcdctl("put", "/shop/saved", "before");

@@ -45,6 +45,7 @@ when it is given twice with different values.
 
 Programs read standard output. With \`--json\`, a command prints one JSON value. Commands that change the cluster (\`up\`,
 \`upgrade\`, \`undo\`, \`adopt\`, \`restart\`, \`stop\`, \`destroy\`, \`compact\`, \`defrag\`, \`recover-space\`, \`rebuild\`,
+\`recover\`, \`restore\`, \`drill\`, \`migrate\`,
 \`certs renew\`, \`certs revoke\`, \`certs rotate-ca\`), \`doctor --fix\`, \`log RUN\` and \`health --watch\` print one value per
 line, each an event with a \`type\`. \`logs --follow\` and the lists of \`keys\` also print one value per line.
 An error that ends a command is a value with \`problems\` and without \`type\`.

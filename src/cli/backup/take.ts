@@ -54,7 +54,9 @@ export async function run(session: Session, _args: readonly string[], options: O
     const isWhole = round.problems.length === 0 && lack === undefined;
     return isWhole ? exit.done : exit.degraded;
   } finally {
-    if (newKey !== undefined) session.note(...signedLines("!", keyAdvice(newKey, connection), session.layout));
+    // --quiet must not hide this: the first backup may well be a scheduled one.
+    if (newKey !== undefined && !session.json)
+      session.warn(...signedLines("!", keyAdvice(newKey, connection), session.layout));
   }
 }
 
