@@ -12,13 +12,16 @@ FROM ${ETCD_IMAGE} AS etcd
 FROM ${BASE_IMAGE}
 # etcdctl, and etcdutl where it exists.
 COPY --from=etcd /usr/local/bin/etcd /usr/local/bin/etcd?tl /usr/local/bin/
-COPY quorate-*.licenses.txt /usr/share/doc/quorate/licenses.txt
-COPY quorate-*-linux-*64 /usr/local/bin/quorate
+# Which executable of the release: x64 or arm64.
+ARG ARCH=x64
+COPY quorate-*-linux-${ARCH}.licenses.txt /usr/share/doc/quorate/licenses.txt
+COPY quorate-*-linux-${ARCH} /usr/local/bin/quorate
 # With a volume at /tmp, the root file system can be read-only.
 ENV PATH=/usr/local/bin:/usr/bin:/bin HOME=/tmp TMPDIR=/tmp
 # Since 3.6, only etcdutl restores a snapshot, and some images of etcd lack it. Every test restore would fail.
 RUN set -e; version=$(etcd --version); \
   case $version in *"etcd Version: 3."[45].*) tool=etcdctl ;; *) tool=etcdutl ;; esac; \
   etcdutl version || "$tool" version || { echo "ETCD_IMAGE has no $tool: take etcd's own image of that version" >&2; exit 1; }
+RUN quorate --version || { echo "quorate for $ARCH does not run in this image: check ARCH and BASE_IMAGE" >&2; exit 1; }
 USER 65532:65532
 ENTRYPOINT ["quorate"]

@@ -1,6 +1,6 @@
 /**
- * Makes one executable that needs no Node: a copy of the Node that runs this script, with the command line and its
- * files in it (Node's single executable applications). `node scripts/executable.mjs FOLDER` makes only this.
+ * Makes executables that need no Node: copies of the pinned Node, with the command line and its files in them (Node's
+ * single executable applications). `node scripts/executable.mjs FOLDER` makes only the one for this machine.
  */
 import { execFileSync } from "node:child_process";
 import { chmodSync, copyFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync } from "node:fs";
@@ -9,6 +9,7 @@ import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { licensesOf } from "./licenses.mjs";
 import { buildIfStale, install, project } from "./ready.mjs";
+import { releaseNode } from "./release-node.mjs";
 
 /** Node looks for this text in itself, to learn whether it has a program in it. */
 const sentinelFuse = "NODE_SEA_FUSE_fce680ab2cc467b6e072b8b5df1996b2";
@@ -33,34 +34,25 @@ const textLibraries = {
   },
 };
 
-/** @returns why this Node cannot be the executable, or undefined */
-export function executableLacks() {
-  if (process.platform !== "linux") return "the executable is made only on Linux";
-  const isShared = ([name, value]) => name.startsWith("node_shared") && value === true;
-  if (!Object.entries(process.config.variables).some(isShared)) return undefined;
-  return `${process.execPath} needs libraries of its distribution, so a copy would not run elsewhere; use Node's own build`;
-}
-
 /**
  * Writes `quorate-VERSION-linux-ARCH` and the licenses of what it contains. dist must be up to date.
  * @returns {Promise<{ executable: string, licenses: string }>} their paths
  */
-export async function makeExecutable(folder) {
-  const lacks = executableLacks();
-  if (lacks !== undefined) throw new Error(lacks);
+export async function makeExecutable(folder, arch = process.arch) {
+  const node = releaseNode(arch);
   const { name, version } = JSON.parse(readFileSync(join(project, "package.json"), "utf8"));
-  const executable = join(folder, `${name}-${version}-linux-${process.arch}`);
+  const executable = join(folder, `${name}-${version}-linux-${arch}`);
   const licenses = `${executable}.licenses.txt`;
   mkdirSync(folder, { recursive: true });
   const work = mkdtempSync(join(folder, ".executable-"));
   try {
     const modules = await bundle(join(work, "code"));
     const copy = join(work, name);
-    copyFileSync(process.execPath, copy);
+    copyFileSync(node, copy);
     chmodSync(copy, 0o755);
     const { inject } = await import("postject");
     await inject(copy, "NODE_SEA_BLOB", blobIn(work), { sentinelFuse });
-    writeFileSync(licenses, licensesOf(modules));
+    writeFileSync(licenses, licensesOf(modules, node));
     renameSync(copy, executable);
   } finally {
     rmSync(work, { recursive: true, force: true });
@@ -103,7 +95,8 @@ function blobIn(work) {
     assets: Object.fromEntries([...files, ...filesBelow(work, "code"), ["assets.txt", "assets.txt"]]),
   };
   writeFileSync(join(work, "sea.json"), JSON.stringify(config));
-  execFileSync(process.execPath, ["--experimental-sea-config", "sea.json"], { cwd: work, stdio: "pipe" });
+  // Without a code cache or a snapshot, the result fits this version of Node on every architecture.
+  execFileSync(releaseNode(), ["--experimental-sea-config", "sea.json"], { cwd: work, stdio: "pipe" });
   return readFileSync(join(work, config.output));
 }
 

@@ -1,30 +1,23 @@
 /** The licenses of everything in the executable, which must go wherever it goes. */
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { pageLibraries, project } from "./ready.mjs";
+import { releaseNodeVersion } from "./release-node.mjs";
 
 const section = (title, text) => `===== ${title} =====\n\n${text.trim()}\n`;
 const textOf = (...path) => readFileSync(join(...path), "utf8");
 
-/** @param modules the paths of the bundled modules @throws Error when Node's license is not beside it */
-export function licensesOf(modules) {
+/** @param modules the paths of the bundled modules @param node the path of the Node in the executable */
+export function licensesOf(modules, node) {
   const bundled = modules.flatMap((path) => /^.*\/node_modules\/(@[^/]+\/)?[^/]+/.exec(path)?.[0] ?? []);
   // The page is bundled on its own.
   const ofPage = pageLibraries.map((name) => join(project, "node_modules", name));
   const folders = [...new Set([...bundled, ...ofPage])].sort((a, b) => (a < b ? -1 : 1));
   return [
     section("quorate", `${textOf(project, "NOTICE")}\n${textOf(project, "LICENSE")}`),
-    section(`Node.js ${process.version}`, nodeLicense()),
+    section(`Node.js v${releaseNodeVersion}`, textOf(dirname(node), "..", "LICENSE")),
     ...folders.map(packageSection),
   ].join("\n");
-}
-
-function nodeLicense() {
-  const prefix = dirname(dirname(process.execPath));
-  const places = [join(prefix, "LICENSE"), join(prefix, "share", "doc", "nodejs", "LICENSE")];
-  const found = places.find((path) => existsSync(path));
-  if (found === undefined) throw new Error(`Node's license is in none of ${places.join(", ")}`);
-  return textOf(found);
 }
 
 function packageSection(folder) {

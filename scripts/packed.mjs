@@ -7,11 +7,12 @@ import { project, run } from "./ready.mjs";
 /** Runs `npm pack`. @returns the path of the tarball in this folder */
 export function pack(folder) {
   mkdirSync(folder, { recursive: true });
-  const output = execFileSync("npm", ["pack", "--json", "--ignore-scripts", "--pack-destination", folder], {
+  // The form of `--json` differs between versions of npm.
+  const name = execFileSync("npm", ["pack", "--silent", "--ignore-scripts", "--pack-destination", folder], {
     cwd: project,
     encoding: "utf8",
   });
-  return join(folder, JSON.parse(output)[0].filename);
+  return join(folder, name.trim());
 }
 
 /** Installs the package. @returns the path of its command, a JavaScript file */

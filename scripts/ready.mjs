@@ -26,6 +26,12 @@ export const project = fileURLToPath(new URL("..", import.meta.url)).replace(/\/
 const at = (...path) => join(project, ...path);
 const timeOf = (path) => (existsSync(path) ? statSync(path).mtimeMs : 0);
 
+/** Prints why a script cannot go on, and exits. */
+export function fail(why) {
+  console.error(why);
+  process.exit(1);
+}
+
 /** Runs a command in the checkout and prints its output. Exits when the command fails. */
 export function run(command, args, options = {}) {
   const ended = spawnSync(command, args, { cwd: project, stdio: "inherit", ...options });

@@ -95,7 +95,8 @@ async function buildImage(image: string): Promise<void> {
     libraries=$(ldd quorate-*64 /bin/sh /bin/rm /bin/sleep | grep -o '/lib[^ ]*' | sort -u)
     tar --dereference -c /bin/sh /bin/rm /bin/sleep $libraries | docker import - base
     tar -c /usr/local/bin/etcd /usr/local/bin/etcd?tl | docker import - etcd-programs
-    docker build -f Containerfile --build-arg ETCD_IMAGE=etcd-programs --build-arg BASE_IMAGE=base -t ${image} .
+    docker build -f Containerfile --build-arg ETCD_IMAGE=etcd-programs --build-arg BASE_IMAGE=base \
+      --build-arg ARCH=${process.arch} -t ${image} .
     docker save ${image} | ctr --namespace k8s.io images import --no-unpack -`;
   await host.must(script, { timeout: 300_000 });
 }
