@@ -126,6 +126,7 @@ export const slowUnitFiles: readonly string[] = [
   "host/static-pod-readyz",
   "metrics/promtool",
   "monitor/monitor",
+  "package/workflows",
   "pki/content",
   "pki/issue-client",
   "pki/killed",
