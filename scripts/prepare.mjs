@@ -6,8 +6,7 @@ import { buildIfStale, project } from "./ready.mjs";
 // With -g, npm does not install the development dependencies of a package from git, so there is no compiler.
 if (!existsSync(join(project, "node_modules", "typescript-7"))) {
   console.error("quorate cannot be built: its development dependencies are not installed.");
-  console.error("To install it with -g from git, pack it first: npm pack GIT-URL && npm install -g quorate-*.tgz");
-  console.error("In a clone, run `npm ci` first.");
+  console.error("Run `npm ci` in a clone first. README.md has the line that installs the command from there.");
   process.exit(1);
 }
 buildIfStale();

@@ -1,38 +1,21 @@
 /** The installed command works outside the checkout. */
-import { execFileSync } from "node:child_process";
-import { mkdtempSync, realpathSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, expect, test } from "vitest";
-import { healthLines, LocalOperator, said } from "../cli/quorate.js";
-import { installFromGit, installPacked, needNpmCache } from "./installs.js";
+import { expect, test } from "vitest";
+import { project } from "../lab/folders.js";
+import { expectCluster, newPrefix } from "./installed.js";
+import { needNewestNpm, shell } from "./npms.js";
+import { testReadmeInstall } from "./readme-install.js";
 
-const npm = await needNpmCache();
-const work = mkdtempSync(join(tmpdir(), "quorate-install-"));
-afterAll(() => rmSync(work, { recursive: true, force: true }));
+const npm = await needNewestNpm();
 
-async function expectCluster(command: string) {
-  const main = realpathSync(command);
-  expect(main.startsWith(realpathSync(work))).toBe(true);
-  const operator = new LocalOperator(main);
-  try {
-    await operator.init();
-    const ended = await operator.quorate("up", "--yes");
-    expect(ended.code, said(ended)).toBe(0);
-    expect(ended.stdout.match(healthLines)).toHaveLength(3);
-    expect((await operator.quorate("explain", "E_USAGE")).stdout).toContain("E_USAGE");
-  } finally {
-    await operator.leave();
-  }
-}
+testReadmeInstall(npm);
 
 test("after `npm install git+file://CLONE`, the command starts a cluster", { timeout: 900_000 }, async () => {
-  const folder = join(work, "from-git");
-  await expectCluster(await installFromGit(npm, folder));
+  const folder = newPrefix();
+  // The git URL gives what is committed, not the working tree.
+  await shell('npm install --prefix . --allow-git=all "git+file://$CLONE"', folder, { ...npm.env, CLONE: project });
+  await expectCluster(folder, "node_modules/.bin/quorate");
   writeFileSync(join(folder, "program.mjs"), 'import { open } from "quorate"; console.log(typeof open);');
-  expect(execFileSync(process.execPath, ["program.mjs"], { cwd: folder, encoding: "utf8" })).toBe("function\n");
-});
-
-test("after `npm install -g` of the packed tarball, the command starts a cluster", { timeout: 900_000 }, async () => {
-  await expectCluster(await installPacked(npm, join(work, "packed")));
+  expect(await shell("node program.mjs", folder, process.env)).toBe("function\n");
 });

@@ -31,7 +31,10 @@ const byCall: Readonly<Record<string, Provide>> = {
   startS3Server: () => buildS3Server(),
   buildReleases: orReason(async () => (await import("../releases/releases.js")).buildReleases()),
   buildLastRelease: orReason(async () => (await import("../releases/releases.js")).buildLastRelease()),
-  needNpmCache: orReason(async () => (await import("../package/installs.js")).needNpmCache()),
+  needNewestNpm: orReason(async () => (await import("../package/npms.js")).needNewestNpm()),
+  needOlderNpms: orReason(async () => (await import("../package/npms.js")).needOlderNpms()),
+  needActionlint: orReason(async () => (await import("../package/actionlint.js")).needActionlint()),
+  builtExecutable: orReason(async () => (await import("../../scripts/release-node.mjs")).releaseNode()),
   needPorcupine: orReason(async () => (await import("../drill/porcupine.js")).needPorcupine()),
   needNodes: orReason(async () => (await import("../package/nodes.js")).needNodes()),
 };
