@@ -27,14 +27,16 @@ export function installPacked(tarball, prefix) {
  * @param node the command that runs Node, such as ["node"]
  * @param command the JavaScript file that it runs; undefined for the executable
  * @param cwd an empty folder
+ * @param everyVerb whether the verbs are run with `--help`
+ * @returns the verbs that it lists
  * @throws Error with the command that failed
  */
-export function tryPacked(node, command, cwd) {
+export function tryPacked(node, command, cwd, { everyVerb = true } = {}) {
   mkdirSync(cwd, { recursive: true });
   const [program, ...words] = command === undefined ? node : [...node, command];
   const quorate = (args, expected) => {
     try {
-      return execFileSync(program, [...words, ...args], { cwd, encoding: "utf8", stdio: "pipe" });
+      return execFileSync(program, [...words, ...args], { cwd, encoding: "utf8", stdio: "pipe", timeout: 300_000 });
     } catch (error) {
       if (error.status === expected) return error.stdout;
       const output = `${error.stdout ?? ""}${error.stderr ?? ""}`.trim();
@@ -46,7 +48,7 @@ export function tryPacked(node, command, cwd) {
   const help = quorate(["--help"], 0);
   const verbs = [...help.matchAll(/^ {2}([a-z][a-z-]*)/gm)].map(([, verb]) => verb);
   if (verbs.length < 10) throw new Error(`quorate --help lists only ${verbs.length} verbs:\n${help}`);
-  for (const verb of verbs) {
+  for (const verb of everyVerb ? verbs : []) {
     const text = quorate([verb, "--help"], 0);
     if (!text.includes("Usage")) throw new Error(`quorate ${verb} --help printed no usage:\n${text}`);
   }
