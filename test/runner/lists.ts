@@ -199,6 +199,7 @@ export const gateFiles: readonly string[] = [
   lab("last-release-docker"),
   // The package
   e2e("package/install"),
+  e2e("package/from-git"),
   // One journey in each place, and the tutorial
   lab("journey-systemd"),
   lab("journey-kubeadm"),
