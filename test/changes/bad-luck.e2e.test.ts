@@ -20,19 +20,19 @@ describe("a rolling restart with an invalid setting", { timeout: 600_000 }, () =
   it("restores the first member, restarts no other, and `undo` restarts none", async () => {
     await createCluster();
     const before = pids();
-    // quorate cannot check this setting, because only etcd knows the names of its cipher suites.
-    site.write({ settings: { "cipher-suites": "TLS_NO_SUCH" } });
+    // The plan does not check this setting, because only etcd knows its kinds of tokens.
+    site.write({ settings: { "auth-token": "no-such-kind" } });
     const ended = await site.quorate("up", "--yes");
     expect(ended.code, said(ended)).toBe(1);
     // The order depends on the leader, which is restarted last.
     const first = /(m\d) {2}restart it: new settings +E_MEMBER_FAILED/.exec(ended.stderr)?.[1] ?? "";
     expect(members, said(ended)).toContain(first);
-    expect(ended.stderr).toMatch(/unexpected TLS cipher suite/);
+    expect(ended.stderr).toMatch(/invalid auth options/);
     expect(ended.stdout).toContain(`${first}  was restored to its earlier settings, and is healthy again`);
     const after = pids();
     const restarted = members.filter((_, index) => after[index] !== before[index]);
     expect(restarted, "no other member was restarted").toEqual([first]);
-    expect(site.process(first)?.argv.filter((flag) => flag.startsWith("--cipher-suites"))).toEqual([]);
+    expect(site.process(first)?.argv.filter((flag) => flag.startsWith("--auth-token"))).toEqual([]);
     const health = await site.quorate("health");
     expect(health.code, said(health)).toBe(0);
     expect(health.stdout.match(healthLines)).toHaveLength(3);
