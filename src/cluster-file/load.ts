@@ -1,5 +1,6 @@
 /** cluster.yaml → Spec. Checks text, shape, values and rules, and reports all problems of the file at once. */
 import { relative, resolve } from "node:path";
+import { count } from "../base/errors/count.js";
 import { QuorateError, QuorateErrors } from "../base/errors/errors.js";
 import { pathText, type Problem, type YamlPath } from "./problem.js";
 import { resolveSpec, type LeftOut } from "./resolve/resolve.js";
@@ -125,7 +126,7 @@ export function locatedErrors(problems: readonly Problem[], document: ClusterDoc
   const errors = sorted(problems.slice(0, mostProblems).map((problem) => located(problem, document, file)));
   const next = problems[mostProblems];
   if (next === undefined) return errors;
-  const message = `${problems.length - mostProblems} more problems are not shown`;
+  const message = `${count(problems.length - mostProblems, "more problem is", "more problems are")} not shown`;
   return [...errors, new QuorateError(next.code, message, { where: file, next: "correct those above first" })];
 }
 

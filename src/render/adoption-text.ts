@@ -1,11 +1,11 @@
 /** The text of an adoption: the cluster's members, the audit, and what else the first change will bring. */
+import { count } from "../base/errors/count.js";
 import type { AnyAdoption } from "../use-cases/adopt/report-types.js";
 import type { Difference } from "../use-cases/adopt/differences.js";
 import { nameOf, type InspectedMember } from "../use-cases/adopt/discovered-member.js";
 import { adviceLines } from "./advice-text.js";
 import { diffLines } from "./diff-text.js";
 import type { TextLayout } from "./error-text.js";
-import { count } from "./plan-text.js";
 import { spreadLines, titledTable } from "./table.js";
 import { fitted, wrap } from "./wrap.js";
 

@@ -1,7 +1,7 @@
 /** Advice as text: what was found, why it matters, and what to do. */
+import { count } from "../base/errors/count.js";
 import type { Advice } from "../engine/diagnosis/advice/advice.js";
 import type { TextLayout } from "./error-text.js";
-import { count } from "./plan-text.js";
 import { hanging } from "./wrap.js";
 
 const words: Readonly<Record<Advice["severity"], string>> = { critical: "critical", warn: "warning", note: "note" };

@@ -1,7 +1,7 @@
 /** The archive, as text. */
+import { count } from "../base/errors/count.js";
 import type { ArchiveEvent, ChainRow, MergeRow, Reached } from "../data/archive/events.js";
 import { elapsed } from "./duration.js";
-import { count } from "./plan-text.js";
 import { size } from "./size.js";
 import type { TextLayout } from "./error-text.js";
 import { titledTable } from "./table.js";

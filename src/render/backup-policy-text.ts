@@ -1,4 +1,5 @@
 /** Pins, copies and the next backup, for people. */
+import { count } from "../base/errors/count.js";
 import { size } from "../base/files/size-text.js";
 import { timeInZone } from "../cluster-file/time-zone.js";
 import type { Pin } from "../data/backup/backup.js";
@@ -8,7 +9,6 @@ import type { BackupState } from "../data/backup/state.js";
 import type { CopiedBackup } from "../data/backup/copied.js";
 import { shortSpan, signedLines } from "./backup-text.js";
 import type { TextLayout } from "./error-text.js";
-import { count } from "./plan-text.js";
 import { hanging } from "./wrap.js";
 
 export const pinText = ({ label }: Pin): string => (label === undefined ? "pinned" : `pinned as "${label}"`);

@@ -1,7 +1,7 @@
 /** Certificates as a table with one line each, and remarks below. */
+import { count } from "../base/errors/count.js";
 import type { CertificateRow, Certificates } from "../use-cases/certificates/certificate-rows.js";
 import type { TextLayout } from "./error-text.js";
-import { count } from "./plan-text.js";
 import { titledTable } from "./table.js";
 import { fitted } from "./wrap.js";
 
@@ -31,6 +31,7 @@ const issuerOf = ({ subject, issuer }: CertificateRow): string => (issuer === su
 
 function expiry({ daysLeft, notAfter, revoked }: CertificateRow, style: TextLayout["style"]): string {
   if (revoked !== undefined) return style.red(`revoked ${revoked.at.slice(0, 10)}`);
-  const text = daysLeft < 0 ? `expired ${count(-daysLeft, "day")} ago` : `${daysLeft} days (${notAfter.slice(0, 10)})`;
+  const text =
+    daysLeft < 0 ? `expired ${count(-daysLeft, "day")} ago` : `${count(daysLeft, "day")} (${notAfter.slice(0, 10)})`;
   return daysLeft < 0 ? style.red(text) : daysLeft < soon ? style.yellow(text) : text;
 }

@@ -1,7 +1,7 @@
 /** The deletions that a restore has found, and where the values of the chosen ones come from. */
+import { count } from "../base/errors/count.js";
 import type { Deletion, OpenKey } from "../data/undo/deletion-report.js";
 import type { TextLayout } from "./error-text.js";
-import { count } from "./plan-text.js";
 import { hanging, wrap } from "./wrap.js";
 
 export interface DeletionsFound {

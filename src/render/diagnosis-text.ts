@@ -1,4 +1,5 @@
 /** The survey of the survivors, the choice, and what it loses, as text. */
+import { count } from "../base/errors/count.js";
 import { quorateText } from "../base/errors/instructions.js";
 import { mendingNotes } from "../data/salvage/mending.js";
 import type { Diagnosed, Diagnosis, Choice } from "../engine/recovery/diagnosis.js";
@@ -7,7 +8,6 @@ import { describeDamage } from "../engine/copies/copy.js";
 import { coordinationLines } from "./coordination-text.js";
 import { survivorJson } from "./diagnosis-json.js";
 import type { TextLayout } from "./error-text.js";
-import { count } from "./plan-text.js";
 import { entryLines, setAsideLines } from "./set-aside-text.js";
 import { table } from "./table.js";
 import { hanging, wrap } from "./wrap.js";
@@ -81,7 +81,7 @@ function costs({ loss, source, survivor, saved = 0n }: Choice, invocation: Invoc
     ...(named === undefined
       ? []
       : [
-          `Lost: at least ${named - keep} later entries. A snapshot's name shows entry ${named}, which cannot be read.`,
+          `Lost: at least ${count(named - keep, "later entry", "later entries")}. A snapshot's name shows entry ${named}, which cannot be read.`,
         ]),
     ...(unread.length > 0
       ? [

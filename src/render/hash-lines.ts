@@ -32,6 +32,7 @@ function hashSummary(
   hasHosts: boolean,
   invocation: Invocation,
 ): string[] {
+  if (is === "equal" && members.length === 1) return ["There is no other member to compare its data with."];
   if (is === "equal") return [`All ${members.length} members have the same data at revision ${revision}.`];
   if (is === "open") return ["Not every member could be compared; no difference between members was proven."];
   if (!majority) return ["The members have different data, and no majority of them agrees on any."];

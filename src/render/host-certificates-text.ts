@@ -1,4 +1,5 @@
 /** The certificates of a cluster that others built, and their renewal. Paths are never shortened. */
+import { count } from "../base/errors/count.js";
 import { namesText } from "../base/errors/advice.js";
 import type {
   CertificateState,
@@ -9,7 +10,6 @@ import type {
   RenewalPlan,
 } from "../use-cases/renew-in-place/report.js";
 import type { TextLayout } from "./error-text.js";
-import { count } from "./plan-text.js";
 import { fitted } from "./wrap.js";
 
 const stateTexts: Readonly<Record<CertificateState, string>> = {

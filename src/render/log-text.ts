@@ -1,9 +1,9 @@
 /** Journals of runs, one line per run or one run in full. */
+import { count } from "../base/errors/count.js";
 import type { RunEvent } from "../engine/apply/events.js";
 import { elapsed } from "./duration.js";
 import { eventLines } from "./event-line.js";
 import type { TextLayout } from "./error-text.js";
-import { count } from "./plan-text.js";
 import { titledTable } from "./table.js";
 import { hanging } from "./wrap.js";
 

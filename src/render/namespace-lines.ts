@@ -1,9 +1,9 @@
 /** What the restore of a namespace does about each object. */
+import { count } from "../base/errors/count.js";
 import { keyText } from "../data/keys/key-text.js";
 import type { NamespaceReport, RestoredObject } from "../data/kubernetes/restore/restored-object.js";
 import type { TextLayout } from "./error-text.js";
 import { objectKeyJson } from "./object-lines.js";
-import { count } from "./plan-text.js";
 import { widthOf } from "./width.js";
 import { hanging, wrap } from "./wrap.js";
 

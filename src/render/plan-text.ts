@@ -1,4 +1,5 @@
 /** A plan as text, by stage and member, with the diffs of files and the risk of each step. */
+import { count } from "../base/errors/count.js";
 import { observedQuorum, formatQuorum } from "../engine/observe/quorum.js";
 import { goals } from "../engine/plan/goals/goals.js";
 import { isEmpty, refused, type Plan, type Stage } from "../engine/plan/plan.js";
@@ -151,5 +152,3 @@ const sums = {
 } as const;
 
 const refusing = ({ severity }: { severity: string }): boolean => severity === "refuse";
-
-export const count = (amount: number, noun: string): string => `${amount} ${noun}${amount === 1 ? "" : "s"}`;

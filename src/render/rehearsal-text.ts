@@ -1,7 +1,7 @@
 /** What a rehearsal has found. */
+import { count } from "../base/errors/count.js";
 import type { Rehearsal } from "../adapters/records/rehearsal.js";
 import { problemLines, type TextLayout } from "./error-text.js";
-import { count } from "./plan-text.js";
 import { fitted, hanging } from "./wrap.js";
 
 export function titleOf({ repair, subject, cluster }: Rehearsal): string {

@@ -1,4 +1,5 @@
 /** What a restore is about to do, and what it has done. */
+import { count } from "../base/errors/count.js";
 import { describeLoss } from "../engine/copies/reverting.js";
 import type { Spec } from "../cluster-file/spec.js";
 import type { RestoreRecord } from "../engine/observe/restore-record.js";
@@ -6,7 +7,6 @@ import type { PreparedRestore } from "../engine/plan/restoration.js";
 import { platformOfCluster } from "../platforms/of-cluster.js";
 import { commandForOld, coordinationLines, type KeysAccess } from "./coordination-text.js";
 import { elapsed } from "./duration.js";
-import { count } from "./plan-text.js";
 import { size } from "./size.js";
 import { fitted, hanging } from "./wrap.js";
 import { isLocalCluster } from "../cluster-file/local-cluster.js";

@@ -1,4 +1,5 @@
 /** The status as a table with one line per member, and remarks below. */
+import { count } from "../base/errors/count.js";
 import { quorateText } from "../base/errors/instructions.js";
 import type { Connection } from "../cluster-file/connection.js";
 import { elapsed, until } from "./duration.js";
@@ -112,7 +113,7 @@ function unitCell({ unit, host }: StatusRow): string {
   return [
     unit.state,
     ...(unit.enabled ? [] : ["not enabled"]),
-    ...(unit.restarts > 0 ? [`${unit.restarts} restarts`] : []),
+    ...(unit.restarts > 0 ? [count(unit.restarts, "restart")] : []),
   ].join(", ");
 }
 

@@ -1,8 +1,8 @@
 /** The merged timeline of the members' logs, with a heading for each day. */
+import { count } from "../base/errors/count.js";
 import type { Timeline, TimelineEntry } from "../engine/diagnosis/evidence/timeline.js";
 import { elapsed } from "./duration.js";
 import type { TextLayout } from "./error-text.js";
-import { count } from "./plan-text.js";
 import { padded, widthOf } from "./width.js";
 import { hanging, wrap } from "./wrap.js";
 

@@ -1,8 +1,8 @@
 /** The answer of `upgrade --check`. */
+import { count } from "../base/errors/count.js";
 import { openingOf } from "../base/errors/instructions.js";
 import type { CheckedMember, UpgradeCheck, UpgradeFinding } from "../engine/upgrade/check.js";
 import type { TextLayout } from "./error-text.js";
-import { count } from "./plan-text.js";
 import { hanging } from "./wrap.js";
 
 const trialTexts: Readonly<Record<CheckedMember["trial"], string>> = {

@@ -113,7 +113,7 @@ test.each([
 test.each(["ssh", "local"])("refuses a single member (hosts: %s) unless `allow-single` is set", (hosts) => {
   const members = `  a: ${hosts === "ssh" ? "10.0.0.1" : "127.0.0.1"}\n`;
   expect(problemsIn(three(`hosts: ${hosts}\n`, members))).toEqual([
-    "E_SPEC_MEMBERS 3:1 members | a single member is not highly available: when it fails, the cluster fails | found 1 members | add two members, or write `allow-single: true`",
+    "E_SPEC_MEMBERS 3:1 members | a single member is not highly available: when it fails, the cluster fails | found 1 member | add two members, or write `allow-single: true`",
   ]);
   expect(read(three(`hosts: ${hosts}\nallow-single: true\n`, members)).members).toHaveLength(1);
 });

@@ -1,5 +1,6 @@
 /** Checks of a member's certificates. Synchronous and fast, since every observation of every host runs them. */
 import type { X509Certificate } from "node:crypto";
+import { count } from "../../base/errors/count.js";
 import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
 import type { Remedy } from "../../base/errors/remedy.js";
 import type { CertificateCheck } from "./authority.js";
@@ -135,7 +136,7 @@ function judgeLeaf(need: Requirement, pem: string, measure: Measure): Finding {
   }
   purposeFaults(leaf, need, now).forEach(({ reason }) => report(reason));
   if (dateFaults(leaf, now).length === 0 && isDue({ notBefore, notAfter }, measure))
-    finding.due.push(`${need.what}: ${String(daysLeft(notAfter, now))} days left, until ${notAfter.toISOString()}`);
+    finding.due.push(`${need.what}: ${count(daysLeft(notAfter, now), "day")} left, until ${notAfter.toISOString()}`);
   return finding;
 }
 

@@ -1,5 +1,6 @@
 /** Issues certificates with the CA that signs now, and generates their keys. */
 import type { KeyObject } from "node:crypto";
+import { count } from "../../base/errors/count.js";
 import { byHand, quorate } from "../../base/errors/advice.js";
 import type { Spec, TlsSpec } from "../../cluster-file/spec.js";
 import { QuorateError } from "../../base/errors/errors.js";
@@ -72,7 +73,7 @@ function leafValidity(spec: Spec, signer: Signer, days: number, options: Authori
   if (clamped) {
     const end = signer.validity.notAfter.toISOString();
     options.warn?.(
-      `${spec.name}: certificates expire with their CA on ${end}, earlier than the requested ${String(days)} days`,
+      `${spec.name}: certificates expire with their CA on ${end}, earlier than the requested ${count(days, "day")}`,
     );
   }
   return validity;

@@ -1,4 +1,5 @@
 /** Lifetimes of certificates. */
+import { count } from "../../base/errors/count.js";
 import { QuorateError } from "../../base/errors/errors.js";
 
 export interface Validity {
@@ -40,10 +41,10 @@ export function validityWithin(ca: Validity, days: number, now: number): Validit
 export function demandWithin(ca: Validity, days: number, now: number, where: string): void {
   const left = Math.floor((ca.notAfter.getTime() - now) / day);
   if (validityFor(days, now).notAfter <= ca.notAfter) return;
-  throw new QuorateError("E_CERT_LIFETIME", `${where}: ${String(days)} days are more than the CA has left`, {
+  throw new QuorateError("E_CERT_LIFETIME", `${where}: ${count(days, "day")} is more than the CA has left`, {
     where,
-    expected: `at most ${String(Math.max(left, 0))} days: the CA ends on ${ca.notAfter.toISOString()}`,
-    found: `${String(days)} days`,
+    expected: `at most ${count(Math.max(left, 0), "day")}: the CA ends on ${ca.notAfter.toISOString()}`,
+    found: count(days, "day"),
   });
 }
 

@@ -1,8 +1,8 @@
 /** `quorate archive status`. */
+import { count } from "../../base/errors/count.js";
 import { archiveStatus } from "../../library/backups/archive-status.js";
 import { chainLines } from "../../render/archive-text.js";
 import { vaultProblemLines } from "../../render/backup-text.js";
-import { count } from "../../render/plan-text.js";
 import { exit, type Session } from "../session.js";
 import type { VaultOptions } from "../vault-options.js";
 import { contextOf } from "../world.js";

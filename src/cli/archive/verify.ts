@@ -1,7 +1,7 @@
 /** `quorate archive verify`. */
+import { count } from "../../base/errors/count.js";
 import { verifyArchive } from "../../library/backups/verify-archive.js";
 import { reachedLines } from "../../render/archive-text.js";
-import { count } from "../../render/plan-text.js";
 import { followJob } from "../follow-job.js";
 import type { MomentOptions } from "../moment-options.js";
 import { exit, type Session } from "../session.js";

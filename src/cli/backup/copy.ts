@@ -1,10 +1,10 @@
 /** `quorate backup copy`. */
+import { count } from "../../base/errors/count.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { size } from "../../base/files/size-text.js";
 import { copyBackups } from "../../library/backups/copy.js";
 import { copiedText } from "../../render/backup-policy-text.js";
 import { signedLines, vaultProblemLines } from "../../render/backup-text.js";
-import { count } from "../../render/plan-text.js";
 import { followJob } from "../follow-job.js";
 import { exit, type Session } from "../session.js";
 import type { VaultOptions } from "../vault-options.js";

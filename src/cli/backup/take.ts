@@ -11,7 +11,7 @@ import {
   vaultProblemLines,
 } from "../../render/backup-text.js";
 import { elapsed } from "../../render/duration.js";
-import { count } from "../../render/plan-text.js";
+import { count } from "../../base/errors/count.js";
 import { size } from "../../render/size.js";
 import { fitted } from "../../render/wrap.js";
 import type { Round } from "../../use-cases/backup/backup-round.js";

@@ -1,9 +1,9 @@
 /** `quorate backup verify [NAME]`. */
+import { count } from "../../base/errors/count.js";
 import { isStale } from "../../data/backup/backup.js";
 import { verify } from "../../library/backups/verify.js";
 import { demandOneSource } from "../../library/files/snapshot-file.js";
 import { provenLines, vaultProblemLines } from "../../render/backup-text.js";
-import { count } from "../../render/plan-text.js";
 import { followJob } from "../follow-job.js";
 import type { SourceOptions } from "../keys/source.js";
 import { verifyFile } from "../keys/verify-snapshot.js";

@@ -1,11 +1,11 @@
 /** `quorate init --endpoints …`: write a connection file. Nothing is dialled, so the cluster may be down. */
 import { statSync } from "node:fs";
 import { resolve } from "node:path";
+import { count } from "../../base/errors/count.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { writeConnection } from "../../cluster-file/connection-file/write.js";
 import type { Connection } from "../../cluster-file/connection.js";
 import { readConnectionText } from "../../cluster-file/load-connection.js";
-import { count } from "../../render/plan-text.js";
 import { fitted } from "../../render/wrap.js";
 import { openClusterApi } from "../../world/open.js";
 import { exit, type Session } from "../session.js";

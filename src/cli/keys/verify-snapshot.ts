@@ -1,8 +1,8 @@
 /** `quorate backup verify --snapshot FILE`. */
+import { count } from "../../base/errors/count.js";
 import { verifySnapshot } from "../../library/files/verify-snapshot.js";
 import { signedLines } from "../../render/backup-text.js";
 import { elapsed } from "../../render/duration.js";
-import { count } from "../../render/plan-text.js";
 import { wrap } from "../../render/wrap.js";
 import { exit, type Session } from "../session.js";
 import { contextOf } from "../world.js";

@@ -1,4 +1,5 @@
 /** Show, confirm and write the keys of a backup or an export. */
+import { count } from "../../base/errors/count.js";
 import type { KeySet } from "../../data/keys/key-set.js";
 import { parseKey } from "../../data/keys/key-text.js";
 import { refused } from "../../engine/plan/plan.js";
@@ -8,7 +9,7 @@ import type { JobEvent } from "../../library/events.js";
 import type { RestoreKeysOptions } from "../../library/keys/restore-keys.js";
 import { writeKeys as write } from "../../library/keys/write-keys.js";
 import { skippedJson, skippedLines } from "../../render/coordination-text.js";
-import { count, planLines } from "../../render/plan-text.js";
+import { planLines } from "../../render/plan-text.js";
 import type { KeyChoice } from "../../use-cases/keys/write-keys.js";
 import { followChange } from "../follow-change.js";
 import { printDone } from "../print-result.js";

@@ -1,5 +1,6 @@
 /** `quorate state export [FILE]`. */
 import { resolve } from "node:path";
+import { count } from "../../base/errors/count.js";
 import { exportRecords } from "../../adapters/records/export.js";
 import { secretsOf, type SecretOptions } from "../secrets.js";
 import { exit, type Session } from "../session.js";
@@ -29,7 +30,7 @@ export async function run(session: Session, [file]: readonly string[], options: 
     const { entries, hasCaKey, outside } = exported;
     session.answer({ file: target, entries, hasCaKey, notIncluded: outside });
     const key = hasCaKey ? "with" : "without";
-    session.print(`Wrote ${target}: ${entries} files of ${spec.name}, ${key} the CA's key, encrypted.`);
+    session.print(`Wrote ${target}: ${count(entries, "file")} of ${spec.name}, ${key} the CA's key, encrypted.`);
   }
   session.note(...exported.outside.map((path) => `! ${path} is named by the cluster file and is not included`));
   return exit.done;

@@ -1,4 +1,5 @@
 /** `quorate state rebuild`. */
+import { count } from "../../base/errors/count.js";
 import { quorateText } from "../../base/errors/instructions.js";
 import { platformKeeps } from "../../platforms/of-cluster.js";
 import { whileLocked } from "../../use-cases/change/locking.js";
@@ -22,7 +23,7 @@ export async function run(session: Session, _: readonly string[], options: Rebui
     const rebuilt = await whileLocked(spec, world, session.command, () => rebuildRecords(spec, world));
     session.answer(rebuilt);
     session.print(
-      `Rebuilt the records of ${spec.name} from ${rebuilt.read.join(", ")}: cluster ${rebuilt.clusterId}, ${rebuilt.runs.length} runs.`,
+      `Rebuilt the records of ${spec.name} from ${rebuilt.read.join(", ")}: cluster ${rebuilt.clusterId}, ${count(rebuilt.runs.length, "run")}.`,
     );
     session.note(...rebuilt.unread.map(({ member, why }) => `! ${member} could not be read: ${why}`));
     if (rebuilt.clientOf !== undefined) session.note(...caNotice(session, rebuilt.clientOf));

@@ -1,5 +1,5 @@
 /** `quorate init`: write a cluster file. */
-import { count } from "../../render/plan-text.js";
+import { count } from "../../base/errors/count.js";
 import { warningLines } from "../../render/error-text.js";
 import { tutorialVariables } from "../../cluster-file/environment.js";
 import { layouts } from "../../cluster-file/layouts.js";

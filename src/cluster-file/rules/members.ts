@@ -9,7 +9,7 @@ export function memberCount({ spec, file, partial }: Candidate): Problem | undef
     code: "E_SPEC_MEMBERS",
     path: ["members"],
     atKey: true,
-    found: `${count} members`,
+    found: count === 1 ? "1 member" : `${count} members`,
     expected: "3 or 5 members",
   } as const;
   if (count === 0 && !partial) return { ...base, code: "E_SPEC_EMPTY", message: "the file names no members" };

@@ -1,4 +1,5 @@
 /** The `tls` part: valid lifetimes, and no missing certificate, key or CA. */
+import { count } from "../../base/errors/count.js";
 import { parseDuration } from "../quantities.js";
 import { quoted, type Problem } from "../problem.js";
 import { isShared, writtenTls } from "../resolve/tls.js";
@@ -30,14 +31,14 @@ function lifetimes({ spec, file }: Candidate): (Problem | undefined)[] {
     return problem(["validity", key], message, { expected: "1d to 100y, whole days", found: quoted(text) });
   });
   const { caDays = 0, leafDays = 0, renewAt = 0.33 } = spec.tls ?? {};
-  const outlives = `certificates would outlive their CA: ${leafDays} days against ${caDays}`;
+  const outlives = `certificates would outlive their CA: ${count(leafDays, "day")} against ${caDays}`;
   const isLonger = problems.length === 0 && spec.tls?.ca.kind === "own" && leafDays > caDays;
   return [
     ...problems,
     isLonger
       ? problem(["validity", written?.leaf === undefined ? "ca" : "leaf"], outlives, {
-          expected: `at most ${caDays} days`,
-          found: `${leafDays} days`,
+          expected: `at most ${count(caDays, "day")}`,
+          found: count(leafDays, "day"),
           next: `write at most ${caDays}d for \`leaf\`, or more for \`ca\``,
         })
       : undefined,

@@ -1,4 +1,5 @@
 /** Waits until a guard allows a step, and until the effect of a step is observed. */
+import { count } from "../../base/errors/count.js";
 import { specBehind } from "../../cluster-file/connection.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { hasHosts } from "../../world/upkeep-world.js";
@@ -168,7 +169,7 @@ function throwIfGivenUp(member: string, watcher: Watcher): void {
   const what =
     state === "failed"
       ? `etcd on ${member} exited right after its start`
-      : `etcd on ${member} was restarted ${restarts} times`;
+      : `etcd on ${member} was restarted ${count(restarts, "time")}`;
   const found = logOf(member, watcher);
   const { cause, next } = failureIn(found.split("\n"), spec, member) ?? {};
   const message = cause === undefined ? what : `${what}: ${cause}`;

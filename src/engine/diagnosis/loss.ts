@@ -1,4 +1,5 @@
 /** Puts into words what a remedy gives up, by the verdict on the copies. Pure. */
+import { count } from "../../base/errors/count.js";
 import { byHand, command, namesText, onlyIf } from "../../base/errors/advice.js";
 import type { Remedy } from "../../base/errors/remedy.js";
 import type { Copy } from "../copies/copy.js";
@@ -171,6 +172,6 @@ function ofRestore(snapshot: string | undefined, { members }: ClusterEvidence): 
   if (files?.database === undefined) return { text: "every write since that copy" };
   const { revision, appliedIndex } = files.database;
   const later = files.commitIndex - appliedIndex;
-  if (later > 0) return { text: `up to ${later} writes after revision ${revision}, which only the log has` };
+  if (later > 0) return { text: `up to ${count(later, "write")} after revision ${revision}, which only the log has` };
   return { text: `not known: the writes after revision ${revision} that were only in the log, or on other members` };
 }

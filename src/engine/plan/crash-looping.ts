@@ -1,4 +1,5 @@
 /** Members that keep failing and that no step repairs: while there is one, a plan must not report "nothing to do". */
+import { count } from "../../base/errors/count.js";
 import { failureIn } from "../diagnosis/etcd-failure.js";
 import { worstLines } from "../diagnosis/evidence/log/etcd-log.js";
 import { reachableHost, type Observation } from "../observe/observation.js";
@@ -18,7 +19,7 @@ export function crashLoopingMembers(spec: Spec, observation: Observation, plan: 
     if (plan.before.members[name]?.serving !== "no" || restarts < restartsTolerated || isTouched(plan, name)) return [];
     const usual = "read its log, resolve the cause, and run the same command again";
     const { cause = "its configuration matches the cluster file", next = usual } = failureIn(logTail, spec, name) ?? {};
-    const message = `etcd on ${name} keeps failing: it was restarted ${restarts} times, and ${cause}`;
+    const message = `etcd on ${name} keeps failing: it was restarted ${count(restarts, "time")}, and ${cause}`;
     return [
       {
         code: "E_MEMBER_FAILED",

@@ -1,3 +1,4 @@
+import { count } from "../../base/errors/count.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { Member } from "../../adapters/etcd/cluster.js";
 import { countAt } from "../../data/backup/fingerprint.js";
@@ -35,7 +36,7 @@ export const checkRestored: StepKind<CheckRestored> = {
     const found = [...faults.flat(), ...(compared.verdict === "equal" ? [] : hashes)];
     if (found.length === 0) return comparePasswords(spec, world, world.cluster.member(urlOf(member)));
     throw new QuorateError("E_RESTORE_CHECK", "the members do not have the restored data", {
-      expected: `cluster ${record.clusterId} with ${record.keys} keys at revision ${record.bumpedTo}, and one hash`,
+      expected: `cluster ${record.clusterId} with ${count(record.keys, "key")} at revision ${record.bumpedTo}, and one hash`,
       found: found.join("\n"),
     });
   },
@@ -50,5 +51,5 @@ async function faultsOf(name: string, member: Member, record: RestoreRecord): Pr
   // Clients may have written since, so the keys are counted at the first revision, unless etcd has compacted it.
   const isGone = revision > first && (await member.isCompacted(first + 1n, deadlineMs));
   const keys = isGone ? record.keys : await countAt(member, first, deadlineMs);
-  return [...errors, ...(keys === record.keys ? [] : [`${keys} keys`])].map((fault) => `${name}: ${fault}`);
+  return [...errors, ...(keys === record.keys ? [] : [count(keys, "key")])].map((fault) => `${name}: ${fault}`);
 }

@@ -1,9 +1,9 @@
 /** The databases against their quota, and what fills them. */
 import { html } from "hono/html";
+import { count } from "../../base/errors/count.js";
 import type { NamedAmountEvidence, UsageEvidence } from "../../engine/diagnosis/evidence/api-evidence.js";
 import type { ClusterEvidence, MemberEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
 import type { ChartSeries } from "../chart-data.js";
-import { count } from "../plan-text.js";
 import { share, size } from "../size.js";
 import { card, chart, remark, table, type Content, type Markup } from "./markup.js";
 import { statusOf } from "./members.js";

@@ -1,4 +1,5 @@
 /** Merges every chain. A writer merges only the one that it continues. */
+import { count } from "../../base/errors/count.js";
 import type { MergeRow } from "../../data/archive/events.js";
 import { mergeChain } from "../../data/archive/merge.js";
 import { readCatalogue } from "../../data/backup/catalogue.js";
@@ -28,7 +29,8 @@ export async function mergeArchive(
   for (const backup of backups.filter(({ signed }) => signed))
     for (const { vault } of backup.copies) {
       const warn = (error: unknown): undefined => void problems.push(problemIn(vault, error));
-      const show = (read: number): void => progress?.(0, undefined, `merging ${backup.name}: ${read} segments`);
+      const show = (read: number): void =>
+        progress?.(0, undefined, `merging ${backup.name}: ${count(read, "segment")}`);
       show(0);
       const row = await mergeChain(signingFor(store, backup.manifest), vault, backup, {
         isComplete: true,

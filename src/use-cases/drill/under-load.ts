@@ -1,4 +1,5 @@
 /** Performs the stages of a drill while clients use the cluster. */
+import { count } from "../../base/errors/count.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import type { Ending, Report, StagesResult } from "../../engine/apply/apply.js";
 import { failureOf } from "../../engine/apply/step-events.js";
@@ -59,7 +60,10 @@ async function afterCalm(load: Workload, loaded: Loaded): Promise<StagesResult> 
   await load.control(calmMs);
   await clock.sleep(gapMs);
   if (load.acknowledged < defaultLimits.perInterval)
-    throw new QuorateError("E_DRILL", `only ${load.acknowledged} writes were acknowledged before the fault`);
+    throw new QuorateError(
+      "E_DRILL",
+      `only ${count(load.acknowledged, "write was", "writes were")} acknowledged before the fault`,
+    );
   return load.during(changeName, () => loaded.stages().finally(() => clock.sleep(calmMs)));
 }
 

@@ -2,6 +2,7 @@
  * Checks that every write that was acknowledged or seen is there at the end. A key's version counts all writes to it,
  * so one read at the end shows whether any of them is missing, not only the last.
  */
+import { count } from "../../../base/errors/count.js";
 import type { History, Stored } from "../history.js";
 import type { Findings } from "./findings.js";
 import type { Entry, Log } from "./log.js";
@@ -16,7 +17,7 @@ export function checkDurability(history: History, log: Log, findings: Findings):
   for (const [key, entries] of log.keys) {
     const found = stored.get(key);
     if (found === undefined)
-      findings.add("lost-write", `${key} is missing; ${entries.length} writes to it`, entries.length);
+      findings.add("lost-write", `${key} is missing; ${count(entries.length, "write")} to it`, entries.length);
     else checkKey(found, entries, history, log, findings);
   }
 }
@@ -29,7 +30,7 @@ function checkKey(found: Stored, entries: readonly Entry[], history: History, lo
   const older = found.revision < (last?.revision ?? 0);
   const other = found.revision === last?.revision && found.value !== last.value;
   if (version < known || older || other) {
-    const holds = `${key} holds ${found.value} of revision ${found.revision} after ${version} writes`;
+    const holds = `${key} holds ${found.value} of revision ${found.revision} after ${count(version, "write")}`;
     const wanted = `known: ${last?.value} of revision ${last?.revision} after ${known}`;
     findings.add("lost-write", `${holds}; ${wanted}`, Math.max(1, known - version));
   }
@@ -38,11 +39,11 @@ function checkKey(found: Stored, entries: readonly Entry[], history: History, lo
   if (surplus > unknown)
     findings.add(
       "written-twice",
-      `${key} was written ${surplus - unknown} times more often than requested`,
+      `${key} was written ${count(surplus - unknown, "time")} more often than requested`,
       surplus - unknown,
     );
   else if (surplus > 0)
     for (const { prefix, from } of history.watches)
       if (key.startsWith(prefix) && from <= (entries[0]?.revision ?? 0) + 1)
-        findings.add("watch-lost", `${prefix}: saw ${surplus} writes fewer than ${key} has had`, surplus);
+        findings.add("watch-lost", `${prefix}: saw ${count(surplus, "write")} fewer than ${key} has had`, surplus);
 }

@@ -1,4 +1,5 @@
 /** Checks a history by replaying the state revision by revision. Pure. */
+import { count } from "../../../base/errors/count.js";
 import type { History } from "../history.js";
 import { defaultLimits, type IntervalFigures, type Limits, type Verdict } from "../verdict.js";
 import { checkDurability } from "./durability.js";
@@ -67,5 +68,8 @@ function checkLoad(history: History, intervals: readonly IntervalFigures[], limi
   few(history.readers, history.reads, "reads");
   for (const { name, writes } of intervals)
     if (writes < limits.perInterval)
-      findings.add("little-load", `${name}: ${writes} writes while it lasted; ${limits.perInterval} are needed`);
+      findings.add(
+        "little-load",
+        `${name}: ${count(writes, "write")} while it lasted; ${limits.perInterval} are needed`,
+      );
 }

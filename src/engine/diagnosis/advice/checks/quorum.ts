@@ -1,4 +1,5 @@
 /** The number of members, and whether they serve, follow one leader and have caught up. */
+import { count } from "../../../../base/errors/count.js";
 import { byHand, joined, quorate, unlessKept, withFile, withoutFile } from "../../../../base/errors/advice.js";
 import { judgeNamed } from "../../judges/every-judge.js";
 import { quorumOf } from "../../../observe/quorum.js";
@@ -89,7 +90,7 @@ function size(cluster: AdvisedCluster): Draft | undefined {
       id: "even-size",
       severity: "warn",
       what: `the cluster has ${voters} voters`,
-      why: `it tolerates ${tolerated} failed voters, no more than with ${voters - 1} voters`,
+      why: `it tolerates ${count(tolerated, "failed voter")}, no more than with ${count(voters - 1, "voter")}`,
       do: [unlessKept("nodes", [byHand`add a member or remove one`])],
       source: faq,
     };

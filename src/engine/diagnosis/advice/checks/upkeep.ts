@@ -1,4 +1,5 @@
 /** The certificates, supervisors and files of members. */
+import { count } from "../../../../base/errors/count.js";
 import { byHand, onlyIf, quorate, unlessKept, withBlank } from "../../../../base/errors/advice.js";
 import { keeps } from "../../../../platforms/platform.js";
 import { adviseIf, ofMembers, platformIn, type Check, type Draft } from "../advice.js";
@@ -36,7 +37,10 @@ export const upkeep: Check = (cluster) => [
     return {
       id: days < 0 ? "certificates-expired" : "certificates-due",
       severity: days < 7 ? "critical" : "warn",
-      what: days < 0 ? `a certificate expired ${-days} days ago` : `a certificate expires in ${days} days`,
+      what:
+        days < 0
+          ? `a certificate expired ${count(-days, "day")} ago`
+          : `a certificate expires in ${count(days, "day")}`,
       why: "from then on every new connection to it fails, and those that are open end one by one",
       do: [
         unlessKept("certificates", [
@@ -97,7 +101,7 @@ export const upkeep: Check = (cluster) => [
   ...adviseIf(cluster, ({ unit }) => (unit?.restarts ?? 0) >= 3, {
     id: "keeps-failing",
     severity: "warn",
-    what: ({ unit }) => `was restarted ${unit?.restarts} times`,
+    what: ({ unit }) => `was restarted ${count(unit?.restarts ?? 0, "time")}`,
     why: "it keeps failing, which causes elections and makes its clients wait",
     do: [byHand`read its log with ${withBlank(quorate("logs", "MEMBER"))}, or run ${quorate("doctor")}`],
     source: units,

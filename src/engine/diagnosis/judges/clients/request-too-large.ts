@@ -1,3 +1,4 @@
+import { count } from "../../../../base/errors/count.js";
 import { byHand, onlyIf } from "../../../../base/errors/advice.js";
 import { size } from "../../../../base/files/size-text.js";
 import type { MemberEvidence } from "../../evidence/cluster-evidence.js";
@@ -34,7 +35,7 @@ export const requestTooLarge: Judge = {
         evidence: [
           isLogged
             ? `log of ${member.name}: request is too large (${linesIn(eventsOfLastRun(member, "request-too-large"))}×)`
-            : `${member.name} has refused ${refusedWrites(member)} writes as invalid or too large since its start`,
+            : `${member.name} has refused ${count(refusedWrites(member), "write")} as invalid or too large since its start`,
         ],
         test: isLogged ? undefined : 'the client gets "request is too large", or "larger than max"',
         remedies: [

@@ -1,3 +1,4 @@
+import { count } from "../../../../base/errors/count.js";
 import { byHand, namesText, onlyIf } from "../../../../base/errors/advice.js";
 import type { Remedy } from "../../../../base/errors/remedy.js";
 import type { Copy } from "../../../copies/copy.js";
@@ -116,7 +117,7 @@ function mending(
   const onlyTheirs =
     after === undefined || last === undefined || ofOthers.some(({ loss }) => loss === "unknown")
       ? `any write that only ${namesText(names)} have, which is not known`
-      : `up to ${last - after} writes that only ${namesText(names)} have`;
+      : `up to ${count(last - after, "write")} that only ${namesText(names)} have`;
   const richest = victims.find((victim) => victim.name === best) ?? victims[0] ?? member;
   const keepingThem = canServe ? keepThem : [{ kind: "recover", survivor: richest.name } as const];
   return {

@@ -1,4 +1,5 @@
 /** Whether the history is compacted, and which key has written most of it. */
+import { count } from "../../../../base/errors/count.js";
 import { size } from "../../../../base/files/size-text.js";
 import type { NamedAmountEvidence } from "../../evidence/api-evidence.js";
 import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
@@ -48,5 +49,5 @@ export function historySigns(evidence: ClusterEvidence, content: Content): strin
     return [`${key.name} has ${key.revisions} revisions, ${size(key.storedBytes)}`];
   if (content.compactRevision === 0)
     return [`${key.name} has ${key.writes} revisions, ${size(key.writes * key.bytes)} at its present size`];
-  return [`${key.name} has ${size(key.bytes)}, and was written ${key.writes} times since it was created`];
+  return [`${key.name} has ${size(key.bytes)}, and was written ${count(key.writes, "time")} since it was created`];
 }

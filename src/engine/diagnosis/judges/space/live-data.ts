@@ -1,3 +1,4 @@
+import { count } from "../../../../base/errors/count.js";
 import { byHand, otherwise, quorate } from "../../../../base/errors/advice.js";
 import type { Remedy } from "../../../../base/errors/remedy.js";
 import { size } from "../../../../base/files/size-text.js";
@@ -37,6 +38,6 @@ function largestPrefix({ usage }: ClusterEvidence): string[] {
   const [largest] = usage?.prefixes.toSorted((a, b) => b.bytes - a.bytes) ?? [];
   if (largest === undefined || largest.keys < 2) return [];
   return [
-    `${largest.name} has ${usage?.isWhole === true ? "" : "at least "}${largest.keys} keys, ${size(largest.bytes)}`,
+    `${largest.name} has ${usage?.isWhole === true ? "" : "at least "}${count(largest.keys, "key")}, ${size(largest.bytes)}`,
   ];
 }

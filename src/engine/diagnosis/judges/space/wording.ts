@@ -1,4 +1,5 @@
 /** What the findings about a full database have in common. */
+import { count } from "../../../../base/errors/count.js";
 import { byHand } from "../../../../base/errors/advice.js";
 import { quorateText } from "../../../../base/errors/instructions.js";
 import { withNewRevision } from "../../../../base/errors/new-revision.js";
@@ -35,7 +36,7 @@ export function liveSign({ usage }: ClusterEvidence, content: Content): string {
   if (usage !== undefined)
     return `live keys and values are ${usage.isWhole ? "" : "at least "}${size(usage.total.bytes)} of ${inUse} in use`;
   const keys = keyCountOf(content);
-  return keys === undefined ? `${inUse} are in use` : `${inUse} are in use, with ${keys} keys`;
+  return keys === undefined ? `${inUse} are in use` : `${inUse} are in use, with ${count(keys, "key")}`;
 }
 
 /** A compaction stops before the newest rewrites, which is of no use when they are most of the history. */

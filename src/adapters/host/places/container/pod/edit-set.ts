@@ -1,4 +1,5 @@
 /** Reads and changes a StatefulSet for a migration, and keeps the migration's record in a Secret beside it. */
+import { count } from "../../../../../base/errors/count.js";
 import { invariant, QuorateError } from "../../../../../base/errors/errors.js";
 import { jsonIn } from "../../../../../base/files/json.js";
 import type { PodPlace } from "../../../../../cluster-file/workload.js";
@@ -64,7 +65,7 @@ export class StatefulSetEditor implements SetEditor {
         isCurrent: pod !== undefined && isCurrent(set, pod),
         isRunning: status?.state?.running !== undefined,
         isReady: pod?.status?.conditions?.some((one) => one.type === "Ready" && one.status === "True") === true,
-        failure: cannotStart ? message : crashes ? `it crash-loops, after ${restarts} restarts` : undefined,
+        failure: cannotStart ? message : crashes ? `it crash-loops, after ${count(restarts, "restart")}` : undefined,
       };
     });
     return { set: set as unknown as SetManifest, pods: states, record };
