@@ -107,19 +107,22 @@ export function editsOf(step: Step, textOf: ((path: string) => string | undefine
   return [...(written ?? []), ...(edits?.(step) ?? [])];
 }
 
+const shownRisk = (step: Step): Risk => (kindOf(step).onlyAdds?.(step) === true ? "none" : kindOf(step).risk);
+
 export function signOf(step: Step): "+" | "~" | "-" | "!" {
-  const { risk, sign } = kindOf(step);
+  const { sign } = kindOf(step);
+  const risk = shownRisk(step);
   return sign?.(step) ?? (risk === "none" ? "+" : risk === "data" ? "!" : "~");
 }
 
 function stepLines(step: Step, layout: PlanLayout, shortened: (text: string) => string): string[] {
   const { style, width } = layout;
-  const { risk, title, removes } = kindOf(step);
+  const { title, removes } = kindOf(step);
   const sign = signOf(step);
   const paint = sign === "+" ? style.green : style.yellow;
   const final = kindOf(step).final?.(step);
   return [
-    ...spreadLines(`     ${paint(sign)} `, shortened(title(step)), style.yellow(risks[risk]), width),
+    ...spreadLines(`     ${paint(sign)} `, shortened(title(step)), style.yellow(risks[shownRisk(step)]), width),
     ...(final === undefined ? [] : hanging("       ", style.dim(`lost for good: ${shortened(final)}`), width)),
     ...(removes?.(step) ?? []).flatMap((path) => hanging(fileIndent, style.dim(shortened(path)), width)),
   ];
@@ -128,7 +131,7 @@ function stepLines(step: Step, layout: PlanLayout, shortened: (text: string) => 
 export function summary({ stages }: Plan): string {
   const steps = stages.flatMap((stage) => stage.steps);
   const counts = (["restart", "leadership", "pause", "membership", "data", "access"] as const).flatMap((risk) => {
-    const some = steps.filter((step) => kindOf(step).risk === risk).length;
+    const some = steps.filter((step) => shownRisk(step) === risk).length;
     return some === 0 ? [] : [`${some} ${sums[risk][some === 1 ? 0 : 1]}`];
   });
   const clients = new Set(steps.filter(isClientStep).map(({ member }) => member)).size;

@@ -119,7 +119,7 @@ it("restores a prefix with its leases, and journals no value", async () => {
   await cluster.operator.must(...restore, "--delete-extra");
   expect(await out("backup", "diff")).toMatch(/^\+ \/outside .*\n$/);
   const journals = shell("cat .quorate/trial/runs/*.jsonl").toString();
-  expect(journals).toContain("create 0, overwrite 0 and delete 1 keys");
+  expect(journals).toContain('"delete 1 key"');
   expect(journals).not.toContain("top-secret");
 });
 
@@ -139,7 +139,7 @@ it("deletes only within the exported prefix, and reports what etcd refuses", asy
   const file = join(cluster.operator.folder, "some.jsonl");
   writeFileSync(file, await out("export", "keys", "--prefix", "/app", "--from", "1", "--json"));
   const { stdout } = await cluster.operator.must("import", "keys", file, "--delete-extra", "--drop-leases", "--yes");
-  expect(stdout).toContain("create 0, overwrite 1 and delete 0 keys");
+  expect(stdout).toContain("! overwrite 1 key  ");
   writeFileSync(file, JSON.stringify({ type: "key", key: "k", value: "x".repeat(3 << 20) }));
   expect(said(await cluster.operator.quorate("import", "keys", file, "--partial", "--yes"))).toContain("E_KEYS_WRITE");
   expect(await out("export", "keys", "--revision", "99999", "--json")).toContain("E_KEYS_READ");

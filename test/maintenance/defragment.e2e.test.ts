@@ -19,14 +19,14 @@ describe.each(onVersion("3.6.16"))("a fragmented cluster of etcd %s", (version) 
   test("has no free space before its history is compacted", async () => {
     const ended = await cluster.quorate("defrag", "--yes");
     expect(ended.code, said(ended)).toBe(0);
-    expect(ended.stdout).toMatch(/^Nothing to do: no member of trial has enough free space/);
+    expect(ended.stdout).toMatch(/^Nothing to do: no database file of trial is both large and fragmented enough/);
   });
 
   test("is left alone while it is below the operator's threshold, although it is over the usual one", async () => {
     await cluster.must("compact", "--keep", "0", "--yes");
     const ended = await cluster.quorate("defrag", "--free-above", "99%", "--yes");
     expect(ended.code, said(ended)).toBe(0);
-    expect(ended.stdout).toMatch(/^Nothing to do: no member of trial has enough free space/);
+    expect(ended.stdout).toMatch(/^Nothing to do: no database file of trial is both large and fragmented enough/);
     expect((await cluster.quorate("status")).stdout).toContain("much of its database file is free");
   });
 

@@ -26,6 +26,22 @@ describe("planLines", () => {
   const golden = (lines: readonly string[], name: string): Promise<void> =>
     expect(`${lines.join("\n")}\n`).toMatchFileSnapshot(`__golden__/${name}.txt`);
 
+  it("names the size below which defrag leaves a file alone", async () => {
+    await attempt(world);
+    const { plan } = await surveyAndPlan({ goal: "defragmented" });
+    expect(planLines(plan, layout()).join(" ")).toMatch(/over 100 ?MiB \(--size-above\)/);
+  });
+
+  it.each([
+    [0, /\+ create 1 key\n[^]* on 1 member\.$/],
+    [2, /! create 1 key and delete 2 keys +moves or removes data\n[^]*; 1 moves or removes data\.$/],
+  ])("says only what happens to keys when %i are deleted", async (deleted, expected) => {
+    const { plan } = await surveyAndPlan();
+    const keys = { source: "", prefix: "", digest: "", created: 1, overwritten: 0, deleted };
+    const stages: Plan["stages"] = [{ title: "", quorum: "", steps: [{ kind: "write-keys", member: "a", ...keys }] }];
+    expect(planLines({ ...plan, stages }, layout()).join("\n")).toMatch(expected);
+  });
+
   it("prints a first start by host, with the risks and the quorum after each stage", async () => {
     const { plan } = await surveyAndPlan();
     await golden(planLines(plan, layout()), "first-start");

@@ -100,6 +100,8 @@ export interface RequestKind<S extends StepBase> extends StepKind<S> {
 export interface StepKind<S extends StepBase, G = undefined> {
   readonly kind: S["kind"];
   readonly risk: Risk;
+  /** This step leaves all existing data as it is, so the plan does not print the risk of its kind. */
+  onlyAdds?(step: S): boolean;
   /** "+" adds, "~" changes, "-" removes, "!" is risky. By default "!" for data, "+" without risk, else "~". */
   sign?(step: S): "+" | "~" | "-" | "!";
   /**

@@ -1,3 +1,5 @@
+import { namesText } from "../../base/errors/advice.js";
+import { count } from "../../base/errors/count.js";
 import { invariant } from "../../base/errors/errors.js";
 import { canAgree } from "../observe/quorum.js";
 import type { StepBase, RequestKind } from "./step.js";
@@ -16,6 +18,12 @@ export interface KeySummary {
 /** Create, overwrite and delete keys through one member. */
 export interface WriteKeys extends StepBase<"write-keys">, KeySummary {}
 
+function titleOf({ created, overwritten, deleted }: KeySummary): string {
+  const amounts = { create: created, overwrite: overwritten, delete: deleted };
+  const changes = Object.entries(amounts).filter(([, amount]) => amount > 0);
+  return namesText(changes.map(([verb, amount]) => `${verb} ${count(amount, "key")}`)) || "change no key";
+}
+
 export const writeKeys: RequestKind<WriteKeys> = {
   kind: "write-keys",
   risk: "data",
@@ -23,8 +31,8 @@ export const writeKeys: RequestKind<WriteKeys> = {
   needsNoHost: true,
   guardedBy: ["cluster"],
   timeoutMs: 30_000,
-  title: ({ created, overwritten, deleted }) =>
-    `create ${created}, overwrite ${overwritten} and delete ${deleted} keys`,
+  title: titleOf,
+  onlyAdds: ({ overwritten, deleted }) => overwritten + deleted === 0,
   final: ({ overwritten, deleted }) =>
     overwritten + deleted > 0 ? "values that are overwritten or deleted" : undefined,
   guard: (_step, now) =>

@@ -1,8 +1,13 @@
+import { formatSize } from "../../../cluster-file/quantities.js";
+import { usualThreshold } from "../../observe/database.js";
 import type { Connection } from "../../../cluster-file/connection.js";
 import { defragmentRoomHazards } from "../hazards/defragment-room.js";
 import { accessHazards, pauseHazards, soundHazards } from "../hazards/upkeep.js";
 import { defragment } from "../rules/defragment.js";
 import type { GoalKind } from "./goal.js";
+
+const { sizeBytes, freePercent } = usualThreshold;
+const defaults = `By default, a file must be over ${formatSize(sizeBytes)} (--size-above) or near its quota, and over ${freePercent} % free (--free-above).`;
 
 /** No database file holds much free space. */
 export const defragmented: GoalKind<"defragmented", Connection> = {
@@ -10,6 +15,6 @@ export const defragmented: GoalKind<"defragmented", Connection> = {
   rules: [defragment],
   hazards: [accessHazards, soundHazards, pauseHazards, defragmentRoomHazards],
   nothingToDo: (cluster, but) =>
-    `Nothing to do: no member of ${cluster} has enough free space in its database file to be worth a pause${but}; old revisions become free space only through \`quorate compact\`, and --force defragments all.`,
+    `Nothing to do: no database file of ${cluster} is both large and fragmented enough to be worth a pause${but}. ${defaults} Old revisions become free space only through \`quorate compact\`, and --force defragments all.`,
   changesNoHost: true,
 };
