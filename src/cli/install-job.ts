@@ -55,12 +55,17 @@ export async function runJobVerb(session: Session, request: JobRequest, options:
     session.print(...units.flatMap(({ path, text }) => [`# ${path}`, text]));
     return exit.done;
   }
-  if (options.show !== true) await (options.remove === true ? removeJob : installJob)(job);
+  let removed: readonly string[] = [];
+  if (options.show !== true) {
+    if (options.remove === true) removed = await removeJob(job);
+    else await installJob(job);
+  }
   const state = await jobState(job);
   const { unit, files, enabled, active, lastRun } = state;
   session.answer({ scope: job.scope, state });
   if (files.length === 0) {
-    session.print(`${unit} is not installed as a ${job.scope} unit.`);
+    if (removed.length > 0) session.print(...removed.map((one) => `Removed the ${job.scope} unit ${one}.`));
+    else session.print(`${unit} is not installed as a ${job.scope} unit.`);
     return options.remove === true ? exit.done : exit.degraded;
   }
   session.print(

@@ -45,7 +45,7 @@ test("a timer of the system takes backups as the owner of the records, also afte
   await moreProvenBackups(1);
   await host.must(`cp '${folder}/cluster.yaml' /root`);
   await prints("E_SCHEDULE", "backup schedule --remove -f /root/cluster.yaml", "");
-  await prints("is not installed", "backup schedule --remove", "");
+  await prints("Removed the system unit quorate-backup-lab.timer.", "backup schedule --remove", "");
   expect(await host.must("find /home/ops -user root; find /etc/systemd -name 'quorate*'")).toBe("");
 });
 
@@ -57,7 +57,7 @@ test("a timer of a user needs that user's systemd", async () => {
   await prints("enable-linger", "backup schedule");
   await moreProvenBackups(2);
   await prints("success, exit 0", "backup schedule --show");
-  await prints("is not installed as a user unit", "backup schedule --remove");
+  await prints("Removed the user unit quorate-backup-lab.timer.", "backup schedule --remove");
 });
 
 test("the archive runs as a service that survives a kill, and as a timer", async () => {
@@ -73,7 +73,9 @@ test("the archive runs as a service that survives a kill, and as a timer", async
   await archives("service");
   await prints("quorate-archive-lab.timer is enabled and active", "archive schedule --every 2", "");
   await archives("timer");
-  expect(said(await quorate("archive schedule --remove", ""))).toContain("is not installed");
+  expect(said(await quorate("archive schedule --remove", ""))).toContain(
+    "Removed the system unit quorate-archive-lab.timer.",
+  );
 });
 
 test("a timer takes backups at the times of `at`", async () => {
@@ -82,5 +84,5 @@ test("a timer takes backups at the times of `at`", async () => {
   await prints("quorate-backup-lab.timer is enabled and active", "backup schedule", "");
   expect(await host.must("systemctl show -p TimersCalendar quorate-backup-lab.timer")).toContain("*:00/1:00 UTC");
   await moreProvenBackups(2);
-  await prints("is not installed", "backup schedule --remove", "");
+  await prints("Removed the system unit quorate-backup-lab.timer.", "backup schedule --remove", "");
 });

@@ -84,12 +84,14 @@ export async function installJob(job: Job): Promise<void> {
   await systemctl(job, "enable", "--now", units.at(-1)?.[0] ?? "");
 }
 
-/** Stop and remove the units, if there are any. */
-export async function removeJob(job: Job): Promise<void> {
-  for (const unit of (await installed(job)).keys()) {
+/** Stop and remove the units, if there are any. @returns their names */
+export async function removeJob(job: Job): Promise<string[]> {
+  const units = [...(await installed(job)).keys()];
+  for (const unit of units) {
     await systemctl(job, "disable", "--now", unit);
     await rm(join(unitFolder(job), unit));
     await systemctl(job, "daemon-reload");
   }
   await rm(secretsPath(job), { force: true });
+  return units;
 }
