@@ -61,11 +61,14 @@ function leadersLines({ coordination, record }: Diagnosis, width: number): strin
     : ["", "Since writes may be lost, leaders and locks may be those of the past:", ...lines];
 }
 
-function costs({ loss, source, survivor, saved = 0n }: Choice, invocation: Invocation, bumpTo = "0"): string[] {
+function costs(
+  { loss, source, survivor, staysAlone, saved = 0n }: Choice,
+  invocation: Invocation,
+  bumpTo = "0",
+): string[] {
   const { keep, revision, unapplied, ahead, unread, named } = loss;
-  const replayed = unapplied > 0n ? `, and at most ${unapplied} more from its log` : "";
   return [
-    `Kept: all Raft entries up to ${keep}, which is revision ${revision}${replayed}.`,
+    kept(loss),
     ...(source.mayLackV2
       ? ["Possibly lost: keys of the v2 API, which are not in the database but in the snapshot and the log."]
       : []),
@@ -94,11 +97,18 @@ function costs({ loss, source, survivor, saved = 0n }: Choice, invocation: Invoc
           `The backups reach revision ${saved}: ${quorateText(invocation, "restore", "--revision", "latest")} loses less.`,
         ]
       : []),
-    `${survivor} serves clients alone until the others have joined. Alarms are cleared.`,
+    ...(staysAlone === true ? [] : [`${survivor} will serve clients alone until the others have joined.`]),
+    "Alarms will be cleared.",
     bumpTo === "0"
       ? "Clients that saw a later revision will not notice the loss: restart them."
-      : `Revisions continue after ${bumpTo} and history is compacted, so that watchers read again.`,
+      : `Revisions will continue after ${bumpTo} and history will be compacted, so that watchers read again.`,
   ];
+}
+
+function kept({ keep, revision, unapplied }: Continuation): string {
+  const all = `Kept: all Raft entries up to ${keep}`;
+  if (unapplied <= 0n) return `${all}, which is revision ${revision}.`;
+  return `${all}. etcd will replay ${count(unapplied, "entry", "entries")} of its log on top of revision ${revision}.`;
 }
 
 function dropped({ dropped: entries, revision, unapplied }: Continuation): string {

@@ -1,5 +1,7 @@
 /** Deviations that are reported in addition to a plan's problems: for an empty plan, and at the end of a run. */
 import { expect, it } from "vitest";
+import { problemLines } from "../../src/render/error-text.js";
+import { plain } from "../../src/render/style.js";
 import { deviates, transient } from "../../src/engine/conformance/deviation.js";
 import { problemsLeft, problemsOf } from "../../src/engine/conformance/problems.js";
 import type { Problem } from "../../src/engine/plan/plan.js";
@@ -30,4 +32,9 @@ it.each([
 ])("problemsOf returns the other deviations for an empty plan with %s", (_, planned, expected) => {
   const found = problemsOf([trusts, silent, alarm], planned).map((problem) => problem.found);
   expect(found).toEqual(expected.map((one) => one.found));
+});
+
+it("advises a command for a deviation that has no host", () => {
+  const lines = problemsOf([alarm], []).flatMap((problem) => problemLines(problem, { style: plain, width: 200 }));
+  expect(lines.at(-1)).toContain("look for the cause with `quorate doctor`");
 });

@@ -1,4 +1,6 @@
 import { describe, expect, it } from "vitest";
+import { diagnosisLines } from "../../src/render/diagnosis-text.js";
+import { plain } from "../../src/render/style.js";
 import { emptyLog } from "../../src/adapters/etcd/wal/read-log.js";
 import type { Usable } from "../../src/engine/copies/copy.js";
 import type { Facts, MemberFacts } from "../../src/engine/observe/facts.js";
@@ -28,12 +30,16 @@ function survivor(name: string, lastTerm: bigint, lastIndex: bigint, commit: big
 }
 
 /** Of five voters, the survivors are stopped, and the others cannot be reached. */
-function diagnosed(survivors: Survivor[], given: RecoveryOptions & { answers?: string; split?: true } = {}): Diagnosis {
+function diagnosed(
+  survivors: Survivor[],
+  given: RecoveryOptions & { answers?: string; split?: true } = {},
+  desired = spec,
+): Diagnosis {
   const there = survivors.map(({ name }) => [name, { reachable: "yes", process: "stopped" } as MemberFacts]);
   const facts: Facts = { formed: "f", alarms: [], downgrade: "", saved: [], members: Object.fromEntries(there) };
   const options = { gone: ["c", "d", "e"], ...given };
   const situation = {
-    spec,
+    spec: desired,
     facts,
     options,
     hasQuorum: false,
@@ -159,4 +165,25 @@ it.each([
   ["nobody has data", [], {}, "E_NO_SURVIVOR"],
 ] as const)("a recovery is refused when %s", (_, survivors, options, code) => {
   expect(diagnosed([...survivors], options).objections).toMatchObject([{ code }]);
+});
+
+describe("the text of a choice", () => {
+  function textFor(desired: typeof spec): string {
+    const diagnosis = diagnosed(
+      [survivor("a", 2n, 131n, 1n)],
+      { gone: ["b", "c", "d", "e"], keepUncommitted: true },
+      desired,
+    );
+    return diagnosisLines({ diagnosis, survivors: [] }, { style: plain, width: 200 }).join("\n");
+  }
+
+  it("says that the log is replayed", () =>
+    expect(textFor(spec)).toContain("up to 131. etcd will replay 130 entries of its log on top of revision 1."));
+
+  it("speaks of other members only where some are to join", () => {
+    expect(textFor(spec)).toContain("until the others have joined");
+    const alone = textFor({ ...spec, members: spec.members.slice(0, 1) });
+    expect(alone).toContain("Continuing from a");
+    expect(alone).not.toContain("the others");
+  });
 });

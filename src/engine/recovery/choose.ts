@@ -51,7 +51,9 @@ export function choose(
     fence: false,
     ...(exact && { exact }),
   };
-  return { choice: { ...choice, setsBack: mayLoseWrites(choice) || losesWrites(setAside) }, record, setAside };
+  const setsBack = mayLoseWrites(choice) || losesWrites(setAside);
+  const staysAlone = situation.spec.members.every(({ name }) => name === survivor);
+  return { choice: { ...choice, setsBack, staysAlone }, record, setAside };
 }
 
 function mayLoseWrites({ loss, source, saved }: Choice): boolean {

@@ -77,6 +77,8 @@ export interface Choice {
   readonly loss: Continuation;
   /** Clients may have seen writes that the new data lacks. */
   readonly setsBack?: boolean;
+  /** No other member is to join it. */
+  readonly staysAlone?: boolean;
   readonly saved?: Situation["saved"];
   /** The last entry of its log, which must be the same when the log is changed. */
   readonly lastTerm: bigint;
@@ -106,7 +108,7 @@ export const unclear = (summary: string, ...objections: Objection[]): Diagnosis 
 
 export const stoppedMembers = (situation: Situation, members: readonly string[]): Diagnosis => ({
   case: "stopped",
-  summary: `No damage was found in the data of ${members.join(", ")}, where etcd does not run. It is started as it is.`,
+  summary: `No damage was found in the data of ${members.join(", ")}, where etcd does not run. It can be started as it is.`,
   members,
   units: Object.fromEntries(
     members.map((name) => [name, { config: configOf(situation, name), version: versionOf(situation, name) }]),

@@ -1,4 +1,5 @@
 /** Prepare, decide, ask and apply: what all jobs share that change a cluster. */
+import { withUsualRemedies } from "../../use-cases/change/usual-remedies.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { problemsLeft } from "../../engine/conformance/problems.js";
@@ -147,7 +148,10 @@ async function askAndApply(context: Context, prepared: Applicable, options: Opti
     }),
   );
   const { outcome, deviations, undone } = report;
-  const problems = outcome === "degraded" ? problemsLeft(deviations, plan.problems) : plan.problems;
+  const { problems } =
+    outcome === "degraded"
+      ? withUsualRemedies(spec, { ...plan, problems: problemsLeft(deviations, plan.problems) })
+      : plan;
   const needsHealth = outcome === "failed" && options.checkHealth !== false;
   const health = needsHealth ? await proveHealth(spec, world.cluster, healthAfterFailureMs) : undefined;
   const site = { spec: survey.spec, world };

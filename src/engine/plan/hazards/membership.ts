@@ -119,7 +119,7 @@ export const awayMembers = ({ spec, remove }: PlanRequest, before: Facts, after:
     .map(({ name }) => ({
       code: "E_FORMER_AWAY",
       member: name,
-      message: `${name} is removed from the cluster, but its host is unreachable and cannot be cleaned up`,
+      message: `the host of ${name} is unreachable, so its unit and data cannot be cleaned up`,
       severity: "warn",
       limits: true,
       ...adviceFor(

@@ -12,7 +12,7 @@ export const nameHazards: HazardCheck = ({ spec, request, observation, facts }) 
     const { name, peer } = member;
     const before = entries.get(name)?.name ?? "";
     if (before === "" || before === name || !isBehind(request, facts, member)) return [];
-    const message = `the member at ${peer.address} is called ${before} now, and ${name} in the file: it keeps its data, and is restarted under the new name`;
+    const message = `the member at ${peer.address} is called ${before} now, and ${name} in the file: it keeps its data, and will be restarted under the new name`;
     const next = "correct the file if it has mixed up two members";
     return [{ code: "E_RENAMED", member: name, message, severity: "warn", next }];
   });
