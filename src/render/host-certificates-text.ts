@@ -1,6 +1,7 @@
 /** The certificates of a cluster that others built, and their renewal. Paths are never shortened. */
+import { advisedCommand, type Invocation } from "../base/errors/advised-command.js";
 import { count } from "../base/errors/count.js";
-import { namesText } from "../base/errors/advice.js";
+import { namesText, adviceWord } from "../base/errors/advice.js";
 import type {
   CertificateState,
   FileRenewal,
@@ -70,11 +71,32 @@ function remarkLines(others: readonly HostCertificate[], warnings: readonly stri
   ];
 }
 
-export function hostCertificateLines(found: HostCertificates, layout: TextLayout, wide: boolean): string[] {
+/** The command has a line of its own, so that it can be copied. */
+function renewalHint(
+  certificates: readonly HostCertificate[],
+  invocation: Invocation,
+  { width }: TextLayout,
+): string[] {
+  const due = certificates.filter(
+    ({ uses, state }) => !uses.includes("ca") && (state === "due" || state === "expired"),
+  );
+  if (due.length === 0) return [];
+  const sentence = `${count(due.length, "certificate needs", "certificates need")} renewal. This command renews, or explains why it cannot:`;
+  const command = advisedCommand(invocation, ["certs", "renew"]).map(adviceWord).join(" ");
+  return ["", ...fitted([sentence], width), `  ${command}`];
+}
+
+export function hostCertificateLines(
+  found: HostCertificates,
+  layout: TextLayout,
+  wide: boolean,
+  invocation: Invocation,
+): string[] {
   const { certificates, others, unknown } = found;
   const lines = certificateLines(certificates, layout, wide);
   return [
     ...(lines.length > 0 ? lines : ["No certificate in use was found."]),
+    ...renewalHint(certificates, invocation, layout),
     ...remarkLines(others, unknown, layout),
   ];
 }

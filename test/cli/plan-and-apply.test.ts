@@ -1,4 +1,5 @@
 import { beforeEach, describe, expect, it } from "vitest";
+import { printTrustProblems } from "../../src/cli/certs/trust-problems.js";
 import { followChange } from "../../src/cli/follow-change.js";
 import { codeOf } from "../../src/cli/print-result.js";
 import { printProof } from "../../src/cli/prove.js";
@@ -129,6 +130,16 @@ describe("planning and applying", () => {
     expect((await runPlan(terminal)).code).toBe(3);
     expect(terminal.err().match(/E_[A-Z_]+/g)).toEqual(["E_CA_WAITS"]);
     expect(terminal.err()).toContain("backup");
+  });
+
+  it("ends a CA rotation that waits with one warning, also when it is run again", async () => {
+    await attempt(world);
+    world.operator.authority.changeCa();
+    world.operator.authority.waiting = ["backup"];
+    for (const terminal of [fakeTerminal(), fakeTerminal()]) {
+      expect(printTrustProblems(terminal.session, await runPlan(terminal))).toBe(3);
+      expect(terminal.err().match(/E_CA_WAITS/g)).toHaveLength(1);
+    }
   });
 
   it("returns 1 when a problem prevents the plan, and prints the problem", async () => {

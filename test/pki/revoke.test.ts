@@ -117,3 +117,13 @@ test("replaces the CRL only when it is old or incomplete", async () => {
   expect(at(0).judgeList("ab".repeat(32), Date.now())).toBe("foreign");
   expect(readFileSync(`${pkiFolder(spec)}/revoked.json`, "utf8")).not.toContain("PRIVATE");
 });
+
+test("names the certificate of an exported client, and does not revoke it unasked", async () => {
+  const spec = exampleSpec(testFolder());
+  for (const name of ["export-flannel", "app"]) await issueClient(spec, name);
+  await expect(revoke(spec, "flannel", "unspecified", [])).rejects.toMatchObject({
+    code: "E_REVOKE_UNKNOWN",
+    next: "if you mean export-flannel, run `quorate certs revoke export-flannel`",
+  });
+  expect(readRevocations(pkiFolder(spec)).revoked).toEqual([]);
+});

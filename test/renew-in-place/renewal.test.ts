@@ -12,6 +12,8 @@ import {
 } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { hostCertificateLines } from "../../src/render/host-certificates-text.js";
+import { plain } from "../../src/render/style.js";
 import { instructionsFor } from "../../src/platforms/instructions.js";
 import { decideRenewal } from "../../src/use-cases/renew-in-place/decide.js";
 import { listingOf } from "../../src/use-cases/renew-in-place/listing.js";
@@ -187,4 +189,15 @@ test("after a new CA, all members stop before their certificates are renewed", (
   const site = { platform: "systemd", access: "connection", quorateWords: ["--ssh", "a"], members: [] } as const;
   const { next } = instructionsFor([{ kind: "replace-ca" }], site);
   expect(next).toMatch(/systemctl stop[^]*`quorate certs renew --ssh a`[^]*systemctl start/);
+});
+
+test("the list names the renewing command only while a certificate needs it", async () => {
+  const directory = directoryWithLeaf();
+  async function listed(): Promise<string> {
+    const found = listingOf([await surveyOf(directory)], later);
+    return hostCertificateLines(found, { style: plain, width: 80 }, false, { words: ["--ssh", "a"] }).join("\n");
+  }
+  expect(await listed()).toMatch(/1 certificate needs renewal.*\n  quorate certs renew --ssh a$/m);
+  await renew([await surveyOf(directory)]);
+  expect(await listed()).not.toContain("certs renew");
 });

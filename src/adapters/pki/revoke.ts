@@ -1,5 +1,5 @@
 /** Revokes certificates: `quorate certs revoke`. This only changes the records; the next `up` updates the members. */
-import { byHand, quorate } from "../../base/errors/advice.js";
+import { byHand, quorate, onlyIf } from "../../base/errors/advice.js";
 import { QuorateError, invariant } from "../../base/errors/errors.js";
 import type { Remedy } from "../../base/errors/remedy.js";
 import type { Spec, TlsSpec } from "../../cluster-file/spec.js";
@@ -58,7 +58,7 @@ export async function revoke(
     ...{ serial: one.serial, name: one.name, reason, at: new Date(now).toISOString(), ends: one.ends },
   }));
   if (found.length === 0) {
-    if (!serialForm.test(serial)) throw unknown(what);
+    if (!serialForm.test(serial)) throw unknown(what, [...clients, ...known]);
     entries.push({ serial: serial.replace(/^0+/, ""), name: "unknown", reason, at: new Date(now).toISOString() });
   }
   const folder = pkiFolder(spec);
@@ -114,9 +114,19 @@ function demandList(spec: Spec): void {
 const needed = (what: string, why: string, remedy: Remedy): QuorateError =>
   new QuorateError("E_REVOKE_NEEDED", `${what}: ${why}`, { where: what, remedies: [remedy] });
 
-const unknown = (what: string): QuorateError =>
-  new QuorateError("E_REVOKE_UNKNOWN", `${JSON.stringify(what)}: no certificate is known by this name or serial`, {
-    where: what,
-    expected: "a name used with `quorate certs issue`, a member's name, or a serial of 8 to 40 hex digits",
-    found: what,
-  });
+function unknown(what: string, known: readonly Known[]): QuorateError {
+  const similar = new Set(known.map(({ name }) => name).filter((name) => `-${name}-`.includes(`-${what}-`)));
+  const remedies = [...similar].map((name) =>
+    onlyIf(`you mean ${name}`, byHand`run ${quorate("certs", "revoke", name)}`),
+  );
+  return new QuorateError(
+    "E_REVOKE_UNKNOWN",
+    `${JSON.stringify(what)}: no certificate is known by this name or serial`,
+    {
+      where: what,
+      expected: "a name used with `quorate certs issue`, a member's name, or a serial of 8 to 40 hex digits",
+      found: what,
+      ...(remedies.length > 0 && { remedies }),
+    },
+  );
+}

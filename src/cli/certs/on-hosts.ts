@@ -1,4 +1,6 @@
 /** `quorate certs --ssh` and `quorate certs renew --ssh`. */
+import { invocationOf } from "../connection/access.js";
+import { wordsOf } from "../connection/from-flags.js";
 import { certificatesOnHosts } from "../../library/certificates/on-hosts/list.js";
 import type { CertificateHostsOptions } from "../../library/certificates/on-hosts/named-hosts.js";
 import { renewCertificatesOnHosts } from "../../library/certificates/on-hosts/renew.js";
@@ -24,7 +26,8 @@ const isUnusable = ({ uses, state, daysLeft }: HostCertificate): boolean =>
 export async function listOnHosts(session: Session, flags: SecretOptions, wide: boolean): Promise<number> {
   const found = await certificatesOnHosts(hostsOf(session, flags));
   session.answer(found);
-  session.print(...hostCertificateLines(found, session.layout, wide));
+  const invocation = { ...invocationOf(session), words: wordsOf(session.access) };
+  session.print(...hostCertificateLines(found, session.layout, wide, invocation));
   if (found.certificates.some(isUnusable)) return exit.trouble;
   return found.unknown.length > 0 ? exit.degraded : exit.done;
 }

@@ -1,3 +1,4 @@
+import type { Problem } from "../../engine/plan/plan.js";
 import type { ChangeResult } from "../../library/change/result.js";
 import { problemLines } from "../../render/error-text.js";
 import { codeOf } from "../print-result.js";
@@ -5,8 +6,9 @@ import type { Session } from "../session.js";
 
 /** After a change of CAs or revocations that was done in part. @returns the exit code */
 export function printTrustProblems(session: Session, result: ChangeResult): number {
-  // Those of clients were printed at the end of the run.
-  const problems = result.plan.problems.filter(({ client }) => client === undefined);
+  const wasPrinted = ({ code, member, client }: Problem): boolean =>
+    client !== undefined || result.problems.some((one) => one.code === code && one.member === member);
+  const problems = result.plan.problems.filter((problem) => !wasPrinted(problem));
   if (result.outcome === "degraded")
     session.note(...problems.flatMap((problem) => problemLines(problem, session.layout)));
   return codeOf(result);
