@@ -77,4 +77,6 @@ it("lets an operator fix a member while healing is paused", async () => {
   await page.getByRole("button", { name: "Start" }).click();
   await expectText(page, /Result\s+✓ done/);
   await expectWhole();
+  await page.getByRole("link", { name: "Overview" }).click();
+  await expectText(page, /○ started\s.*quorate doctor --fix/, ".incident");
 });

@@ -15,12 +15,13 @@ export const incidentWords = {
   "What was done": "これまでの対応",
   "What is left": "残りの作業",
   "Nothing.": "ありません。",
-  "{0} earlier entries": "以前の記録 {0} 件",
+  "Earlier entries: {0}": "以前の記録 {0} 件",
   "Show the run": "実行を表示",
   noticed: "検知",
   waiting: "待機",
   "left to a person": "手動対応",
   "would repair": "修復候補",
+  started: "開始",
   repairing: "修復開始",
 
   // The fix

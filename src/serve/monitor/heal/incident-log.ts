@@ -113,6 +113,9 @@ export class IncidentLog {
   noteRun({ run, at, command, operator, outcome }: RunRow): void {
     const { open } = this;
     if (open === undefined || at < open.began) return;
+    // An incident stays open for a while after its trouble has ended.
+    const isLater = this.#phase !== undefined && this.#phase.trouble === undefined && at > this.#phase.began;
+    if (isLater && !open.entries.some((entry) => entry.run === run)) return;
     const reason = { id: "run", text: `${operator}: ${command}` };
     const kinds: IncidentEntry["kind"][] = ["acting"];
     if (outcome !== "running") kinds.push(outcome === "done" ? "done" : "failed");

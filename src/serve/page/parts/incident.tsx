@@ -30,6 +30,10 @@ const entryWords: Readonly<Record<IncidentEntry["kind"], Word>> = {
   failed: "failed",
 };
 
+/** A run that a person has started need not be a repair. */
+const wordOf = (kind: IncidentEntry["kind"], { id }: IncidentEntry["reason"]): Word =>
+  kind === "acting" && id === "run" ? "started" : entryWords[kind];
+
 /** They have a journal, but changed nothing. */
 const decisions: readonly IncidentEntry["kind"][] = ["waiting", "not-acting", "would-act"];
 
@@ -141,7 +145,7 @@ function Course({ cluster, incident, firstCause }: CourseProps) {
     <>
       {earlier.length > 0 && (
         <details>
-          <summary>{t("{0} earlier entries", earlier.length)}</summary>
+          <summary>{t("Earlier entries: {0}", earlier.length)}</summary>
           <Entries id={cluster.id} entries={earlier} />
         </details>
       )}
@@ -165,7 +169,7 @@ const Entries = ({ id, entries }: { id: string; entries: readonly IncidentEntry[
         <time class="dim" title={date(at)}>
           {clock(at)}
         </time>
-        <Status is={entryWords[kind]} />
+        <Status is={wordOf(kind, reason)} />
         <span>
           <Message text={reason.text} />{" "}
           {run !== undefined && (
