@@ -202,3 +202,13 @@ test("the timeline has each location's own copies, pins and breaks", async () =>
     [["untested", undefined, undefined]],
   ]);
 });
+
+test("the timeline tells a break that was meant from one that nobody has accepted", async () => {
+  const { store } = await storeWith({ to: ["a"] });
+  const first = await putBackup(store, 1);
+  const restored = await putBackup(store, 2, { lineage: { after: first } });
+  await putBackup(store, 3, { stale: "emptied", lineage: { breaksFrom: restored } });
+  const [timeline] = await timelinesOf(store, await readCatalogue(store));
+  const breaks = timeline?.marks.filter(({ isAfterBreak }) => isAfterBreak);
+  expect(breaks?.map(({ isAccepted }) => isAccepted)).toEqual([undefined, true]);
+});

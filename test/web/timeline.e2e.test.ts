@@ -20,6 +20,7 @@ const markup = "<img src=x onerror=alert(1)>";
 const week = [mark(0.5, { state: "untested" }), ...[1.5, 2.5, 3.5, 4.5, 5.5, 6.5].map((days) => mark(days))];
 const pinned = mark(45, { pin: { label: markup } });
 const older = [
+  mark(10, { isAfterBreak: true, isAccepted: true }),
   mark(15, { isAfterBreak: true }),
   mark(20, { state: "stale" }),
   mark(30, { state: "damaged" }),
@@ -33,7 +34,7 @@ const timelines: LocationTimeline[] = [
     marks: [...week, pinned],
     spans: [{ backup: "of-6.5", from: ago(6.5), to: ago(0) }],
   },
-  { location: "s3://offsite/etcd", backups: 12, marks: [...week, ...older], spans: undefined },
+  { location: "s3://offsite/etcd", backups: 13, marks: [...week, ...older], spans: undefined },
   { location: "ssh://store/etcd", backups: undefined, marks: [], spans: undefined },
 ];
 

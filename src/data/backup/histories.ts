@@ -81,7 +81,7 @@ function breakAfter(backup: Backup, later: readonly Backup[]): FoundBreak | unde
 }
 
 /** Whether the history of a later backup began with a break that was accepted in view of an earlier one. */
-function hasAccepted(later: Backup, earlier: Backup): boolean {
+export function hasAccepted(later: Backup, earlier: Backup): boolean {
   const last = lastBreakOf(later);
   if (last === undefined || last === lastBreakOf(earlier)) return false;
   if (seriesOf(later) === seriesOf(earlier) || isAmong(later.manifest.lineage?.accepts, earlier)) return true;

@@ -41,3 +41,6 @@ export const date = (at: number): string =>
   new Date(at).toLocaleString(language(), { dateStyle: "medium", timeStyle: "long", hourCycle: "h23" });
 
 export const clock = (at: number): string => new Date(at).toLocaleTimeString(language(), { hourCycle: "h23" });
+
+/** The zone of all times on the page, such as "Asia/Tokyo". */
+export const zone = (): string => new Intl.DateTimeFormat().resolvedOptions().timeZone;

@@ -14,4 +14,6 @@ export const timelineWords = {
   pinned: "固定",
   "break in the history": "履歴の断絶",
   "point-in-time restore": "ポイントインタイムリストア",
+  "restore, recovery or accepted break": "リストア、復旧、または承認済みの断絶",
+  "Time zone: {0}": "タイムゾーン: {0}",
 } as const;

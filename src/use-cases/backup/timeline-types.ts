@@ -18,6 +18,8 @@ export interface BackupMark {
   readonly pin?: { readonly label?: string | undefined } | undefined;
   /** It is not known to continue the backup before it in this location. */
   readonly isAfterBreak?: true;
+  /** A restore or a recovery has made that break, or the operator has accepted it. */
+  readonly isAccepted?: true;
 }
 
 /** A point-in-time restore from this location alone reaches every time in it. */

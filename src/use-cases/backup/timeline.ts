@@ -5,10 +5,12 @@ import { readChain } from "../../data/archive/chain.js";
 import { endTime } from "../../data/archive/read-segment.js";
 import { measureChains } from "../../data/archive/remove-chain.js";
 import { isUsable, type Backup, type Catalogue } from "../../data/backup/backup.js";
+import { hasAccepted } from "../../data/backup/histories.js";
 import { ownAndEarlier } from "../../data/backup/owner.js";
 import { restorePointsIn } from "../../data/backup/restore-points.js";
 import type { RestorePoint } from "../../data/backup/retention.js";
 import type { Store } from "../../data/backup/store.js";
+import { succeeds } from "../../data/backup/namesakes.js";
 import type { ArchivedSpan, BackupMark, LocationTimeline } from "./timeline-types.js";
 
 /** More cannot be told apart on one axis. */
@@ -48,25 +50,33 @@ export function withLatestSpans(
 const states = { proven: "tested", unproven: "untested", damaged: "damaged" } as const;
 
 function marksIn(vault: Vault, catalogue: Pick<Catalogue, "backups" | "refused">): BackupMark[] {
-  const pins = new Map(catalogue.backups.map(({ name, pin }) => [name, pin]));
+  const byName = new Map(catalogue.backups.map((backup) => [backup.name, backup]));
   const marks: BackupMark[] = [];
   let before: RestorePoint | undefined;
+  let lastCounted: Backup | undefined;
   for (const point of restorePointsIn(vault, catalogue).toReversed()) {
     const { name, takenAt, state, isStale = false, isAfterBreak = false, history } = point;
     // Any other stale copy is in no history.
     const counts = !isStale || isAfterBreak;
     const breaks = counts && (before === undefined ? isAfterBreak : history !== before.history);
+    const backup = byName.get(name);
+    const isAccepted = breaks && !isStale && backup && lastCounted && followsOnPurpose(backup, lastCounted);
     if (counts) before = point;
+    if (!isStale) lastCounted = backup;
     marks.push({
       name,
       at: Date.parse(takenAt),
       state: isStale && state !== "damaged" ? "stale" : states[state],
-      pin: pins.get(name),
+      pin: backup?.pin,
       ...(breaks && { isAfterBreak: true }),
+      ...(isAccepted === true && { isAccepted }),
     });
   }
   return marks.reverse();
 }
+
+const followsOnPurpose = (later: Backup, earlier: Backup): boolean =>
+  hasAccepted(later, earlier) || succeeds(later, earlier);
 
 function thinned(marks: readonly BackupMark[]): readonly BackupMark[] {
   if (marks.length <= slots) return marks;

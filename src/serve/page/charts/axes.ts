@@ -2,19 +2,8 @@
 import type uPlot from "uplot";
 import type { ChartData, TimeAxis } from "../../web/protocol.js";
 import { resolve } from "./colours.js";
+import { dayMs, minuteMs, timeSteps } from "./ticks.js";
 import { units } from "./units.js";
-
-const minuteMs = 60_000;
-const dayMs = 86_400_000;
-
-const times = (unitMs: number, counts: readonly number[]): number[] => counts.map((count) => count * unitMs);
-
-/** No step is more than twice the one before. uPlot's own go from one minute to five, which can leave an axis bare. */
-const timeSteps = [
-  ...times(1_000, [1, 2, 3, 5, 10, 15, 30]),
-  ...times(minuteMs, [1, 2, 3, 5, 10, 15, 30, 60, 120, 180, 360, 720]),
-  ...times(dayMs, [1, 2, 4, 7, 14, 21, 30, 60, 90, 180, 365, 730]),
-];
 
 /** A step is then at most half of the span, so that the axis has two times at least. */
 const timeSpace: uPlot.Axis.Space = (_plot, _axis, _from, _to, width) => Math.min(64, width / 4);

@@ -9,7 +9,7 @@ import type {
   MoreMeasure,
 } from "../../web/protocol.js";
 import { eventsOf, type ClusterEvent } from "../events.js";
-import { clock, date, duration } from "../format.js";
+import { clock, date, duration, zone } from "../format.js";
 import { linkTo } from "../route.js";
 import { t, type Word } from "../words.js";
 import { Chart } from "./chart.js";
@@ -58,6 +58,7 @@ export function Charts({ cluster, history, only }: ChartsProps) {
           ))}
         </select>
         {rangeMs !== ranges[0] && t("Older points are the peaks of five minutes.")}
+        <span class="end">{t("Time zone: {0}", zone())}</span>
       </label>
       <Events id={cluster.id} events={events} />
       <div class="grid charts">

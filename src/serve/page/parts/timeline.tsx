@@ -1,13 +1,14 @@
 /** Every backup location on one time axis. Shapes differ, so that no meaning rests on a colour alone. */
 import { useState } from "preact/hooks";
 import type { BackupsState } from "../../web/protocol.js";
-import { date, dayMs, duration, now } from "../format.js";
+import { ticksBetween } from "../charts/ticks.js";
+import { date, dayMs, duration, now, zone } from "../format.js";
 import { language, t, type Word } from "../words.js";
 import { Card, when } from "./layout.js";
 
 type Lane = NonNullable<BackupsState["timelines"]>[number];
 type Mark = Lane["marks"][number];
-type Kind = Mark["state"] | "pin" | "break" | "span";
+type Kind = Mark["state"] | "pin" | "break" | "accepted" | "span";
 
 interface Axis {
   readonly from: number;
@@ -21,6 +22,7 @@ const words: Readonly<Record<Kind, Word>> = {
   damaged: "damaged copy",
   pin: "pinned",
   break: "break in the history",
+  accepted: "restore, recovery or accepted break",
   span: "point-in-time restore",
 };
 
@@ -29,8 +31,8 @@ const shortestMs = 300_000;
 
 const shareOf = (at: number, { from, to }: Axis): number => (100 * Math.max(0, at - from)) / (to - from);
 
-const kindsOf = ({ state, pin, isAfterBreak }: Mark): Kind[] => [
-  ...(isAfterBreak ? (["break"] as const) : []),
+const kindsOf = ({ state, pin, isAfterBreak, isAccepted }: Mark): Kind[] => [
+  ...(isAfterBreak ? ([isAccepted ? "accepted" : "break"] as const) : []),
   ...(pin ? (["pin"] as const) : []),
   state,
 ];
@@ -70,6 +72,7 @@ export function Timeline({ lanes }: { lanes: readonly Lane[] }) {
               </li>
             ),
         )}
+        <li class="end">{t("Time zone: {0}", zone())}</li>
       </ul>
     </Card>
   );
@@ -98,6 +101,9 @@ function Location({ lane: { location, backups, marks, spans }, axis }: { lane: L
         )}
       </ul>
       <div class="reach-track" role="img" aria-label={summary}>
+        {ticksBetween(axis.from, axis.to).ticks.map((at) => (
+          <span class="reach-line" style={{ left: left(at) }} />
+        ))}
         {spans
           ?.filter(({ to }) => to >= axis.from)
           .map(({ from, to }) => (
@@ -121,15 +127,18 @@ function Location({ lane: { location, backups, marks, spans }, axis }: { lane: L
   );
 }
 
-function Ticks({ from, to }: Axis) {
-  const format: Intl.DateTimeFormatOptions =
-    to - from > 8 * dayMs
-      ? { dateStyle: "medium" }
-      : { month: "short", day: "numeric", hour: "2-digit", minute: "2-digit", hourCycle: "h23" };
+function Ticks(axis: Axis) {
+  const { stepMs, ticks } = ticksBetween(axis.from, axis.to);
+  const below: Intl.DateTimeFormatOptions =
+    stepMs < dayMs ? { timeStyle: "short", hourCycle: "h23" } : { year: "numeric" };
   return (
     <div class="reach-ticks dim">
-      {[0, 0.25, 0.5, 0.75, 1].map((share) => (
-        <span>{new Date(from + share * (to - from)).toLocaleString(language(), format)}</span>
+      {ticks.map((at) => (
+        <span style={{ left: `${shareOf(at, axis)}%` }}>
+          {new Date(at).toLocaleString(language(), { month: "short", day: "numeric" })}
+          <br />
+          {new Date(at).toLocaleString(language(), below)}
+        </span>
       ))}
     </div>
   );
