@@ -12,7 +12,7 @@ import { copyRound } from "../../src/use-cases/backup/backup-round.js";
 import { backupState } from "../../src/use-cases/backup/backup-state.js";
 import { copyInto, fillLocations } from "../../src/use-cases/backup/copy-backups.js";
 import { changePin } from "../../src/use-cases/backup/pin-backup.js";
-import { pruneAhead } from "../../src/use-cases/backup/prune-backups.js";
+import { pruneAhead, reasonsByBackup } from "../../src/use-cases/backup/prune-backups.js";
 import { timelinesOf } from "../../src/use-cases/backup/timeline.js";
 import { flipByte } from "./site.js";
 import { putBackup, specWith, storeWith } from "./stores.js";
@@ -207,8 +207,15 @@ test("the timeline tells a break that was meant from one that nobody has accepte
   const { store } = await storeWith({ to: ["a"] });
   const first = await putBackup(store, 1);
   const restored = await putBackup(store, 2, { lineage: { after: first } });
-  await putBackup(store, 3, { stale: "emptied", lineage: { breaksFrom: restored } });
+  await putBackup(store, 3, { stale: true, lineage: { breaksFrom: restored } });
   const [timeline] = await timelinesOf(store, await readCatalogue(store));
   const breaks = timeline?.marks.filter(({ isAfterBreak }) => isAfterBreak);
   expect(breaks?.map(({ isAccepted }) => isAccepted)).toEqual([undefined, true]);
+});
+
+test("a backup has the reasons of all locations, each once", async () => {
+  const { store } = await storeWith({ keep: { last: 1 }, to: ["a", { url: "b", keep: { daily: 2 } }] });
+  for (const day of [1, 2, 3]) await putBackup(store, day, { at: Date.UTC(2027, 0, day) });
+  const reasons = await reasonsByBackup(store, await readCatalogue(store));
+  expect([...reasons.values()]).toEqual([["last", "last proven", "daily"], ["daily"], []]);
 });

@@ -72,3 +72,32 @@ it.each([
   await page.getByRole("button", { name: /^7/ }).click();
   await expect.poll(() => page.locator(".reach-track .reach-tested").count()).toBe(12);
 });
+
+it.each([
+  ["en-US", 1280, "daily, last restore-tested", "Time zone: Asia/Tokyo"],
+  ["ja-JP", 360, "日次, テストリストア済みの最新", "タイムゾーン: Asia/Tokyo"],
+])("says in %s why a backup is kept, how to restore it, and the zone", async (locale, width, reasons, zone) => {
+  const site = await startSite();
+  const page = await newPage(browser, site.url, { locale, timezoneId: "Asia/Tokyo", viewport: { width, height: 800 } });
+  await signIn(page, site.url, site.viewer);
+  const row = {
+    name: "0012-20261225T0314Z-7fa3",
+    at: ago(1),
+    bytes: 9_000,
+    revision: "7",
+    vaults: ["/srv/backups"],
+    proof: "proven",
+    keptFor: ["daily", "last proven"],
+  } as const;
+  site.states[0] = {
+    ...unobserved,
+    flags: " -f prod.yaml",
+    backups: { overdue: false, list: [row], vaults: [], timelines },
+  };
+  await page.goto(`${site.url}/#/clusters/prod/backups`);
+  await page.locator("td summary").click();
+  for (const text of [reasons, zone, "quorate restore 0012-20261225T0314Z-7fa3 -f prod.yaml"])
+    await expectText(page, text);
+  for (const kind of ["break", "accepted"]) expect(await page.locator(`.reach-track .reach-${kind}`).count()).toBe(1);
+  await expectUsable(page, `backup-row-${locale}`);
+});

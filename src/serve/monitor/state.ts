@@ -147,6 +147,8 @@ export interface BackupRow {
   readonly revision: string;
   readonly vaults: readonly string[];
   readonly pin?: BackupMark["pin"];
+  /** Only in `list`: why retention keeps it, as `backup prune` says. Absent where retention does not apply. */
+  readonly keptFor?: readonly string[] | undefined;
   readonly proof: "proven" | "failed" | "none" | "stale copy";
   readonly provenAt?: number | undefined;
   /** How long the restore of the proof took. */

@@ -1,4 +1,4 @@
-/** The texts of the backups' timeline, in English and Japanese. */
+/** The texts of the backups' timeline and rows, in English and Japanese. */
 export const timelineWords = {
   "What each location can restore": "保存先ごとのリストア可能な時点",
   "Time range": "表示範囲",
@@ -16,4 +16,31 @@ export const timelineWords = {
   "point-in-time restore": "ポイントインタイムリストア",
   "restore, recovery or accepted break": "リストア、復旧、または承認済みの断絶",
   "Time zone: {0}": "タイムゾーン: {0}",
+  "no rules": "保持ルールなし (すべて保持)",
+  last: "直近",
+  hourly: "毎時",
+  daily: "日次",
+  weekly: "週次",
+  monthly: "月次",
+  yearly: "年次",
+  "last extra": "直近 (臨時)",
+  "hourly extra": "毎時 (臨時)",
+  "daily extra": "日次 (臨時)",
+  "weekly extra": "週次 (臨時)",
+  "monthly extra": "月次 (臨時)",
+  "yearly extra": "年次 (臨時)",
+  "recent extra": "最近の臨時バックアップ",
+  "first after a break": "断絶後の最初",
+  "after a break": "断絶後",
+  "last before a break": "断絶前の最後",
+  "last proven": "テストリストア済みの最新",
+  "no later good one": "以降に正常なものがない",
+  "not yet copied": "未コピー",
+  "Why it is kept": "保持の理由",
+  "no rule keeps it": "該当する保持ルールなし",
+  "retention does not apply": "保持ルールの対象外",
+  "How to restore": "リストア方法",
+  "This replaces all data of the cluster. It shows its plan, and asks first.":
+    "クラスターの全データを置き換えます。実行前にプランを表示して確認します。",
+  "It needs access to the members' hosts or containers.": "メンバーのホストまたはコンテナーへのアクセスが必要です。",
 } as const;

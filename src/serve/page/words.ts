@@ -3,12 +3,16 @@ import { japanese } from "./japanese.js";
 
 export type Word = keyof typeof japanese;
 
+export const isWord = (text: string): text is Word => Object.hasOwn(japanese, text);
+
 export const language = (): "en" | "ja" =>
   (localStorage.getItem("language") ?? navigator.language).startsWith("ja") ? "ja" : "en";
 
 /** These values of the API are not the words that people know. */
 const english: Partial<Record<Word, string>> = {
   proven: "restore-tested",
+  "last proven": "last restore-tested",
+  "no rules": "no rules, so all are kept",
   proof: "test restore",
   held: "passed",
   kept: "passed",

@@ -58,6 +58,14 @@ export async function pruneAhead(store: Store, vaults: readonly Vault[]): Promis
   return decisions.filter(({ keptFor }) => keptFor.length === 0);
 }
 
+/** @returns by name, why any location keeps each backup that is under retention. Archives and locks may keep more. */
+export async function reasonsByBackup(store: Store, catalogue: Catalogue): Promise<Map<string, string[]>> {
+  const all = new Map<string, string[]>();
+  for (const { reasons } of await verdictsOn(store, underRetention(catalogue, store), {}))
+    for (const [name, here] of reasons) all.set(name, [...new Set([...(all.get(name) ?? []), ...here])]);
+  return all;
+}
+
 /** What the catalogue says of one vault. Its archives and locks may keep more. */
 interface Verdict {
   readonly vault: Vault;

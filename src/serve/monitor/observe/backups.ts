@@ -7,10 +7,11 @@ import type { BackupState } from "../../../data/backup/state.js";
 import type { Store } from "../../../data/backup/store.js";
 import { inWords } from "../../../engine/diagnosis/advice/advice.js";
 import { adviseOnBackups } from "../../../engine/diagnosis/advice/checks/backups.js";
-import { backupOf, type BackupSpec } from "../../../cluster-file/backup-spec.js";
+import { backupOf, keepIn, type BackupSpec } from "../../../cluster-file/backup-spec.js";
 import { specBehind, type Connection } from "../../../cluster-file/connection.js";
 import { siteOfCluster } from "../../../platforms/of-cluster.js";
 import { backupState } from "../../../use-cases/backup/backup-state.js";
+import { reasonsByBackup } from "../../../use-cases/backup/prune-backups.js";
 import { timelinesOf, withLatestSpans } from "../../../use-cases/backup/timeline.js";
 import type { BackupWorld } from "../../../world/world.js";
 import type { AdviceState, BackupRow, BackupsState } from "../state.js";
@@ -24,6 +25,8 @@ export interface VaultsState {
   readonly lacking?: BackupState["lacking"];
   /** When `state.list` was read. */
   readonly listedAt?: number | undefined;
+  /** The rules from which the reasons in `state.list` follow, as JSON. */
+  readonly retention?: string;
   /** When they change, the vaults are read again. */
   readonly signs?: BackupSigns;
   /** Why a vault cannot be read. */
@@ -55,17 +58,19 @@ export async function observeVaults(
   const { records } = store;
   const signs = { ...ofVaults, ...signsOf(records === undefined ? [] : [records]) };
   const { backups, latest, proven, due, lacking, overdue, problems } = await backupState(world, { recent: true });
-  const known = before.state?.list ?? [];
+  const known = before.state?.list.map((row) => ({ ...row, keptFor: undefined })) ?? [];
   const isSame = JSON.stringify(backups.slice(0, 1).map(rowOf)) === JSON.stringify(known.slice(0, 1));
   const hasNews = records !== undefined && signs[records] !== before.signs?.[records];
   const vaults = to.map(({ url }) => ({ name: url, error: problems.find(({ vault }) => vault === url)?.message }));
   const isQuiet = isSame && !hasNews && JSON.stringify(vaults) === JSON.stringify(before.state?.vaults);
-  const keeps = isQuiet && Date.now() - (before.listedAt ?? 0) < listAgainMs;
+  const retention = JSON.stringify([settings.zone, to.map(({ url }) => keepIn(settings, url))]);
+  const keeps = isQuiet && retention === before.retention && Date.now() - (before.listedAt ?? 0) < listAgainMs;
   const listed = keeps ? await extended(store, before.state, latest) : await listAll(store);
   return {
     due,
     lacking,
     signs,
+    retention,
     listedAt: keeps ? before.listedAt : Date.now(),
     advice:
       connection.backup === undefined
@@ -87,7 +92,9 @@ type Listed = Pick<BackupsState, "list" | "timelines">;
 
 async function listAll(store: Store): Promise<Listed> {
   const catalogue = await readCatalogue(store);
-  const list = rowsOf(catalogue.backups.slice(0, mostListed), Date.now()).map(rowOf);
+  const reasons = await reasonsByBackup(store, catalogue);
+  const rows = rowsOf(catalogue.backups.slice(0, mostListed), Date.now());
+  const list = rows.map((row) => ({ ...rowOf(row), keptFor: reasons.get(row.name) }));
   return { list, timelines: await timelinesOf(store, catalogue) };
 }
 

@@ -1,4 +1,5 @@
 import { bytes, duration, ifKnown } from "../format.js";
+import { HowToRestore, whyKept } from "../parts/backup-row.js";
 import { Freshness } from "../parts/freshness.js";
 import { Card, Facts, Table, when } from "../parts/layout.js";
 import { Rehearsals } from "../parts/rehearsals.js";
@@ -25,7 +26,7 @@ export const Backups = ({ cluster, live, cluster: { backups, archive } }: ViewPr
       <Table
         rows={backups?.list}
         columns={{
-          Name: ({ name, pin }) => (
+          Name: ({ name, pin, proof }) => (
             <>
               {name}{" "}
               {pin && (
@@ -33,6 +34,7 @@ export const Backups = ({ cluster, live, cluster: { backups, archive } }: ViewPr
                   <i class="reach-pin" /> {pin.label ?? t("pinned")}
                 </b>
               )}
+              {proof !== "failed" && <HowToRestore key={name} cluster={cluster} name={name} />}
             </>
           ),
           Time: ({ at }) => when(at),
@@ -44,6 +46,7 @@ export const Backups = ({ cluster, live, cluster: { backups, archive } }: ViewPr
             </>
           ),
           RTO: ({ rtoMs }) => ifKnown(rtoMs, duration),
+          "Why it is kept": whyKept,
           "Backup locations": ({ vaults }) => <code>{vaults.join(", ")}</code>,
         }}
       />
