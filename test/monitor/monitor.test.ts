@@ -211,3 +211,13 @@ describe("runs", () => {
     expect(await monitor.run("one", "../../formed")).toBeUndefined();
   });
 });
+
+test("the page's commands keep the keys that serve was given, if they take them", async () => {
+  await monitor.close();
+  const keyWords = ["--identity", "my key", "--sudo-password-file", "sudo.txt"];
+  monitor = await startMonitor(site.folder, site.open, { clusters: ["."] }, keyWords);
+  expect(state().flagsOf).toEqual({
+    backup: expect.stringMatching(/^ -f \S+ --identity 'my key'$/),
+    restore: expect.stringMatching(/^ -f \S+ --identity 'my key' --sudo-password-file sudo.txt$/),
+  });
+});

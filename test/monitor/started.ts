@@ -9,11 +9,17 @@ import { until } from "../support/until.js";
 export const eventually: typeof expect.poll = (read) => expect.poll(read, { timeout: 90_000 });
 
 /** A monitor with short paces in a folder, with its log and its changes. */
-export async function startMonitor(cwd: string, open: MonitorOptions["open"], settings: MonitorSettings = {}) {
+export async function startMonitor(
+  cwd: string,
+  open: MonitorOptions["open"],
+  settings: MonitorSettings = {},
+  keyWords: readonly string[] = [],
+) {
   const [lines, changes] = [[] as string[], [] as Change[]];
   const monitor = await openMonitor({
     ...{ cwd, open, env: process.env, stateDir: join(cwd, ".serve") },
     settings: { pace: { api: "200ms", standby: "1s" }, ...settings, notify: { after: "400ms", ...settings.notify } },
+    keyWords,
     log: ({ message }) => void lines.push(message),
   });
   monitor.subscribe((change) => changes.push(change));

@@ -131,3 +131,9 @@ it("labels the time axis at every span, and lists the alerts, runs and elections
   for (const text of ["the leader has changed", "quorate rebuild a", "message of member-down"])
     await expectText(page, text, ".events");
 });
+
+it("calls no person's run a repair", async () => {
+  const entry = { at: began, kind: "acting", reason: { id: "run", text: "quorate compact" }, run: "r1" } as const;
+  const { page } = await overviewOf({ ...degraded, incidents: [{ ...incident, entries: [entry] }] });
+  await expectText(page, /being changed[^]*quorate compact/, ".incident");
+});

@@ -91,7 +91,7 @@ it.each([
   } as const;
   site.states[0] = {
     ...unobserved,
-    flags: " -f prod.yaml",
+    flagsOf: { backup: " -f prod.yaml", restore: " -f prod.yaml" },
     backups: { overdue: false, list: [row], vaults: [], timelines },
   };
   await page.goto(`${site.url}/#/clusters/prod/backups`);

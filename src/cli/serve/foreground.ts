@@ -28,6 +28,7 @@ export async function runInForeground(
   setFlagsFromString(smallHeap);
   const { config } = configured;
   const { env, interactive } = session.terminal;
+  const { keyWords } = session;
   const log = logOf(session);
   const connection = await configured.connect?.();
   // A password is asked for, and files that cannot be used are refused, before the page is served.
@@ -53,7 +54,7 @@ export async function runInForeground(
   const { signal, release } = onInterrupt(session, undefined, graceMs);
   const stopped = once(signal, "abort");
   try {
-    const monitor: MonitorOptions = { settings, cwd, env, stateDir, open, connect, connection, log };
+    const monitor: MonitorOptions = { settings, cwd, env, stateDir, open, connect, connection, keyWords, log };
     const serving = await serve(config, () => openMonitor(monitor), { log, signal });
     const { fingerprint } = serving;
     const link = serving.signInLink();

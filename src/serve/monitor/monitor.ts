@@ -74,6 +74,8 @@ export interface MonitorOptions {
   readonly connect?: ((connection: Connection) => Promise<ConnectedWorld & Pick<World, "close">>) | undefined;
   /** A cluster that no file describes. It is observed instead of `settings.clusters`. */
   readonly connection?: Connection | undefined;
+  /** The flags of `serve` that name keys and password files, for advised commands. */
+  readonly keyWords?: readonly string[] | undefined;
   readonly log: Log;
 }
 

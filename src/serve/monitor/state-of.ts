@@ -12,6 +12,7 @@ import { schedulesOf } from "./schedule/due.js";
 import type { ClusterState, MemberState } from "./state.js";
 import type { Watched } from "./watched.js";
 import { isLocalCluster } from "../../cluster-file/local-cluster.js";
+import { advisedCommand, type Invocation } from "../../base/errors/advised-command.js";
 
 export function stateOf(watched: Watched): ClusterState {
   const { id, name, file, fileProblems, memory, api, hosts, hashes, backups, rehearsals, archiver } = watched;
@@ -21,9 +22,12 @@ export function stateOf(watched: Watched): ClusterState {
   const members: readonly MemberState[] | undefined =
     api.fresh?.members ??
     connection?.members.map(({ name, client: { url } }) => ({ name, url, role: "unknown", desired: true }));
+  const { words } = connection ?? { words: fileWords(file, watched.shared.cwd) };
+  const present = { words, keyWords: watched.shared.keyWords };
   return {
     ...{ id, name, file, fileProblems, health: "unknown", ...api.fresh },
-    flags: connectionFlags(connection ?? { words: fileWords(file, watched.shared.cwd) }),
+    flags: connectionFlags(present),
+    flagsOf: { backup: flagsOf(present, "backup"), restore: flagsOf(present, "restore") },
     ...(connection !== undefined && spec === undefined && { withoutHosts: { flags: connectionFlags(connection) } }),
     observed: { api: api.freshness, hosts: hosts.freshness, hashes: hashes.freshness, backups: backups.freshness },
     members: (members ?? []).map((one) => ({
@@ -55,6 +59,11 @@ export function stateOf(watched: Watched): ClusterState {
     settings: spec === undefined ? connectionSettingsOf(connection) : settingsOf(spec),
     duty: watched.duty ?? { role: "undecided" },
   };
+}
+
+function flagsOf(present: Invocation, verb: string): string {
+  const command = advisedCommand(present, [verb]);
+  return connectionFlags({ words: command.slice(command.indexOf(verb) + 1) });
 }
 
 /** Only chosen fields, since others may hold secrets. */

@@ -33,6 +33,8 @@ export interface ClusterState extends ApiState {
   readonly withoutHosts?: { readonly flags: string } | undefined;
   /** What follows the verb of an advised command, such as " -f /srv/shop.yaml". */
   readonly flags?: string | undefined;
+  /** The same for the commands that also need the keys of backups. */
+  readonly flagsOf?: Readonly<Record<"backup" | "restore", string>> | undefined;
   /** Why the cluster file cannot be used. The last usable one is still observed, but nothing is run. */
   readonly fileProblems: readonly ProblemView[];
   readonly observed: Readonly<Record<Source, Freshness>>;

@@ -8,6 +8,7 @@ export const incidentWords = {
   resolved: "解決済み",
   "needs a person": "要対応",
   "being repaired": "修復中",
+  "being changed": "変更中",
   "All members serve.": "すべてのメンバーが稼働しています。",
   "{0}, for {1}": "{0} から {1}",
   "Also found": "ほかの検出内容",

@@ -14,7 +14,7 @@ export const HowToRestore = ({ cluster, name }: { cluster: ClusterState; name: s
     <summary class="dim">{t("How to restore")}</summary>
     <code>
       quorate restore {name}
-      {cluster.flags}
+      {cluster.flagsOf?.restore}
     </code>
     <p class="dim">
       {t("This replaces all data of the cluster. It shows its plan, and asks first.")}{" "}

@@ -34,6 +34,9 @@ const entryWords: Readonly<Record<IncidentEntry["kind"], Word>> = {
 const wordOf = (kind: IncidentEntry["kind"], { id }: IncidentEntry["reason"]): Word =>
   kind === "acting" && id === "run" ? "started" : entryWords[kind];
 
+const activityIn = (incident: Incident | undefined): Word =>
+  incident?.entries.findLast(({ kind }) => kind === "acting")?.reason.id === "run" ? "being changed" : "being repaired";
+
 /** They have a journal, but changed nothing. */
 const decisions: readonly IncidentEntry["kind"][] = ["waiting", "not-acting", "would-act"];
 
@@ -47,7 +50,7 @@ export function IncidentCard({ cluster, live }: Props) {
   const title = incident === undefined && cluster.health === "healthy" ? "Diagnosis" : "Incident";
   const silent = cluster.withoutHosts ? [] : cluster.members.filter(({ role }) => role === "silent");
   return (
-    <Frame title={title} state={isBusy ? "being repaired" : standing} incident={incident}>
+    <Frame title={title} state={isBusy ? activityIn(incident) : standing} incident={incident}>
       <p class="row">
         <b class="grow">{summary === undefined ? t("All members serve.") : <Message text={summary} />}</b>
         {summary !== undefined && !isBusy && <ActionButton live={live} action="fix" />}

@@ -35,6 +35,7 @@ const tones: Readonly<Record<"good" | "warn" | "bad", readonly Word[]>> = {
     "no leader",
     "paused",
     "being repaired",
+    "being changed",
     "needs a person",
     "left to a person",
     "not fully tried",

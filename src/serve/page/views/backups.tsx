@@ -18,7 +18,7 @@ export const Backups = ({ cluster, live, cluster: { backups, archive } }: ViewPr
         <Notice
           is="overdue"
           message={t("The last backup is too old.")}
-          next={`\`quorate backup${cluster.flags ?? ""}\``}
+          next={`\`quorate backup${cluster.flagsOf?.backup ?? ""}\``}
         />
       )}
       {backups?.vaults.map(({ name, error }) => error && <Notice is="unreachable" message={`${name}: ${error}`} />)}
