@@ -73,7 +73,7 @@ function remarkLines(others: readonly HostCertificate[], warnings: readonly stri
 
 /** The command has a line of its own, so that it can be copied. */
 function renewalHint(
-  certificates: readonly HostCertificate[],
+  { certificates, keeper }: HostCertificates,
   invocation: Invocation,
   { width }: TextLayout,
 ): string[] {
@@ -81,7 +81,9 @@ function renewalHint(
     ({ uses, state }) => !uses.includes("ca") && (state === "due" || state === "expired"),
   );
   if (due.length === 0) return [];
-  const sentence = `${count(due.length, "certificate needs", "certificates need")} renewal. This command renews, or explains why it cannot:`;
+  const need = `${count(due.length, "certificate needs", "certificates need")} renewal.`;
+  if (keeper !== undefined) return ["", ...fitted([`${need} ${keeper}.`], width)];
+  const sentence = `${need} This command renews, or explains why it cannot:`;
   const command = advisedCommand(invocation, ["certs", "renew"]).map(adviceWord).join(" ");
   return ["", ...fitted([sentence], width), `  ${command}`];
 }
@@ -96,7 +98,7 @@ export function hostCertificateLines(
   const lines = certificateLines(certificates, layout, wide);
   return [
     ...(lines.length > 0 ? lines : ["No certificate in use was found."]),
-    ...renewalHint(certificates, invocation, layout),
+    ...renewalHint(found, invocation, layout),
     ...remarkLines(others, unknown, layout),
   ];
 }

@@ -41,7 +41,13 @@ const plan = z.strictObject({
   others: certificates,
 });
 
-export const hostCertificates = z.strictObject({ format, certificates, others: certificates, unknown: texts });
+export const hostCertificates = z.strictObject({
+  format,
+  certificates,
+  others: certificates,
+  unknown: texts,
+  keeper: z.string().optional(),
+});
 
 export const renewalEvents = [
   z.strictObject({ format, type: z.literal("renewal-planned"), plan }),

@@ -20,6 +20,10 @@ import { listingOf } from "../../src/use-cases/renew-in-place/listing.js";
 import { openssl, opensslCa, opensslLeaf } from "../pki/openssl.js";
 import { testFolder } from "../pki/test-folder.js";
 import { dayMs, directoryWithLeaf, later, renew, surveyOf } from "./scene.js";
+import { targetOf } from "../../src/use-cases/adopt/target.js";
+import { findMember } from "../../src/use-cases/doctor/hosts/find-member.js";
+import { foreignWorld } from "../adopt/foreign-world.js";
+import { addresses, kubeadmPod } from "../adopt/layouts.js";
 
 const read = (...parts: readonly string[]): string => readFileSync(join(...parts), "utf8");
 const show = (directory: string, ...options: readonly string[]): string =>
@@ -200,4 +204,15 @@ test("the list names the renewing command only while a certificate needs it", as
   expect(await listed()).toMatch(/1 certificate needs renewal.*\n  quorate certs renew --ssh a$/m);
   await renew([await surveyOf(directory)]);
   expect(await listed()).not.toContain("certs renew");
+});
+
+test("the list advises kubeadm's own command on its nodes", async () => {
+  const directory = directoryWithLeaf();
+  const { world } = foreignWorld(kubeadmPod({ ca: "", cert: "", key: "" }));
+  const [address] = addresses;
+  const found = await findMember(world.host(address), targetOf(address), undefined);
+  const listing = listingOf([{ ...(await surveyOf(directory)), found }], later);
+  const text = hostCertificateLines(listing, { style: plain, width: 80 }, false, { words: ["--ssh", "a"] }).join("\n");
+  expect(text).toContain("`kubeadm certs renew all`");
+  expect(text).not.toContain("quorate certs renew");
 });

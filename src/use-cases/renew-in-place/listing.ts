@@ -7,6 +7,7 @@ import type { HostCertificate, HostCertificates } from "./report.js";
 import type { HostSurvey } from "./survey.js";
 import { nameOf, valueOf } from "../adopt/discovered-member.js";
 import { namesText } from "../../base/errors/advice.js";
+import { refusalByKeeper } from "./refusals.js";
 
 /** A third of ten years is not soon. */
 const soonDays = 120;
@@ -16,10 +17,12 @@ export function listingOf(hosts: readonly HostSurvey[], now: number): HostCertif
   const rows = hosts.flatMap((host) => rowsOn(host, leaves, now));
   const endsSoon = ({ state, daysLeft }: HostCertificate): boolean =>
     state === "expired" || (state === "due" && daysLeft < soonDays);
+  const [refusal] = hosts.flatMap((host) => refusalByKeeper(host) ?? []);
   return {
     certificates: rows.filter(({ uses }) => uses.length > 0),
     others: rows.filter((row) => row.uses.length === 0 && endsSoon(row)),
     unknown: hosts.flatMap(unknownOn),
+    ...(refusal !== undefined && { keeper: `${refusal.message}: ${refusal.next}` }),
   };
 }
 

@@ -8,22 +8,29 @@ import { hasOwnUnit } from "../found/on-machine.js";
 import { endOf, placeOf, type Leaf } from "./leaves.js";
 import type { HostSurvey } from "./survey.js";
 
-/** @throws QuorateError E_KUBEADM, E_ADOPT_KEEPER, E_NEEDS_HOSTS where something else renews the certificates */
-export function demandNoKeeper({ name, found }: HostSurvey): void {
-  if (found === undefined) return;
+/** Where something else renews the certificates. */
+export function refusalByKeeper({ name, found }: HostSurvey): QuorateError | undefined {
+  if (found === undefined) return undefined;
   const { member } = found;
   if (kubeadmCertificates(member) !== undefined)
-    throw new QuorateError("E_KUBEADM", `kubeadm keeps the certificates of etcd on ${name}`, {
+    return new QuorateError("E_KUBEADM", `kubeadm keeps the certificates of etcd on ${name}`, {
       next: "run `kubeadm certs renew all` on each such node, and restart the pods of its control plane",
     });
   if (member.supervisor.kind === "static-pod")
-    throw new QuorateError("E_ADOPT_KEEPER", `etcd on ${name} runs in a pod, whose owner keeps its certificates`, {
+    return new QuorateError("E_ADOPT_KEEPER", `etcd on ${name} runs in a pod, whose owner keeps its certificates`, {
       next: "renew them with the tool that has set the pod up",
     });
   if (hasOwnUnit(member))
-    throw new QuorateError("E_NEEDS_HOSTS", `quorate has installed the certificates on ${name} from a cluster file`, {
+    return new QuorateError("E_NEEDS_HOSTS", `quorate has installed the certificates on ${name} from a cluster file`, {
       next: "run the same command with that file, and without --ssh",
     });
+  return undefined;
+}
+
+/** @throws QuorateError E_KUBEADM, E_ADOPT_KEEPER, E_NEEDS_HOSTS */
+export function demandNoKeeper(host: HostSurvey): void {
+  const refusal = refusalByKeeper(host);
+  if (refusal !== undefined) throw refusal;
 }
 
 /** @throws QuorateError E_CERT_EXPIRED */

@@ -30,6 +30,8 @@ export interface HostCertificates {
   readonly others: readonly HostCertificate[];
   /** What could not be read, in sentences. */
   readonly unknown: readonly string[];
+  /** Where something else renews them, such as kubeadm: what that is, and what to do. */
+  readonly keeper?: string | undefined;
 }
 
 export interface FileRenewal extends Pick<HostCertificate, "host" | "path" | "uses"> {
