@@ -1,7 +1,7 @@
 /** The end of a job that changes a cluster: what is printed, and the exit code. */
 import { isOfClient } from "../engine/plan/clients/client-problems.js";
 import type { ChangeResult } from "../library/change/result.js";
-import { failureLines, problemBlocks, problemLines } from "../render/error-text.js";
+import { failureLines, problemBlocks, problemLines, problemListLines } from "../render/error-text.js";
 import { healthSummary } from "../render/health-lines.js";
 import { leftLines } from "../render/left-lines.js";
 import { nothingMoreToDo, nothingToDo, planLines } from "../render/plan-text.js";
@@ -29,9 +29,9 @@ export function printDone(session: Session, result: ChangeResult, sentence: stri
 /** @param view has followed the job's last run, and knows the steps that failed */
 export function printResult(session: Session, result: ChangeResult, view?: View): void {
   const { outcome, report, problems } = result;
+  const ofMembers = problems.filter((one) => !isOfClient(one));
   if (report === undefined) printNoRun(session, result, view !== undefined);
-  else if (outcome === "degraded")
-    session.note(...problems.filter((one) => !isOfClient(one)).flatMap((one) => problemLines(one, session.layout)));
+  else if (outcome === "degraded") session.note(...problemListLines(ofMembers, session.layout));
   else if (outcome === "interrupted")
     session.note("Stopped after the current stage. Run the same command again to continue.");
   else if (outcome === "failed") printFailure(session, result, view);

@@ -5,6 +5,8 @@ import { elapsed } from "./duration.js";
 import { size } from "./size.js";
 import type { TextLayout } from "./error-text.js";
 import { titledTable } from "./table.js";
+import type { Invocation } from "../base/errors/advised-command.js";
+import { quorateText } from "../base/errors/instructions.js";
 
 export function archiveLine(event: ArchiveEvent): string {
   if (event.type === "archive-following")
@@ -32,8 +34,8 @@ export function reachedLines(reached: Reached): string[] {
   ];
 }
 
-export function chainLines(chains: readonly ChainRow[], layout: TextLayout): string[] {
-  if (chains.length === 0) return ["There is no backup; `quorate archive` takes one."];
+export function chainLines(chains: readonly ChainRow[], layout: TextLayout, invocation: Invocation = {}): string[] {
+  if (chains.length === 0) return [`There is no backup; ${quorateText(invocation, "archive")} takes one.`];
   const rows = chains.map(({ backup, first, last, lastAt, segments, bytes }) => ({
     BACKUP: backup,
     REVISIONS: `${first}-${last}`,

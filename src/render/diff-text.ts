@@ -2,7 +2,7 @@
 import { changedWords } from "./diff.js";
 import type { TextLayout } from "./error-text.js";
 import { widthOf } from "./width.js";
-import { cut, hanging, wrapAnywhere } from "./wrap.js";
+import { cut, hanging, wrapKeepingSpaces } from "./wrap.js";
 
 /** Begins the later parts of a long line. */
 const continued = "… ";
@@ -13,7 +13,7 @@ export function diffLines(lines: readonly string[], indent: string, { style, wid
     const sign = line.charAt(0);
     const paint = sign === "+" ? style.green : sign === "-" ? style.red : style.dim;
     const room = width - indent.length;
-    const [first = "", ...rest] = widthOf(line) <= room ? [line] : wrapAnywhere(line, room - 1 - continued.length);
+    const [first = "", ...rest] = widthOf(line) <= room ? [line] : wrapKeepingSpaces(line, room - 1 - continued.length);
     return [first, ...rest.map((part) => `${sign}${continued}${part}`)].map((row) => (indent + paint(row)).trimEnd());
   });
 }

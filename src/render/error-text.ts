@@ -114,6 +114,14 @@ export function problemLines(
   return messageLines({ sign: severity === "refuse" ? "✗" : "!", head, code, lines }, layout);
 }
 
+/** Neighbours with the same next step have it once, after the last of them. */
+export function problemListLines(problems: readonly Problem[], layout: TextLayout): string[] {
+  const steps = problems.map(({ code, next }) => next ?? catalogue[code].next);
+  return problems.flatMap((problem, index) =>
+    problemLines(steps[index] === steps[index + 1] ? { ...problem, next: "" } : problem, layout),
+  );
+}
+
 /** A step that failed. @param cluster how the cluster is now, in words; undefined when it was not observed */
 export function failureLines(
   {

@@ -31,6 +31,10 @@ export function wrapAnywhere(line: string, width: number): string[] {
   return widthOf(line) <= width ? [line] : rowsOf(line, width, { hard: true, trim: false, wordWrap: false });
 }
 
+/** The same, but a word that fits into a line stays whole. */
+export const wrapKeepingSpaces = (line: string, width: number): string[] =>
+  rowsOf(line, width, { hard: true, trim: false });
+
 /** wrap-ansi gets only quorate's own colour codes as codes, so that it cannot repeat or hide one of a host. */
 function rowsOf(text: string, width: number, options: Options): string[] {
   const wrapped = loadTextLibraries().wrapAnsi(printable(text), Math.max(1, width), options);

@@ -1,6 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { unifiedDiff } from "../../src/render/diff.js";
+import { diffLines } from "../../src/render/diff-text.js";
+import { plain } from "../../src/render/style.js";
 
 const numbered = (from: number, to: number): string =>
   Array.from({ length: to - from + 1 }, (_, index) => `line ${from + index}\n`).join("");
@@ -70,3 +72,12 @@ function patched(lines: readonly string[], diff: readonly string[]): string[] {
   }
   return [...result, ...lines.slice(next)];
 }
+
+it("wraps a long line between its words, and loses no character", () => {
+  const line = "+ExecStart=/opt/etcd/etcd --name=etcd-host0  --quota-backend-bytes=8589934592 --snapshot-count=10000";
+  for (let width = 40; width <= 100; width += 1) {
+    const rows = diffLines([line], "", { style: plain, width });
+    expect(rows).toContainEqual(expect.stringContaining("--quota-backend-bytes=8589934592"));
+    expect(rows.join("").replaceAll(/\+…| /g, "")).toBe(line.replaceAll(" ", ""));
+  }
+});

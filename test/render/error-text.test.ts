@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { QuorateError, QuorateErrors } from "../../src/base/errors/errors.js";
-import { errorJson, errorLines, failureLines, problemLines } from "../../src/render/error-text.js";
+import { errorJson, errorLines, failureLines, problemLines, problemListLines } from "../../src/render/error-text.js";
 import { plain } from "../../src/render/style.js";
 
 const layout = { style: plain, width: 80 };
@@ -91,4 +91,20 @@ describe("a problem of a plan", () => {
   it("that is only a warning has an exclamation mark", () => {
     expect(problemLines({ ...problem, severity: "degraded" }, layout)[0]).toMatch(/^! etcd3/);
   });
+});
+
+it("prints the next step of like problems once, after the last", () => {
+  const problem = { code: "E_NOT_AS_WANTED", severity: "degraded", message: "it differs" } as const;
+  const problems = [
+    { ...problem, member: "a" },
+    { ...problem, member: "b" },
+    { ...problem, member: "c", next: "wait" },
+  ];
+  expect(text(problemListLines(problems, layout)).match(/^! \w|^ {2}next/gm)).toEqual([
+    "! a",
+    "! b",
+    "  next",
+    "! c",
+    "  next",
+  ]);
 });

@@ -6,11 +6,12 @@ import { vaultProblemLines } from "../../render/backup-text.js";
 import { exit, type Session } from "../session.js";
 import type { VaultOptions } from "../vault-options.js";
 import { contextOf } from "../world.js";
+import { invocationOf } from "../connection/access.js";
 
 export async function run(session: Session, _args: readonly string[], options: VaultOptions): Promise<number> {
   const { chains, problems, lag } = await archiveStatus(contextOf(session, options));
   session.answer({ chains, problems, lagRevisions: typeof lag === "number" ? lag : null });
-  session.print(...chainLines(chains, session.layout));
+  session.print(...chainLines(chains, session.layout, invocationOf(session)));
   if (typeof lag === "number") session.print("", `The archive is ${count(lag, "revision")} behind the cluster.`);
   else if (lag !== undefined && chains.length > 0) session.note(`! The lag is unknown: ${lag.message}`);
   session.note(...vaultProblemLines(problems, session.layout));

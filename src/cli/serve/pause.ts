@@ -37,5 +37,5 @@ export async function pauseOrResume(session: Session, configured: Configured, op
 
 function stateText(pause: HealingPause | undefined): string {
   if (pause === undefined) return "not paused";
-  return `paused until ${pause.until === undefined ? "`quorate serve --resume`" : new Date(pause.until).toISOString()}`;
+  return `paused until ${pause.until === undefined ? "you run this command with --resume in place of --pause" : new Date(pause.until).toISOString()}`;
 }

@@ -95,7 +95,7 @@ const recovered = ({ troubles, doubts }: DrillEvidence): DrillPromise => ({
 export const unfinishedReport = (subject: Subject): DrillReport => ({
   ...reportOf(subject, { inflicted: false, troubles: [], doubts: [] }),
   findings: finding("unfinished", [
-    `the drill has not ended: it still runs, or its process was killed; \`quorate status\` shows whether ${subject.member} serves`,
+    `the drill has not ended: it still runs, or its process was killed; check that ${subject.member} serves`,
   ]),
 });
 

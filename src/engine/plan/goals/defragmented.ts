@@ -15,6 +15,6 @@ export const defragmented: GoalKind<"defragmented", Connection> = {
   rules: [defragment],
   hazards: [accessHazards, soundHazards, pauseHazards, defragmentRoomHazards],
   nothingToDo: (cluster, but) =>
-    `Nothing to do: no database file of ${cluster} is both large and fragmented enough to be worth a pause${but}. ${defaults} Old revisions become free space only through \`quorate compact\`, and --force defragments all.`,
+    `Nothing to do: no database file of ${cluster} is both large and fragmented enough to be worth a pause${but}. ${defaults} Old revisions become free space only through a compaction, and --force defragments all.`,
   changesNoHost: true,
 };
