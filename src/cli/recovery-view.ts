@@ -8,6 +8,7 @@ import { diagnosisLines } from "../render/diagnosis-text.js";
 import { setAsideLines } from "../render/set-aside-text.js";
 import { invocationOf } from "./connection/access.js";
 import type { Session } from "./session.js";
+import { fitted } from "../render/wrap.js";
 
 export function printDiagnosis(session: Session, event: JobEvent): void {
   if (event.type === "loss-found") {
@@ -29,6 +30,11 @@ export function printSurvivor(session: Session, { plan, survivor }: Pick<Recover
     `${plan.cluster} serves again. The earlier data of ${survivor.name} is kept on its host:`,
     ...survivor.kept.map((path) => `  ${path}`),
   );
+  if (survivor.isFull === true) {
+    const recoverSpace = quorateText(invocationOf(session), "recover-space");
+    const text = `! The database fills its quota, so etcd rejects writes: run ${recoverSpace}.`;
+    session.note(...fitted([text], session.layout.width));
+  }
   const missing = survivor.missing.filter((name) => !hasSuccessor(name));
   if (missing.length === 0) return;
   session.print(

@@ -105,6 +105,22 @@ systemctl daemon-reload; systemctl enable --now etcd`);
     expect(await here.host.must("systemctl is-active client")).toBe("active\n");
     expect(await digests()).toBe(before);
   });
+
+  test("is recovered from the WAL of a directory that is younger than its last repair, and is told of its quota", async () => {
+    await here.host.must("systemctl stop etcd; rm -r /srv/solo/member; systemctl start etcd");
+    await here.etcdctl("put young yes");
+    await here.host.must(`while head -c 900000 /dev/zero | ${programs}/etcdctl put hot; do :; done`);
+    await here.must("recover-space --yes");
+    await here.host.must(`head -c 900000 /dev/zero | ${programs}/etcdctl put hot`);
+    await here.host.must(`systemctl stop etcd; ${shred("/srv/solo")}`);
+    const answer = await here.must(doctor, 3);
+    expect(answer).toContain("run `quorate recover`");
+    expect(answer).not.toContain("systemctl start");
+    expect(await here.must("recover --yes --name etcd")).toContain("rejects writes: run `quorate recover-space`");
+    await here.must("recover-space --yes");
+    expect((await here.etcdctl("put later again")).code).toBe(0);
+    expect(await valueOf("young")).toBe("yes\n");
+  });
 });
 
 describe("one of three units with TLS, whose other hosts it cannot reach", () => {

@@ -98,7 +98,10 @@ async function readMember(situation: Situation, world: World, member: MemberSpec
   if (situation.isSupposed === true && found.damage?.kind === "torn-wal")
     return { ...known, ...found, damage: undefined };
   const listed = found.log && membersOf({ ...found, name, id: known.id ?? "", log: found.log });
-  if (isSuspect && (isOfOtherCluster || listed?.length === 1) && beganEmpty(observation, name, identityOf(found.store)))
+  const isOnItsOwn = isOfOtherCluster || listed?.length === 1;
+  // Data that was moved to a new disk is young too. Only its database tells, and no other member has a copy.
+  const isUndecided = situation.spec.members.length === 1 && found.store === undefined;
+  if (isSuspect && isOnItsOwn && !isUndecided && beganEmpty(observation, name, identityOf(found.store)))
     return damaged("founded-anew", keptAside);
   if (serving === undefined && wasFound(situation.spec) && hasOnlyBootstrapped(found))
     return { name, id: undefined, damage: { kind: "lost-disk", detail: "it was started on an empty directory" } };

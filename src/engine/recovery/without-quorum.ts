@@ -58,7 +58,7 @@ function caseOf(choice: Triage, situation: Situation, read: Read): Diagnosis {
 }
 
 const countText = (candidates: readonly Salvageable[], voters: readonly Voter[]): string =>
-  `Voters with usable data: ${soundVoters(candidates, voters).length} of ${voters.length}, ${quorumOf(voters.length)} needed.`;
+  `Voters with sound data: ${soundVoters(candidates, voters).length} of ${voters.length}, ${quorumOf(voters.length)} needed.`;
 
 function recovery(
   situation: Situation,

@@ -24,6 +24,8 @@ export interface RecoverResult extends ChangeResult {
     readonly kept: readonly string[];
     /** Members of the cluster file that have not joined yet. */
     readonly missing: readonly string[];
+    /** Its database fills its quota, so etcd rejects the next write. A replay of the WAL brings old revisions back. */
+    readonly isFull?: true;
   };
 }
 

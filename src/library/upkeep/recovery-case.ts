@@ -14,6 +14,7 @@ import { hasEnded } from "../change/result.js";
 import type { Context } from "../context.js";
 import type { RecoverOptions, RecoverResult } from "./recover.js";
 import { KeptCopies } from "../../data/salvage/kept-copies.js";
+import { quotaOf } from "../../engine/observe/database.js";
 
 /** One call of `recover`, as far as it has come. */
 export interface Cases {
@@ -88,7 +89,17 @@ export async function applyCase(cases: Cases, { recovery, prepared }: PreparedCa
     folders?.map(({ aside }) => aside) ??
     keptOnDisk(memberNamed(spec, record.survivor), plan.before, record.copy).map(({ to }) => to);
   const missing = spec.members.map(({ name }) => name).filter((name) => plan.after.members[name]?.listed === "absent");
-  return { kind: "ended", result: { ...result, survivor: { name: record.survivor, kept, missing } } };
+  const isFull = await isSeenFull(cases, record.survivor);
+  const survivor = { name: record.survivor, kept, missing, ...(isFull && { isFull }) };
+  return { kind: "ended", result: { ...result, survivor } };
+}
+
+const statusMs = 5_000;
+
+async function isSeenFull({ spec, world }: Cases, name: string): Promise<boolean> {
+  const api = world.cluster.member(memberNamed(spec, name).client.url);
+  const status = await api.status(statusMs).catch(() => undefined);
+  return status !== undefined && status.dbSize >= (quotaOf(spec, status) ?? Infinity);
 }
 
 const keyOf = (diagnosis: Diagnosis): string => [diagnosis.case, ...diagnosis.members].join(" ");

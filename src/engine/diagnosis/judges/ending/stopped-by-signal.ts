@@ -41,7 +41,10 @@ function ofMember(evidence: ClusterEvidence, member: MemberEvidence): Found[] {
   const wayOut = isNeeded ? [lastResort(evidence)] : [];
   // Nothing stops it again, so a start is enough.
   const isKeptStopped = hasRepairs(evidence.access) && supervisor?.state === "stopped" && !isLoop;
-  const correction = isKeptStopped ? [] : [byHand`read why in the log of what runs it${hint}; correct that`];
+  // The triage then puts a repair in place of the start.
+  const needsRepair = hasRepairs(evidence.access) && member.data?.files?.damage !== undefined;
+  const correction =
+    isKeptStopped || needsRepair ? [] : [byHand`read why in the log of what runs it${hint}; correct that`];
   return [
     {
       ...outageOf(evidence, member),
