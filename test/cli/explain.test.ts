@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { sectionOf } from "../../src/use-cases/inspect/explain.js";
 import { quorate } from "./memory-terminal.js";
+import { manualLines } from "../../src/render/manual-text.js";
 
 describe("`quorate explain`", () => {
   it("lists every code with its title", async () => {
@@ -12,6 +13,20 @@ describe("`quorate explain`", () => {
     const { code, out } = await quorate(["explain", "e_locked"]);
     expect(code).toBe(0);
     expect(out).toMatch(/^E_LOCKED: the cluster is locked by another run/);
+  });
+
+  it("fits a section into the terminal, with pages in place of links", () => {
+    const section =
+      "Run\n[`quorate recover`](../guides/recover.md#one), or [wait](#e_locked):\n\n* **One** item\n  of a list that is long\n* Two";
+    expect(manualLines(section, 30)).toEqual([
+      "Run `quorate recover`",
+      "(docs/guides/recover.md), or",
+      "wait:",
+      "",
+      "* One item of a list that is",
+      "  long",
+      "* Two",
+    ]);
   });
 
   it("refuses an unknown code", async () => {

@@ -4,6 +4,7 @@ import { hanging } from "../../render/wrap.js";
 import { explain } from "../../use-cases/inspect/explain.js";
 import { exit } from "../session.js";
 import { examples, type Verb } from "../verb.js";
+import { manualLines } from "../../render/manual-text.js";
 
 export const verb: Verb = {
   declare(command) {
@@ -26,7 +27,8 @@ export const verb: Verb = {
     }
     const { code, title, next, text } = explain(asked);
     session.answer({ code, title, next, text });
-    session.print(`${session.layout.style.bold(code)}: ${title}`, "", ...text.split("\n"));
+    const { style, width } = session.layout;
+    session.print(...hanging(`${style.bold(code)}: `, title, width), "", ...manualLines(text, width));
     return exit.done;
   },
 };
