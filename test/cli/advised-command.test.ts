@@ -9,6 +9,7 @@ import { callOf, treeFor } from "../../src/cli/parser/tree.js";
 import { verbs } from "../../src/cli/verbs.js";
 import { fakeTerminal } from "./fake-terminal.js";
 import { parsedCommand } from "./memory-terminal.js";
+import { howToWriteFile } from "../../src/cluster-file/file-advice.js";
 
 const secrets = ["--password", "--auth-jwt-token"];
 const repeatable = [...accessOptions().map(({ long }) => long!), ...keyFlags].filter(
@@ -65,3 +66,11 @@ test("a command keeps sudo, and a target that it does not take, so that it never
   const advised = advisedCommand({ words: ["--endpoints", "e"], sudo: "had" }, ["stop"]);
   expect(advised.join(" ")).toBe("sudo quorate stop --endpoints e");
 });
+
+test.each(["--endpoints a:2379", "--ssh a", "--kube shop", "--container etcd", "--here etcd", "--preset k3s"])(
+  "the parser accepts the advice to write a file after %s",
+  async (flags) => {
+    const [, command = ""] = /`quorate ([^`]+)`/.exec(howToWriteFile({ words: flags.split(" ") })) ?? [];
+    expect((await parsedCommand(command.split(" ")))?.name()).toBe("init");
+  },
+);

@@ -103,6 +103,15 @@ test("the parser accepts every command in alerts, advice, errors and examples", 
   expect(await refusedIn(paths, commandsInSource)).toEqual([]);
 });
 
+test("no message names a command with a flag that lacks its value", async () => {
+  const withFlags = (text: string): FoundCommand[] =>
+    commandsInSource(text).map((command) => ({
+      ...command,
+      isMention: command.isMention && !command.words.some((word) => word.startsWith("--")),
+    }));
+  expect(await refusedIn(trackedFiles("src/*.ts", "src/*.tsx"), withFlags)).toEqual([]);
+});
+
 test("the parser accepts every command that is built from words", async () => {
   expect(await refusedIn(trackedFiles("src/*.ts"), commandsInCalls)).toEqual([]);
 });

@@ -11,7 +11,7 @@ const orWithoutFile = (remedy: Remedy): Omit<Entry, "title"> => step(withFile(re
 export const catalogue = define({
   // the cluster file, flags, environment
   E_NO_FILE: { title: "the cluster file does not exist", next: "write one with `quorate init`, or name it with --file" },
-  E_NEEDS_HOSTS: { title: "this needs the members' hosts", next: "name a cluster file with --file, or for a repair the host of each member with --ssh" },
+  E_NEEDS_HOSTS: { title: "this needs the members' hosts", next: "use --file with a cluster file that has `members`. For a repair, name the members with --ssh, --kube or --container in place of the endpoints. If you start etcd yourself, `restore` can write its data directories with --to-dir DIRECTORY" },
   E_NEEDS_LINUX: { title: "this needs Linux", next: "run it on a Linux machine; verbs that take --endpoints or --snapshot also work here" },
   E_DISCOVERY: { title: "no endpoints were found", next: "name the endpoints with --endpoints" },
   E_BUNDLE: { title: "a bundle or a report cannot be read or written", next: "name a file that `quorate doctor --bundle FILE` has written, or a path where you may write" },
@@ -79,7 +79,7 @@ export const catalogue = define({
   E_NOT_MOVED: { title: "the cluster still reaches a member at its old address", next: "bring the member and its host back, and run the same command again" },
   E_ZOMBIE_MEMBERS: { title: "a member's v3 store has other members than the cluster", ...step(byHand`give each member that is named as removed or missing a new identity with ${withBlank(quorate("rebuild", "MEMBER", "--force"))}, and restart the members whose store still has one that was removed long ago`) },
   E_V2_CONTENT: { title: "etcd 3.6 would not start on a member's data", next: "remove the keys of the v2 API, or set `v2-deprecation: write-only-skip-check`, and run the same command again" },
-  E_WAY_BACK: { title: "how long a downgrade stays possible", next: "check the cluster before the last member is upgraded" },
+  E_WAY_BACK: { title: "how long a downgrade stays possible", next: "if you need time to decide, press Ctrl-C before the last member's turn; the same command continues" },
   E_VERSION_REPLACED: { title: "members run an etcd that quorate did not install", next: "write the desired version into the cluster file" },
   E_RESTART_UNSAFE: { title: "the cluster would not survive the restarts of an upgrade", next: "mend what is named, and run the same command again" },
   E_HOPS: { title: "no safe upgrade path between the two etcd versions", ...step(byHand`see ${quorate("advise")}, and choose a version that can be reached`) },

@@ -4,7 +4,7 @@ import { specBehind, type Connection } from "../../cluster-file/connection.js";
 import type { Session } from "../session.js";
 import type { VaultOptions } from "../vault-options.js";
 import { contextOf } from "../world.js";
-import { quorateText } from "../../base/errors/instructions.js";
+import { howToWriteFile } from "../../cluster-file/file-advice.js";
 
 export interface ScheduledFile {
   readonly connection: Connection;
@@ -20,6 +20,6 @@ export async function scheduledFile(session: Session, options: VaultOptions): Pr
   const records = specBehind(connection)?.stateDir ?? connection.records;
   if (file !== undefined && records !== undefined) return { connection, file, records };
   throw new QuorateError("E_USAGE", "a schedule needs a file that names the cluster", {
-    next: `write one with ${quorateText(connection, "init")}, and run this command without these flags`,
+    next: `${howToWriteFile(connection)}, and run this command without these flags`,
   });
 }

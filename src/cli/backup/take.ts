@@ -77,7 +77,9 @@ export function keyAdvice(path: string, connection: Connection): string {
     ? `${quorateText(connection, "state", "export")} includes it`
     : "there, name it with --signing-key";
   const shared = "Other machines that back up this cluster should sign with it too, by --signing-key.";
-  return `A restore needs the new signing key ${path}. Keep a copy on another machine; ${how}. ${shared}`;
+  const advice = `A restore needs the new signing key ${path}. Keep a copy on another machine; ${how}. ${shared}`;
+  if (connection.file !== undefined || connection.workload !== undefined) return advice;
+  return `${advice} Without that flag, each new cluster ID, as after a restore, gets another key: keep all of them.`;
 }
 
 function printBesideFailure(session: Session, done: Round): void {

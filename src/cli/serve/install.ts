@@ -14,7 +14,7 @@ import { exit, type Session } from "../session.js";
 import { keyArguments } from "../vault-options.js";
 import type { Configured, ServeOptions } from "./options.js";
 import { reachLines } from "./reach.js";
-import { quorateText } from "../../base/errors/instructions.js";
+import { howToWriteFile } from "../../cluster-file/file-advice.js";
 
 const startTimeoutMs = 60_000;
 
@@ -28,7 +28,7 @@ export async function install(
   const { dryRun = false, show = false, remove = false } = options;
   if (connect !== undefined && !remove)
     throw new QuorateError("E_USAGE", "a unit needs a file that names the cluster", {
-      next: `write one with ${quorateText(await connect(), "init")}, and run this command without these flags`,
+      next: `${howToWriteFile(await connect())}, and run this command without these flags`,
     });
   if (!dryRun && !show && process.getuid?.() !== 0)
     throw new QuorateError("E_PERMISSION", "only root may change the units of the system", {

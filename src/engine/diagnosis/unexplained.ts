@@ -93,6 +93,8 @@ function signsOfSlowness({ name, api }: MemberEvidence): string[] {
   return [`${name}: ${slow} of ${times.length} reads took over ${slowReadMs / 1000} s`];
 }
 
+const readLogs = byHand`read the members' logs around the last events, whose times --since 1h shows`;
+
 /** It asks for no source that was given. */
 export function stepToKnowMore({ access, members, verdict, sources }: ClusterEvidence): Remedy[] {
   const isUnasked = verdict?.state === "unknown" && verdict.unreachable !== true;
@@ -108,11 +110,11 @@ export function stepToKnowMore({ access, members, verdict, sources }: ClusterEvi
     return [
       byHand`run ${quorate("doctor", "--since", "1h")} to see what happened when, and read the members' logs there`,
     ];
-  if (unread.length === 0) return [byHand`add --since 1h to see what happened when, and read the members' logs there`];
   const check = verdict.causes.find(({ id }) => judgeNamed(id)?.isOnlySign === true)?.next;
   const logs = unread.length === members.length ? "the members' logs" : `the log of ${namesText(unread)}`;
   const again = byHand`run doctor again with ${logs} (--logs)${isGiven("host") ? "" : " or hosts (--ssh)"}`;
-  return check === undefined ? [again] : [byHand`${check}`, again];
+  const more = unread.length === 0 ? readLogs : again;
+  return check === undefined ? [more] : [byHand`${check}`, more];
 }
 
 function withoutApi(members: readonly MemberEvidence[], isApiGiven: boolean): Remedy {
@@ -124,6 +126,6 @@ function withoutApi(members: readonly MemberEvidence[], isApiGiven: boolean): Re
     logs.length === 1 && "the logs of any other members",
     !isApiGiven && "the cluster's --endpoints",
   ].filter((source) => source !== false);
-  if (wanted.length === 0) return byHand`add --since 1h to see what happened when, and read the members' logs there`;
+  if (wanted.length === 0) return readLogs;
   return byHand`run doctor again, and add ${namesText(wanted)}`;
 }

@@ -36,7 +36,7 @@ export const removeOthers: StepKind<RemoveOthers> = {
   guardedBy: ["host"],
   timeoutMs: 30_000,
   title: ({ exchanges }) => `move the new data in, and the old to ${exchanges.map(({ aside }) => aside).join(" and ")}`,
-  final: () => "the IDs of the other members, and the alarms",
+  final: () => "the IDs of any other members, and the alarms",
   guard: ({ member, note }, now) => exchangeGuard(member, note.record.copy, now),
   effect: ({ member, note }, now) =>
     withMember(noteRecovery.effect(note, now), member, {

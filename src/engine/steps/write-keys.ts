@@ -34,7 +34,7 @@ export const writeKeys: RequestKind<WriteKeys> = {
   title: titleOf,
   onlyAdds: ({ overwritten, deleted }) => overwritten + deleted === 0,
   final: ({ overwritten, deleted }) =>
-    overwritten + deleted > 0 ? "values that are overwritten or deleted" : undefined,
+    overwritten + deleted > 0 ? "values that are overwritten or deleted, at the next compaction" : undefined,
   guard: (_step, now) =>
     canAgree(now) ? undefined : { code: "E_NO_QUORUM", message: "the cluster has no quorum, so it cannot write" },
   effect: ({ digest }, now) => ({ ...now, keysWritten: digest }),

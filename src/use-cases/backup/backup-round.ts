@@ -17,6 +17,7 @@ import { inBackupTurn } from "./backup-turn.js";
 import type { Pruned } from "./prune-backups.js";
 import { takeBackup, type Taken, type TakeOptions } from "./take-backup.js";
 import { verifyBackup, type Verified } from "./verify-backup.js";
+import { howToWriteFile } from "../../cluster-file/file-advice.js";
 
 export interface Round {
   readonly taken?: Taken;
@@ -136,12 +137,13 @@ async function fill(
 }
 
 /** @throws QuorateError E_USAGE when no file has a schedule */
-export function demandSchedule({ backup, file }: Connection): Schedule {
+export function demandSchedule(connection: Connection): Schedule {
+  const { backup, file } = connection;
   const schedule = scheduleOf(backup);
   if (schedule !== undefined) return schedule;
   if (file === undefined)
     throw new QuorateError("E_USAGE", "without a file, nothing says how often a backup is due", {
-      next: "write one with `quorate init --endpoints`, and add `backup: { every: 1h }` to it",
+      next: `leave out --if-due; or ${howToWriteFile(connection)}, add \`backup: { every: 1h, to: [LOCATION] }\` to it, and use it in place of these flags`,
     });
   throw new QuorateError("E_USAGE", "the cluster file does not say how often a backup is due", {
     where: file,

@@ -3,6 +3,7 @@ import { recordsOf, writePause } from "../../../adapters/records/healing.js";
 import { QuorateError } from "../../../base/errors/errors.js";
 import type { Connection } from "../../../cluster-file/connection.js";
 import type { HealingPause } from "../state.js";
+import { howToWriteFile } from "../../../cluster-file/file-advice.js";
 
 /**
  * @param pause undefined resumes
@@ -13,7 +14,7 @@ export async function setPause(connection: Connection, pause: HealingPause | und
   const records = recordsOf(connection);
   if (records === undefined)
     throw new QuorateError("E_USAGE", "only a cluster with a file can heal itself, so there is nothing to pause", {
-      next: "write one with `quorate init --endpoints`, and add `heal` to it",
+      next: `${howToWriteFile(connection)}, and add \`heal\` to it`,
     });
   await writePause(records, pause);
   return records;

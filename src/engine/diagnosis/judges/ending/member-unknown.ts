@@ -7,7 +7,7 @@ export const memberUnknown: Ending = {
   id: "member-unknown",
   texts: ["failed to update; member unknown"],
   cause: "the database lists other members than the WAL, as after etcdctl 3.4 has restored a snapshot for etcd 3.6",
-  remedy: "restore that snapshot again with `quorate restore --snapshot`",
+  remedy: "restore that snapshot again with `quorate restore --snapshot FILE`",
   explain: ({ evidence, member }) => {
     const restore = hasRepairs(evidence.access)
       ? byHand`run ${withBlank(quorate("restore", "--snapshot", "FILE"))} with the same snapshot`
