@@ -242,6 +242,23 @@ describe("what the owner has written", () => {
     expect(startsIn(world)).toEqual([1, 0]);
   });
 
+  test("a client whose endpoints are unknown and do not answer is changed only with a warning", async () => {
+    const world = await running(two);
+    const elsewhere = "https://other.example:2379";
+    world.on("cp2").install(withServers(elsewhere));
+    await world.settle();
+    const warnings = async (names: string) => {
+      const { plan } = await world.change(of(names));
+      return plan?.problems.filter(({ code }) => code === "E_CLIENT_UNSEEN").map(({ message }) => message);
+    };
+    expect(await warnings("abc")).toEqual([]);
+    expect(await warnings("abcd")).toEqual([
+      `kubeadm on cp2 may use another etcd: no member of this cluster has answered at ${elsewhere}`,
+    ]);
+    world.balancers.set(elsewhere, urlsOf("abc"));
+    expect(await warnings("abcde")).toEqual([]);
+  });
+
   test("a pod that does not mount the directory is refused, with one that it mounts", async () => {
     const world = await installed(undefined, "/etc/kubernetes/pki");
     expect((await world.change()).plan?.problems[0]?.next).toContain("host-dir: /etc/kubernetes/pki/etcd-client");

@@ -111,7 +111,21 @@ export function listedProblemsAfter(spec: Spec, scene: ClientScene | undefined, 
   const left = listedProblems(scene, plan.after, plan.goal === "restored" ? "restored" : "everything");
   const isNamed = ({ client, code }: Problem): boolean =>
     code !== "E_CLIENT_UNSEEN" && plan.problems.some((problem) => problem.client === client);
-  return [...pauses(scene, plan), ...left.filter((problem) => !isNamed(problem))];
+  return [...pauses(scene, plan), ...unidentified(scene, plan), ...left.filter((problem) => !isNamed(problem))];
+}
+
+/** An etcd that is down looks like a balancer that is down, so the operator must say whose client the plan changes. */
+function unidentified(scene: ClientScene, { stages, before }: Plan): ClientProblem[] {
+  const changed = stages.flatMap(({ steps }) => steps.map(({ member }) => member));
+  return clientsIn(scene.spec, before).flatMap(({ client: { name }, own }) => {
+    const seen = scene.seen.hosts[name];
+    if (!changed.includes(name) || seen === undefined || seen.state === "unknown") return [];
+    const isIdentified = own.uses.endpoints.length > 0 || Object.keys(seen.answers).length > 0;
+    if (isIdentified || own.balancers.length === 0) return [];
+    const message = `${name} may use another etcd: no member of this cluster has answered at ${own.balancers.join(", ")}`;
+    const next = "go on only if it is a client of this cluster; otherwise take the host out of `clients`";
+    return [{ ...warning("E_CLIENT_UNSEEN", name, message), next }];
+  });
 }
 
 /** The first restart of the only ready API server. */
