@@ -26,10 +26,14 @@ export function printProof(session: Session, result: ChangeResult): number {
 const isFirstStart = ({ plan }: ChangeResult): boolean => plan.goal === "running" && plan.before.formed === "no";
 
 /** Commands to use, check and stop the cluster. Under npm, they need `npx`, since quorate is not on the PATH. */
-function howToGoOn(session: Session, spec: Spec): string[] {
-  const program = session.terminal.env["npm_execpath"] === undefined ? [] : ["npx"];
-  const call = (...args: readonly string[]): string =>
-    [...program, ...advisedCommand(invocationOf(session), args)].map(adviceWord).join(" ");
+export function howToGoOn(session: Session, spec: Spec): string[] {
+  const launcher = session.terminal.env["npm_execpath"] === undefined ? [] : ["npx"];
+  const call = (...args: readonly string[]): string => {
+    const words = advisedCommand(invocationOf(session), args);
+    // Before `sudo`, npx would look for a package of that name.
+    const launched = words.toSpliced(words.indexOf("quorate"), 0, ...launcher);
+    return launched.map(adviceWord).join(" ");
+  };
   const lines = [
     ["use it", `eval "$(${call("export", "etcdctl")})"`],
     ["", `${etcdctlOf(spec, session.terminal.cwd)} put hello world`],
