@@ -49,9 +49,6 @@ export const absence: readonly string[] = ["not-running", "stopped-by-signal", "
 export const givenMembers = ({ login, members }: ClusterEvidence): MemberEvidence[] =>
   login === undefined ? [] : members.filter(({ isUnexpected }) => isUnexpected !== true);
 
-export const fileMembers = (evidence: ClusterEvidence): MemberEvidence[] =>
-  givenMembers(evidence).filter(({ service }) => service !== undefined);
-
 export type SilentMember = MemberEvidence & { readonly api: Silence };
 
 export const isSilent = (member: MemberEvidence): member is SilentMember => member.api?.state === "silent";
