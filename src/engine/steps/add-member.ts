@@ -18,6 +18,11 @@ export interface AddMember extends StepBase<"add-member"> {
  * its snapshot, so it may still refuse a start script when the leader has accepted quorate.
  */
 const healthIntervalMs = 5_000;
+/**
+ * etcd derives a new member's ID from its peer URLs and the current second. A script that replaces the entry within that
+ * second gets the ID that it has just removed, and fails with "member not found".
+ */
+const sameIdMs = 1_000;
 
 export const addMember: StepKind<AddMember> = {
   kind: "add-member",
@@ -45,8 +50,8 @@ export const addMember: StepKind<AddMember> = {
     });
   },
   async run(step, context) {
-    if (context.spec.startScripts?.[step.member]?.changes.includes("member add") === true)
-      await context.world.clock.sleep(healthIntervalMs);
+    const scriptMayAdd = context.spec.startScripts?.[step.member]?.changes.includes("member add") === true;
+    if (scriptMayAdd) await context.world.clock.sleep(healthIntervalMs);
     const urls = context.spec.members.find(({ peer }) => peer.url === step.peerUrl)?.peerUrls ?? step.peerUrl;
     await changeCluster(
       context,
@@ -58,5 +63,6 @@ export const addMember: StepKind<AddMember> = {
       },
     );
     await waitUntilListed(context, step.peerUrl);
+    if (scriptMayAdd) await context.world.clock.sleep(sameIdMs);
   },
 };
