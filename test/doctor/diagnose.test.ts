@@ -32,6 +32,29 @@ describe("the order", () => {
     ]);
   });
 
+  describe("with one cause for b and another for c", () => {
+    const causeFor = (name: string, more: Partial<Finding> = {}) =>
+      finds(`of-${name}`, { members: [name], explains: [{ id: "effect", members: [name] }], ...more });
+    const idsBeside = (effect: Partial<Finding>, ofC: Partial<Finding> = {}): string[] =>
+      ids(diagnose(healthy, [finds("effect", effect), causeFor("b"), causeFor("c", ofC)]).findings);
+
+    it("leaves out their common consequence", () => {
+      expect(idsBeside({ members: ["b", "c"] })).toEqual(["of-b", "of-c"]);
+    });
+
+    it("keeps it if it is also about a third member", () => {
+      expect(idsBeside({ members: ["a", "b", "c"] })).toEqual(["effect", "of-b", "of-c"]);
+    });
+
+    it("keeps it if one cause is over", () => {
+      expect(idsBeside({ members: ["b", "c"] }, { isPast: true })).toEqual(["effect", "of-b"]);
+    });
+
+    it("keeps it if it explains one of the causes in turn", () => {
+      expect(idsBeside({ members: ["b", "c"], explains: [{ id: "of-c" }] })).toEqual(["effect", "of-b"]);
+    });
+  });
+
   it("keeps findings that explain each other", () => {
     const judges = [finds("x", { explains: [{ id: "y" }] }), finds("y", { explains: [{ id: "x" }] })];
     expect(ids(diagnose(healthy, judges).findings)).toEqual(["x", "y"]);

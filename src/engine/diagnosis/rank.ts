@@ -26,6 +26,7 @@ const certainties: readonly Finding["certainty"][] = ["certain", "likely", "poss
 export function withoutConsequences(findings: readonly Finding[], judges: readonly Judge[]): Finding[] {
   const isExplained = (effect: Finding): boolean =>
     findings.some((cause) => explains(cause, effect) && !explains(effect, cause)) ||
+    isExplainedJointly(effect, findings) ||
     isCovered(effect, findings, ({ id }) => judgeOf(id, judges)?.leadsTo?.includes(effect.id) === true);
   return findings.filter((finding) => !isExplained(finding));
 }
@@ -53,11 +54,18 @@ function isCovered(effect: Finding, findings: readonly Finding[], isCause: (find
   return effect.members.length > 0 && effect.members.every((name) => covered.includes(name));
 }
 
+/** A finding about several members is a consequence also when each of them has a cause of its own. */
+function isExplainedJointly(effect: Finding, findings: readonly Finding[]): boolean {
+  const causes = findings.filter((cause) => effect.explains?.some(({ id }) => id === cause.id) !== true);
+  const hasCause = (name: string): boolean => causes.some((cause) => explains(cause, effect, [name]));
+  return effect.members.length > 1 && effect.members.every(hasCause);
+}
+
 /** What is over may have left a fault that lasts, and that still needs its own repair. */
-function explains(cause: Finding, effect: Finding): boolean {
+function explains(cause: Finding, effect: Finding, about: readonly string[] = effect.members): boolean {
   if (cause === effect || (cause.isPast === true && effect.isPast !== true)) return false;
   return (cause.explains ?? []).some(
-    ({ id, members }) => id === effect.id && effect.members.every((member) => members?.includes(member) ?? true),
+    ({ id, members }) => id === effect.id && about.every((member) => members?.includes(member) ?? true),
   );
 }
 
