@@ -1,4 +1,4 @@
-/** quorate's own pods under SELinux and a service mesh. kubectl is an imitation, since neither runs in the lab. */
+/** quorate's own pods under SELinux, a service mesh and an image policy. kubectl is an imitation. */
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { guardedHelper } from "../../src/adapters/host/places/container/guarded-volume.js";
 import { versionsInImage } from "../../src/adapters/host/places/container/pod/image-trial.js";
@@ -17,6 +17,9 @@ interface Node {
   readonly spec?: Partial<PodSpec>;
   readonly memberState?: State;
   readonly newState?: State;
+  readonly helperImage?: string;
+  /** Why admission refuses a pod with this image. */
+  readonly refusalOf?: (image: string) => string | undefined;
 }
 
 const running: State = { running: {} };
@@ -28,10 +31,11 @@ const labelWith = (level: string): string => `system_u:system_r:container_t:${le
 function started(pod: Pod, state: State): Pod {
   const own = pod.spec.containers.map(({ name }) => ({ name, restartCount: 0, state }));
   const containerStatuses = [{ name: "envoy", restartCount: 0, state: running }, ...own];
-  return { ...pod, status: { phase: "Running", containerStatuses } };
+  return { ...pod, status: { phase: state.waiting === undefined ? "Running" : "Pending", containerStatuses } };
 }
 
-function clusterOn({ ofMember, ofNewPod, spec, memberState = running, newState = running }: Node) {
+function clusterOn(node: Node) {
+  const { ofMember, ofNewPod, spec, memberState = running, newState = running, helperImage: image = "busybox" } = node;
   const volumes = [{ name: "data", persistentVolumeClaim: { claimName: "data" } }];
   const defined = { metadata: { name: "etcd-0" }, spec: { nodeName: "n1", containers: [container], volumes, ...spec } };
   const pods = new Map([["pod/etcd-0", started(defined, memberState)]]);
@@ -40,6 +44,8 @@ function clusterOn({ ofMember, ofNewPod, spec, memberState = running, newState =
     if (verb === "get") return JSON.stringify({ items: args.flatMap((name) => pods.get(name) ?? []) });
     if (verb === "logs") return args.includes("--container=trial") ? "etcd Version: 3.5.30" : "proxy";
     if (verb === "delete") pods.delete(args[0] ?? "");
+    const refusal = verb === "create" ? node.refusalOf?.(JSON.parse(input).spec.containers[0].image) : undefined;
+    if (refusal !== undefined) throw kubectlFailure("create", `Error from server (Forbidden): ${refusal}`);
     if (verb === "create" && !args.includes("--dry-run=server")) {
       const pod = JSON.parse(input) as Pod;
       created.push(pod);
@@ -52,7 +58,7 @@ function clusterOn({ ofMember, ofNewPod, spec, memberState = running, newState =
   });
   onTestFinished(() => spy.mockRestore());
   const helper = (privileged?: HelperRequest["privileged"]) =>
-    guardedHelper("etcd-0", openPods([place], {}).get(place)!, { image: "busybox", volumes: ["/data"], privileged });
+    guardedHelper("etcd-0", openPods([place], {}).get(place)!, { image, volumes: ["/data"], privileged });
   const levelsOnVolume = () =>
     created
       .filter((pod) => pod.spec.volumes?.length === 1)
@@ -131,5 +137,48 @@ describe("in a service mesh", () => {
     pods.set("pod/quorate-etcd-0", started(created[0]!, { terminated: { exitCode: 0 } }));
     await helper().start();
     expect(created).toMatchObject([{ metadata: optedOut }, { metadata: optedOut }]);
+  });
+});
+
+describe("under an image policy", () => {
+  const short = "busybox:1.37";
+  const full = `docker.io/library/${short}`;
+  const admitting = (images: readonly string[], node: Node = {}) =>
+    clusterOn({
+      ofMember: "",
+      helperImage: full,
+      refusalOf: (image) => (images.includes(image) ? undefined : "this image is not allowed"),
+      ...node,
+    });
+
+  test.each([
+    [[full, short], full],
+    [[full], full],
+    [[short], short],
+  ])("that admits %j, the helper has %s", async (images, image) => {
+    const { helper, created } = admitting(images);
+    await helper().start();
+    expect(created).toMatchObject([{ spec: { containers: [{ image }] } }]);
+  });
+
+  test.each([
+    ["both names of the default image", [], full],
+    ["the operator's own image", [full, short], "corp/busybox:1"],
+  ])("that refuses %s, no helper starts", async (_, images, helperImage) => {
+    const { helper, created } = admitting(images, { helperImage });
+    const details = { found: expect.stringContaining("this image is not allowed") };
+    await expect(helper().start()).rejects.toMatchObject({ details });
+    expect(created).toEqual([]);
+  });
+
+  test.each([full, short])("that admits %s, a full quota is still named as the cause", async (admitted) => {
+    const { helper } = admitting([], { refusalOf: (image) => (image === admitted ? "exceeded quota" : "not allowed") });
+    await expect(helper().start()).rejects.toThrow("has no room");
+  });
+
+  test("a helper that cannot pull the short name is reported, and not created again", async () => {
+    const { helper, created } = admitting([short], { newState: { waiting: { reason: "ErrImagePull" } } });
+    await expect(helper().start()).rejects.toMatchObject({ details: { found: "ErrImagePull" } });
+    expect(created).toHaveLength(1);
   });
 });

@@ -2,7 +2,7 @@
 import { digestOf } from "../../base/files/digest.js";
 import { clusterFolder } from "../../base/files/user-state-folder.js";
 import type { Connection } from "../../cluster-file/connection.js";
-import { isRepairable, usualHelperImage } from "../../cluster-file/workload-spec.js";
+import { isRepairable, qualifiedHelperImage, usualHelperImage } from "../../cluster-file/workload-spec.js";
 import type { Workload, WorkloadRequest } from "../../cluster-file/workload.js";
 import { containerName, type ContainerCluster } from "./clusters.js";
 import { membersOf } from "./members.js";
@@ -26,8 +26,7 @@ export async function connectionOf(
   ]);
   // Two clusters with the same names have the same ID too, so only their places tell them apart.
   const key = `${name}-${digestOf(`${first.found.scope} ${name}`).slice(0, 8)}`;
-  // CRI-O refuses a short name that several registries could have.
-  const usualImage = first.found.place.kind === "pod" ? `docker.io/library/${usualHelperImage}` : usualHelperImage;
+  const usualImage = first.found.place.kind === "pod" ? qualifiedHelperImage : usualHelperImage;
   const helperImage = request.helperImage ?? (env["QUORATE_HELPER_IMAGE"] || usualImage);
   const listeners = members.map(({ client, clientFiles }) => ({ clientUrl: client.urls[0], clientFiles }));
   const workload: Workload = {

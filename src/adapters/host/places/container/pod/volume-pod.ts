@@ -2,6 +2,7 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { QuorateError } from "../../../../../base/errors/errors.js";
 import { jsonIn } from "../../../../../base/files/json.js";
+import { qualifiedHelperImage, usualHelperImage } from "../../../../../cluster-file/workload-spec.js";
 import { currentAccess, demandNotClosing } from "../../../access.js";
 import { helperCommand, helperName } from "../volume-shell.js";
 import { openShellBy, programTimeoutMs } from "../program.js";
@@ -55,6 +56,10 @@ const unscheduledMs = 20_000;
  */
 const drained = 'pass() { cat; cat >/dev/null; }; { { "$@" | pass >&3; } 2>&1 | pass >&2; } 3>&1';
 
+/** An admission policy compares names as text, and may know the default image only by its short one. */
+const imageNamesOf = ({ image }: HelperRequest): string[] =>
+  image === qualifiedHelperImage ? [image, usualHelperImage] : [image];
+
 /** @param read gives the member's pod as it is now */
 export function helperPod(
   kubectl: Kubectl,
@@ -72,9 +77,11 @@ export function helperPod(
     for (const begun = performance.now(); performance.now() - begun < programTimeoutMs; await pauseSince(begun)) {
       demandNotClosing();
       const [helper] = await kubectl.get<Pod>(`pod/${name}`);
-      const manifests = choices.map((resources) => manifestOf(name, member, request, user, resources));
+      const [manifests = [], otherwise] = imageNamesOf(request).map((image) =>
+        choices.map((resources) => manifestOf(name, member, { ...request, image }, user, resources)),
+      );
       isCreated ||= helper === undefined;
-      if (helper === undefined) await createFitting(kubectl, name, manifests);
+      if (helper === undefined) await createFitting(kubectl, name, manifests, otherwise);
       else if (isNodeFull(helper) && choices === sizes && !isOver(helper, request)) {
         choices = withoutRequests;
         await remove();
@@ -112,8 +119,16 @@ export async function helperNode(kubectl: Kubectl, pod: string): Promise<string 
   return helper?.spec.nodeName;
 }
 
-/** Creates the first that the namespace admits, unless another run has been faster. */
-export async function createFitting(kubectl: Kubectl, name: string, manifests: readonly object[]): Promise<void> {
+/**
+ * Creates the first that the namespace admits, unless another run has been faster.
+ * @param otherwise these are tried after a refusal that is not about the size
+ */
+export async function createFitting(
+  kubectl: Kubectl,
+  name: string,
+  manifests: readonly object[],
+  otherwise?: readonly object[],
+): Promise<void> {
   const refusals: string[] = [];
   for (const [index, manifest] of manifests.entries()) {
     try {
@@ -122,8 +137,10 @@ export async function createFitting(kubectl: Kubectl, name: string, manifests: r
       return;
     } catch (error) {
       const found = error instanceof QuorateError && error.code === "E_CONTAINER" ? error.details.found : undefined;
-      if (found === undefined || !/quota|usage per|ratio per/.test(found)) throw error;
-      refusals.push(found);
+      if (found === undefined) throw error;
+      if (/quota|usage per|ratio per/.test(found)) refusals.push(found);
+      else if (otherwise === undefined) throw error;
+      else return createFitting(kubectl, name, otherwise);
     }
   }
   throw new QuorateError("E_CONTAINER", `the namespace has no room for the helper pod ${name}`, {
@@ -147,7 +164,7 @@ async function refuseUnscheduled(helper: Pod, remove: () => Promise<void>): Prom
 }
 
 /** One that a killed run has left. @throws QuorateError E_CONTAINER for a pod that is not quorate's */
-function isOver(pod: Pod, { image }: HelperRequest): boolean {
+function isOver(pod: Pod, request: HelperRequest): boolean {
   const { metadata, spec, status } = pod;
   if (Object.entries(labels).some(([label, value]) => metadata.labels?.[label] !== value))
     throw new QuorateError("E_CONTAINER", `the pod ${metadata.name} has the name of a helper, and is not quorate's`, {
@@ -155,7 +172,7 @@ function isOver(pod: Pod, { image }: HelperRequest): boolean {
     });
   if (
     status?.phase === "Pending" &&
-    spec.containers.every((one) => one.image !== image) &&
+    spec.containers.every(({ image }) => !imageNamesOf(request).includes(image)) &&
     status.containerStatuses !== undefined
   )
     return failureOf(pod, "helper") !== undefined;
