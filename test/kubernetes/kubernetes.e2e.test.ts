@@ -18,7 +18,7 @@ let plane: ControlPlane;
 
 async function run(line: string, code = 0): Promise<Said> {
   const env = { XDG_STATE_HOME: plane.folder, HOME: plane.folder, PATH: etcdFolder(plane.etcd.version) };
-  const said = await quorate(line.split(" "), { cwd: plane.folder, env });
+  const said = await quorate(line.split(" "), { cwd: plane.folder, env, width: 10_000 });
   expect(said.code, said.out.slice(-1_000) + said.err).toBe(code);
   if (line.includes("--json")) demandDescribed(line.split(" "), said.out);
   return said;
