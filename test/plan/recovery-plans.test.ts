@@ -1,5 +1,6 @@
 /** Plans of a recovery from a, and what refuses them. */
 import { expect, it } from "vitest";
+import { QuorateError } from "../../src/base/errors/errors.js";
 import { memberNamed } from "../../src/cluster-file/spec.js";
 import { silent } from "../../src/engine/observe/facts.js";
 import type { EndpointObservation } from "../../src/engine/observe/observation.js";
@@ -145,11 +146,19 @@ const led = (...leaders: string[]): Situation => ({
   },
 });
 const objections = [{ code: "E_MAY_SERVE", member: "b", message: "" }] as const;
+const withoutSurvivor = (code: QuorateError["code"]): Situation =>
+  lost(
+    { objections: [{ code: "E_NO_SURVIVOR", member: undefined, message: "" }] },
+    { hosts: { a: { reach: "unreachable", error: new QuorateError(code, "no") } } },
+  );
 
 it.each<[string, Situation, string[]]>([
   ["nothing is in the way", lost({}, led("0")), []],
   ["there is no diagnosis", { request: { goal: "recovered" } }, []],
   ["the diagnosis objects", lost({ objections }, led("a")), ["E_MAY_SERVE"]],
+  ["no survivor is found, and a host is down", withoutSurvivor("E_SSH_TIMEOUT"), ["E_NO_SURVIVOR"]],
+  ["no survivor is found, since a helper cannot start", withoutSurvivor("E_CONTAINER"), ["E_CONTAINER"]],
+  ["no survivor is found, since sudo refuses", withoutSurvivor("E_SUDO_REFUSED"), ["E_SUDO_REFUSED"]],
   ["a leader has appeared", lost({}, led("0", "a")), ["E_CHANGED"]],
   ["the cluster of one has a leader", lost(resumed, { ...at("alone"), ...led("a") }), []],
   ["an earlier recovery is done", lost({}, at("done", 1)), []],

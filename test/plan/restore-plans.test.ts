@@ -115,6 +115,8 @@ const cases: Record<string, [Base, ...Change[]]> = {
   "this machine lacks room": ["local", large, free(3455)],
   "b is down": ["running", silent, away("E_SSH_TIMEOUT")],
   "b serves, but refuses the login": ["stop the old", away("E_SUDO_REFUSED")],
+  "b serves, but its helper cannot start": ["stop the old", away("E_CONTAINER")],
+  "b serves, but its sshd is down": ["stop the old", away("E_SSH_REFUSED")],
   "another cluster runs on b": ["running", foreign],
   "b has another cluster's data": ["running", silent, stopped, foreign],
   "b has another cluster's marker": ["running", silent, stopped, wiped, marker("f00")],

@@ -4,7 +4,7 @@ import { hasPlace } from "../../../cluster-file/target.js";
 import type { ErrorCode } from "../../../base/errors/errors.js";
 import { adviceWord } from "../../../base/errors/advice.js";
 import { quorumOf } from "../../observe/quorum.js";
-import type { HazardCheck } from "../hazards.js";
+import type { HazardCheck, HazardContext } from "../hazards.js";
 import type { Problem } from "../plan.js";
 
 /** Errors that mean that a machine, or the network to it, is down. */
@@ -18,6 +18,13 @@ const down = new Set<ErrorCode>([
 ]);
 
 export const isHostDown = (code: ErrorCode): boolean => down.has(code);
+
+/**
+ * The desired members whose hosts answer, but deny access to their files, as when sudo refuses or no helper can start.
+ * That refuses the plan, and nothing else is known of them, so no further advice may rest on their absence.
+ */
+export const deniedHosts = (context: HazardContext): string[] =>
+  reachHazards(context).flatMap(({ severity, member }) => (severity === "refuse" ? (member ?? []) : []));
 
 /** Unreachable hosts of desired members; the plan leaves these members out. That one has no place is no fault. */
 export const reachHazards: HazardCheck = ({ spec, observation }) =>

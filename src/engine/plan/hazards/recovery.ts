@@ -10,6 +10,7 @@ import { refuse, type Problem } from "../plan.js";
 import { machineHazards } from "./machine.js";
 import { networkHazards } from "./network.js";
 import { closedHazards, ownerHazards, placeHazards, unitHazards } from "./places.js";
+import { deniedHosts } from "./reach.js";
 import { listHazards, trustHazards } from "./trust.js";
 import { accessHazards } from "./upkeep.js";
 import { writeLimitHazards } from "./write-limits.js";
@@ -33,7 +34,9 @@ export const diagnosisHazards: HazardCheck = (context) => hazardsOfDiagnosis(con
 export function hazardsOfDiagnosis(context: HazardContext, beforeStarts: readonly HazardCheck[]): Problem[] {
   const { spec, request, observation, facts } = context;
   const { objections = [], record, choice, isSupposed } = request.diagnosis ?? {};
-  const problems = [...accessHazards(context), ...objections.map((one): Problem => ({ ...one, severity: "refuse" }))];
+  const mayHideSurvivor = deniedHosts(context).length > 0;
+  const founded = objections.filter(({ code }) => code !== "E_NO_SURVIVOR" || !mayHideSurvivor);
+  const problems = [...accessHazards(context), ...founded.map((one): Problem => ({ ...one, severity: "refuse" }))];
   if (record === undefined || objections.length > 0) return problems;
   // The diagnosis is older than the observation under the lock.
   const hasLeader = isSupposed !== true && servingIn(observation.etcd).some(({ status }) => status.leaderId !== "0");

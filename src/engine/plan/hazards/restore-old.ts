@@ -8,6 +8,7 @@ import type { HazardCheck } from "../hazards.js";
 import { refuse, type Problem } from "../plan.js";
 import { membersAt, restorationOf } from "../restoration.js";
 import { missingDisk } from "../../observe/marked-disks.js";
+import { deniedHosts } from "./reach.js";
 
 /** Only this cluster's data is moved aside without being named, and no other cluster's etcd is stopped. */
 export const otherDataHazards: HazardCheck = ({ request, observation, facts, moveAside }) => {
@@ -37,11 +38,13 @@ export const otherDataHazards: HazardCheck = ({ request, observation, facts, mov
 };
 
 /** Old members that quorate cannot stop would serve clients beside the new cluster. */
-export const oldClusterHazards: HazardCheck = ({ spec, request, facts }) => {
+export const oldClusterHazards: HazardCheck = (context) => {
+  const { spec, request, facts } = context;
   const { lost, isChecked } = restorationOf(request);
   if (isChecked) return [];
+  const denied = deniedHosts(context);
   const serving = Object.entries(facts.members).flatMap(([name, { serving, process, listedPeerUrl }]): Problem[] => {
-    if (serving === "yes" && process !== "up")
+    if (serving === "yes" && process !== "up" && !denied.includes(name))
       return [refuse("E_OLD_MEMBER", name, `${name} serves clients, and quorate cannot stop it`)];
     if (spec.tls === undefined || !listedPeerUrl.startsWith("http://")) return [];
     return [
