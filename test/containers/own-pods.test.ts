@@ -167,8 +167,26 @@ describe("under an image policy", () => {
   ])("that refuses %s, no helper starts", async (_, images, helperImage) => {
     const { helper, created } = admitting(images, { helperImage });
     const details = { found: expect.stringContaining("this image is not allowed") };
-    await expect(helper().start()).rejects.toMatchObject({ details });
+    await expect(helper().start()).rejects.toMatchObject({ details, next: expect.stringContaining("--helper-image") });
     expect(created).toEqual([]);
+  });
+
+  test("that refuses each name for another reason, both reasons are shown", async () => {
+    const { helper } = admitting([], { refusalOf: (image) => (image === full ? "it is unsigned" : "name a registry") });
+    const details = { found: expect.stringMatching(/it is unsigned.*name a registry/) };
+    await expect(helper().start()).rejects.toMatchObject({ details });
+  });
+
+  test("an API server that does not answer is asked once, and the image is not blamed", async () => {
+    const asked: string[] = [];
+    const { helper } = admitting([], {
+      refusalOf(image) {
+        asked.push(image);
+        throw kubectlFailure("create", "The connection to the server 127.0.0.1:6443 was refused");
+      },
+    });
+    await expect(helper().start()).rejects.toMatchObject({ next: expect.not.stringContaining("--helper-image") });
+    expect(asked).toEqual([full]);
   });
 
   test.each([full, short])("that admits %s, a full quota is still named as the cause", async (admitted) => {

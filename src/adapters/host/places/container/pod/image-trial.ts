@@ -2,10 +2,11 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { QuorateError } from "../../../../../base/errors/errors.js";
 import { programTimeoutMs } from "../program.js";
+import { createFitting, isNodeFull, sizes, withoutRequests } from "./admission.js";
 import type { Kubectl } from "./kubectl.js";
 import type { Pod } from "./objects.js";
 import { failureOf, hasSucceeded, labels, ownMetadata } from "./own-pod.js";
-import { createFitting, isNodeFull, sizes, withoutRequests, type MemberPod } from "./volume-pod.js";
+import type { MemberPod } from "./volume-pod.js";
 
 /** @returns the version that `PROGRAM --version` prints on each node @throws QuorateError E_MIGRATE, E_CONTAINER */
 export async function versionsInImage(
@@ -29,7 +30,7 @@ async function versionBeside(kubectl: Kubectl, member: MemberPod, image: string,
   const run = async (choices: readonly object[]): Promise<Pod | undefined> => {
     await remove();
     const manifests = choices.map((resources) => manifestOf(name, member, image, [program, "--version"], resources));
-    await createFitting(kubectl, name, manifests);
+    await createFitting(kubectl, name, [manifests]);
     return untilEnded(kubectl, name);
   };
   try {

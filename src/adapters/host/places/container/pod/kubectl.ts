@@ -51,11 +51,13 @@ export class Kubectl {
 
 const denial = /cannot (\w+) resource "([^"]+)" in API group "([^"]*)"(?: in the namespace "([^"]+)")?/;
 
+/** What the API server has answered, in one line: the answer of an admission webhook may have several. */
+export const serverAnswerIn = (stderr: string): string | undefined =>
+  /^(?:Error from server|The .+ is invalid).*/ms.exec(stderr)?.[0].replace(/\s+/g, " ").trim();
+
 /** kubectl gives the API server's status only as text. */
 export function kubectlFailure(verb: string, stderr: string): QuorateError {
-  // The answer of an admission webhook may have several lines.
-  const fromServer = /^(?:Error from server|The .+ is invalid).*/ms.exec(stderr)?.[0].replace(/\s+/g, " ").trim();
-  const found = (fromServer ?? stderr.trim().split("\n").at(-1))?.slice(0, 2_000);
+  const found = (serverAnswerIn(stderr) ?? stderr.trim().split("\n").at(-1))?.slice(0, 2_000);
   const [, denied, resource, group, namespace] = denial.exec(stderr) ?? [];
   if (denied === undefined) return new QuorateError("E_CONTAINER", `\`kubectl ${verb}\` has failed`, { found });
   // A stream needs `get` as a WebSocket, and `create` as SPDY.

@@ -1,12 +1,12 @@
 /** A pod on the node and the volumes of a member, with no more rights than that member, except for a drill. */
 import { setTimeout as pause } from "node:timers/promises";
 import { QuorateError } from "../../../../../base/errors/errors.js";
-import { jsonIn } from "../../../../../base/files/json.js";
 import { qualifiedHelperImage, usualHelperImage } from "../../../../../cluster-file/workload-spec.js";
 import { currentAccess, demandNotClosing } from "../../../access.js";
 import { helperCommand, helperName } from "../volume-shell.js";
 import { openShellBy, programTimeoutMs } from "../program.js";
 import type { HelperContainer, HelperRequest } from "../runtime.js";
+import { createFitting, isNodeFull, sizes, withoutRequests } from "./admission.js";
 import { kubectlFailure, type Kubectl } from "./kubectl.js";
 import type { Pod, PodContainer, PodSpec, SecurityContext, VolumeMount } from "./objects.js";
 import { failureOf, hasSucceeded, isRunning, labels, ownMetadata } from "./own-pod.js";
@@ -20,26 +20,6 @@ export interface MemberPod {
   /** A helper must have this SELinux level. */
   readonly level?: string | undefined;
 }
-
-/**
- * In the order in which to try them. A limit of CPU slows every transfer, but a quota may demand one. The last is for a
- * LimitRange that demands more.
- */
-export const sizes: readonly object[] = [
-  { requests: { cpu: "10m", memory: "16Mi" }, limits: { memory: "128Mi" } },
-  { requests: { cpu: "10m", memory: "16Mi" }, limits: { cpu: "250m", memory: "128Mi" } },
-  { requests: { cpu: "10m", memory: "16Mi" }, limits: { cpu: "50m", memory: "32Mi" } },
-  {},
-];
-
-/** For a node whose pods have requested all that it has. */
-export const withoutRequests: readonly object[] = [
-  { requests: { cpu: "0", memory: "0" }, limits: { memory: "128Mi" } },
-  { requests: { cpu: "0", memory: "0" }, limits: { cpu: "250m", memory: "128Mi" } },
-];
-
-export const isNodeFull = ({ status }: Pod): boolean =>
-  status?.reason === "OutOfcpu" || status?.reason === "OutOfmemory";
 
 const asRoot = { privileged: true, runAsUser: 0, runAsGroup: 0 };
 
@@ -60,6 +40,9 @@ const drained = 'pass() { cat; cat >/dev/null; }; { { "$@" | pass >&3; } 2>&1 | 
 const imageNamesOf = ({ image }: HelperRequest): string[] =>
   image === qualifiedHelperImage ? [image, usualHelperImage] : [image];
 
+const afterRefusal =
+  "correct what it reports; if that is the image, name an allowed one with BusyBox with --helper-image";
+
 /** @param read gives the member's pod as it is now */
 export function helperPod(
   kubectl: Kubectl,
@@ -77,11 +60,11 @@ export function helperPod(
     for (const begun = performance.now(); performance.now() - begun < programTimeoutMs; await pauseSince(begun)) {
       demandNotClosing();
       const [helper] = await kubectl.get<Pod>(`pod/${name}`);
-      const [manifests = [], otherwise] = imageNamesOf(request).map((image) =>
+      const alternatives = imageNamesOf(request).map((image) =>
         choices.map((resources) => manifestOf(name, member, { ...request, image }, user, resources)),
       );
       isCreated ||= helper === undefined;
-      if (helper === undefined) await createFitting(kubectl, name, manifests, otherwise);
+      if (helper === undefined) await createFitting(kubectl, name, alternatives, afterRefusal);
       else if (isNodeFull(helper) && choices === sizes && !isOver(helper, request)) {
         choices = withoutRequests;
         await remove();
@@ -117,42 +100,6 @@ export function helperPod(
 export async function helperNode(kubectl: Kubectl, pod: string): Promise<string | undefined> {
   const [helper] = await kubectl.get<Pod>(`pod/${helperName(pod)}`);
   return helper?.spec.nodeName;
-}
-
-/**
- * Creates the first that the namespace admits, unless another run has been faster.
- * @param otherwise these are tried after a refusal that is not about the size
- */
-export async function createFitting(
-  kubectl: Kubectl,
-  name: string,
-  manifests: readonly object[],
-  otherwise?: readonly object[],
-): Promise<void> {
-  const refusals: string[] = [];
-  for (const [index, manifest] of manifests.entries()) {
-    try {
-      if (index === 0 && (await getsCpuLimit(kubectl, manifest))) continue;
-      await kubectl.create(manifest);
-      return;
-    } catch (error) {
-      const found = error instanceof QuorateError && error.code === "E_CONTAINER" ? error.details.found : undefined;
-      if (found === undefined) throw error;
-      if (/quota|usage per|ratio per/.test(found)) refusals.push(found);
-      else if (otherwise === undefined) throw error;
-      else return createFitting(kubectl, name, otherwise);
-    }
-  }
-  throw new QuorateError("E_CONTAINER", `the namespace has no room for the helper pod ${name}`, {
-    found: refusals.at(-2),
-    next: "raise its ResourceQuota by one pod with 50m of CPU and 32Mi of memory for each member",
-  });
-}
-
-/** The default of a LimitRange could take the room in the quota that the other helpers need. */
-async function getsCpuLimit(kubectl: Kubectl, manifest: object): Promise<boolean> {
-  const admitted = jsonIn((await kubectl.create(manifest, ["--dry-run=server", "--output=json"])) ?? "");
-  return (admitted as Partial<Pod> | undefined)?.spec?.containers[0]?.resources?.limits?.cpu !== undefined;
 }
 
 async function refuseUnscheduled(helper: Pod, remove: () => Promise<void>): Promise<never> {
