@@ -1,6 +1,7 @@
 /** The pods of a StatefulSet. They share their settings, and kubelet starts one again that has stopped. */
 import { namesText } from "../../base/errors/advice.js";
 import type { Command, Remedy } from "../../base/errors/remedy.js";
+import { qualifiedHelperImage } from "../../cluster-file/workload-spec.js";
 import { dataPathsInside, doubledMebibytes, restoreInPlace } from "../plain/data.js";
 import { numericUser, ownerCommands } from "../plain/owner.js";
 import type { Platform } from "../platform.js";
@@ -104,4 +105,4 @@ function translate(remedy: Remedy, site: Site): readonly Remedy[] | undefined {
 
 /** Scaling stops only the highest pods. The image of a single pod can be changed, and lasts until it is deleted. */
 const withoutEtcd = (member: SiteMember, site: Site): Command =>
-  kubectl(site, "set", "image", joinedWord("pod/", podName(member, site)), "*=busybox");
+  kubectl(site, "set", "image", joinedWord("pod/", podName(member, site)), `*=${qualifiedHelperImage}`);

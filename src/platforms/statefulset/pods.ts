@@ -1,5 +1,6 @@
 /** The pods of a StatefulSet by their DNS names, and kubectl's commands for them. */
 import type { Command, Remedy } from "../../base/errors/remedy.js";
+import { qualifiedHelperImage } from "../../cluster-file/workload-spec.js";
 import { isInPod, peerHostOf } from "../signs.js";
 import type { Site, SiteMember } from "../site.js";
 import { joinedWord, known, line, say, textOf, type Word } from "../words.js";
@@ -69,9 +70,10 @@ export function onClaim(member: SiteMember, site: Site, volume: Volume, ...args:
   const spec = {
     nodeName: "NODE",
     volumes: [{ name: "data", persistentVolumeClaim: { claimName: textOf(volume.claim) } }],
-    containers: [{ name, image: "busybox", command: args.map(textOf), volumeMounts }],
+    containers: [{ name, image: qualifiedHelperImage, command: args.map(textOf), volumeMounts }],
   };
   const overrides = { blank: JSON.stringify({ spec }) };
-  const run = kubectl(site, "run", name, "--rm", "-i", "--restart=Never", "--image=busybox", "--overrides", overrides);
+  const image = `--image=${qualifiedHelperImage}`;
+  const run = kubectl(site, "run", name, "--rm", "-i", "--restart=Never", image, "--overrides", overrides);
   return say`run ${run}, with what ${kubectl(site, "describe", "pod", podName(member, site))} shows for the capitals`;
 }
