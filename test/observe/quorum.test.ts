@@ -12,6 +12,7 @@ import {
   observedQuorum,
   quorum,
   quorumOf,
+  reliableQuorum,
   runningQuorum,
   formatQuorum,
 } from "../../src/engine/observe/quorum.js";
@@ -173,6 +174,28 @@ describe("formatQuorum", () => {
   it("omits the number of voters to spare when the quorum is lost", () => {
     expect(formatQuorum({ voters: 3, needed: 2, live: 1, spare: -1, connected: false })).toBe(
       "1 of 3 voters run, 2 needed",
+    );
+  });
+
+  const crashing: Part = { ...voter, serving: "no", peer: "unknown", connected: "no" };
+
+  it("spares no voter while their processes only run", () => {
+    expect(formatQuorum(observedQuorum(factsOf({ a: crashing, b: crashing, c: crashing })))).toBe(
+      "3 of 3 voters run, 2 needed, none of them serves",
+    );
+    expect(formatQuorum(quorum(factsOf({ a: { ...voter, connected: "no" }, b: crashing, c: crashing })))).toBe(
+      "2 of 3 voters run, 2 needed, none of them serves",
+    );
+  });
+
+  it("does not say that members fail which were not asked", () => {
+    const unasked: Part = { ...crashing, serving: "unknown", connected: "unknown" };
+    expect(formatQuorum(observedQuorum(factsOf({ a: unasked, b: unasked, c: crashing })))).not.toContain("serves");
+  });
+
+  it("explains a refused change of members without a voter that hangs", () => {
+    expect(formatQuorum(reliableQuorum(factsOf({ a: voter, b: voter, c: crashing })))).toBe(
+      "2 of 3 voters serve and are connected, 2 needed, 0 to spare",
     );
   });
 });

@@ -183,7 +183,9 @@ test("a quorum is uncertain while it is unknown whether a former member is a vot
       members: { a: { ...member, listed: "started", membership: "desired" }, b: { ...member, listed, membership } },
     } as never;
   };
-  expect(formatQuorum(quorum(facts("former", "unknown")))).toBe("2 of at most 2 voters run, 2 needed, 0 to spare");
+  expect(formatQuorum(quorum(facts("former", "unknown")))).toBe(
+    "2 of at most 2 voters run, 2 needed, none of them serves",
+  );
   expect(quorum(facts("former", "started")).uncertain).toBeUndefined();
   expect(quorum(facts("desired", "unknown")).uncertain).toBeUndefined();
 });

@@ -13,6 +13,8 @@ export interface Quorum {
   readonly spare: number;
   /** All counted voters serve and are connected; otherwise, some are only known to run. */
   readonly connected?: boolean;
+  /** The counted voters were asked, and none serves: their processes may hang or crash-loop. */
+  readonly noneServes?: true;
   /** No member returned the member list, so former members are counted that may not be voters. */
   readonly uncertain?: true;
   /** Voters that no endpoint leads to. They are not among `live`. */
@@ -80,6 +82,13 @@ export const canAgree = (facts: Facts): boolean => facts.quorumProven === true |
 /** The quorum that a change of members may rely on. A process that runs but hangs does not count: it cannot vote. */
 export const answeringQuorum = (facts: Facts): Quorum => countVoters(facts, answers);
 
+/** The quorum with which a refused change of members is explained: the worse of the two that it needs. */
+export function reliableQuorum(facts: Facts): Quorum {
+  const connected = quorum(facts);
+  const answering = answeringQuorum(facts);
+  return answering.spare < connected.spare && connected.noneServes !== true ? answering : connected;
+}
+
 /** Whether the remaining voters keep a quorum without this member: of connected voters, if there is one now. */
 export function canRemove(facts: Facts, name: string): boolean {
   const known = facts.members[name]?.serving === "yes" ? byMetricsAlone(facts) : facts;
@@ -116,6 +125,7 @@ function countVoters(facts: Facts, counts: (member: MemberFacts) => boolean): Qu
   const counted = voters.filter(counts);
   const live = counted.length;
   const connected = live > 0 && counted.every((member) => member.connected === "yes");
+  const noneServes = live > 0 && counted.every((member) => member.serving === "no" && !answers(member));
   const uncertain = voters.some(({ listed, membership }) => listed === "unknown" && membership !== "desired");
   const unseen = voters.filter((member) => member.unseen === true).length;
   return {
@@ -124,15 +134,18 @@ function countVoters(facts: Facts, counts: (member: MemberFacts) => boolean): Qu
     live,
     spare: live - needed,
     connected,
+    ...(noneServes && { noneServes }),
     ...(uncertain && { uncertain }),
     ...(unseen > 0 && { unseen }),
   };
 }
 
-export function formatQuorum({ voters, needed, live, spare, connected, uncertain, unseen }: Quorum): string {
+export function formatQuorum(count: Quorum): string {
+  const { voters, needed, live, spare, connected, noneServes, uncertain, unseen } = count;
   const counted = `${live} of ${uncertain === true ? "at most " : ""}${voters} voters ${connected === true ? "serve and are connected" : "run"}`;
   if (unseen !== undefined) return `${counted}, ${unseen} not seen, ${Math.max(0, spare)} known to spare`;
-  return spare < 0 ? `${counted}, ${needed} needed` : `${counted}, ${needed} needed, ${spare} to spare`;
+  if (spare < 0) return `${counted}, ${needed} needed`;
+  return `${counted}, ${needed} needed, ${noneServes === true ? "none of them serves" : `${spare} to spare`}`;
 }
 
 /** Whether the quorum holds with one more voter, which does not run yet. */

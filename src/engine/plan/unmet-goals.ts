@@ -2,7 +2,7 @@
 import { byHand, quorate, withBlank } from "../../base/errors/advice.js";
 import { adviceFor } from "../../platforms/of-cluster.js";
 import { factsAbout, type Facts, type MemberFacts } from "../observe/facts.js";
-import { isLive, quorum, formatQuorum } from "../observe/quorum.js";
+import { formatQuorum, isLive, quorum, reliableQuorum } from "../observe/quorum.js";
 import type { MemberSpec } from "../../cluster-file/spec.js";
 import { floorOf, isComplete, unsettledMember } from "./goal-version.js";
 import { awayMembers } from "./hazards/membership.js";
@@ -34,7 +34,7 @@ export function unmetGoals(request: PlanRequest, after: Facts, begun: boolean, b
       ];
     // Otherwise a hazard has reported the missing data.
     if (facts.listed === "started" && facts.data === "absent" && !isLive(facts) && isGivenUp(request, member.name)) {
-      const message = `the data of ${member.name} is missing, and ${member.name} cannot be replaced yet: ${formatQuorum(quorum(after))}`;
+      const message = `the data of ${member.name} is missing, and ${member.name} cannot be replaced yet: ${formatQuorum(reliableQuorum(after))}`;
       return [
         problem("E_DATA_LOST", member.name, message, "bring the other members back, and run the same command again"),
       ];
@@ -47,7 +47,7 @@ export function unmetGoals(request: PlanRequest, after: Facts, begun: boolean, b
   );
   problems.push(
     ...staying.map(([name, { listed, listedPeerUrl }]) => {
-      const message = `${name} cannot be removed yet: ${formatQuorum(quorum(after))}`;
+      const message = `${name} cannot be removed yet: ${formatQuorum(reliableQuorum(after))}`;
       if (listed !== "unstarted") return problem("E_NOT_LEFT", name, message);
       const advice = adviceFor(
         request.spec,
@@ -117,10 +117,10 @@ function describeNotJoined(
   { reachable, data, learner }: MemberFacts,
   after: Facts,
 ): string {
-  if (learner) return `${name} is still a learner: ${formatQuorum(quorum(after))}`;
+  if (learner) return `${name} is still a learner: ${formatQuorum(reliableQuorum(after))}`;
   if (reachable !== "yes") return `${name} is no member yet, and its host cannot be reached`;
   if (data !== "absent") return `${name} is no member, and ${paths.data} is not empty`;
-  return `${name} is no member yet: ${formatQuorum(quorum(after))}`;
+  return `${name} is no member yet: ${formatQuorum(reliableQuorum(after))}`;
 }
 
 /** Where a CA change stops, and what it waits for. */

@@ -1,6 +1,6 @@
 import type { ListedMember } from "../../adapters/etcd/cluster.js";
 import { withMember, type Facts } from "../observe/facts.js";
-import { answeringQuorum, canRemove, formatQuorum, quorum, without } from "../observe/quorum.js";
+import { canRemove, formatQuorum, reliableQuorum, without } from "../observe/quorum.js";
 import { callDeadline, changeCluster, entryAt } from "./ask-cluster.js";
 import type { RequestContext, RequestKind, StepBase } from "./step.js";
 
@@ -25,9 +25,7 @@ export const removeMember: RequestKind<RemoveMember> = {
     if (step.goneId !== undefined && now.members[step.member]?.serving === "yes")
       return { code: "E_NOT_GONE", message: `${step.member} is not gone: it answers again` };
     if (canRemove(now, step.member) || isOutsideOfQuorum(now, step.member)) return undefined;
-    const others = without(now, step.member);
-    const [connected, answering] = [quorum(others), answeringQuorum(others)];
-    const counted = formatQuorum(answering.spare < connected.spare ? answering : connected);
+    const counted = formatQuorum(reliableQuorum(without(now, step.member)));
     const message = `without ${step.member} there is no quorum: ${counted}`;
     return { code: "E_NO_SPARE", message };
   },

@@ -10,6 +10,7 @@ import {
   isVoter,
   quorum,
   quorumOf,
+  reliableQuorum,
   runningQuorum,
   without,
 } from "../../observe/quorum.js";
@@ -241,6 +242,6 @@ function othersAgree({ spec, facts: before, request }: HazardContext, rebuild: s
   if (canSpare && fitMembers(spec, facts).some((name) => name !== rebuild)) return [];
   const message = canSpare
     ? `without ${rebuild}, ${nobodyFit}`
-    : `without ${rebuild} there is no quorum to rebuild it from: ${formatQuorum(quorum(others))}`;
+    : `without ${rebuild} there is no quorum to rebuild it from: ${formatQuorum(reliableQuorum(others))}`;
   return [refuse("E_NO_SPARE", rebuild, message)];
 }

@@ -3,7 +3,7 @@ import { byHand, quorate } from "../../../base/errors/advice.js";
 import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
 import { adviceFor } from "../../../platforms/of-cluster.js";
 import { factsAbout } from "../../observe/facts.js";
-import { formatQuorum, quorum } from "../../observe/quorum.js";
+import { formatQuorum, reliableQuorum } from "../../observe/quorum.js";
 import type { GoalKind } from "../goals/goal.js";
 import type { Problem } from "../plan.js";
 import { mayBeRemoved } from "../rules/remove-members.js";
@@ -43,7 +43,7 @@ export const unmetGoals: NonNullable<GoalKind["unmetGoals"]> = (request, after, 
     .filter(([name, member]) => request.remove.includes(name) || mayBeRemoved(request, name, member))
     .filter(([, { listedPeerUrl }]) => listedPeerUrl !== "")
     .map(([name]): Problem => {
-      const message = `${name} cannot be removed yet: ${formatQuorum(quorum(after))}`;
+      const message = `${name} cannot be removed yet: ${formatQuorum(reliableQuorum(after))}`;
       return {
         code: "E_NOT_LEFT",
         member: name,
