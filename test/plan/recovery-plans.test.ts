@@ -146,11 +146,11 @@ const led = (...leaders: string[]): Situation => ({
   },
 });
 const objections = [{ code: "E_MAY_SERVE", member: "b", message: "" }] as const;
+const unreached = (name: string, code: QuorateError["code"]): Situation => ({
+  hosts: { [name]: { reach: "unreachable", error: new QuorateError(code, "no") } },
+});
 const withoutSurvivor = (code: QuorateError["code"]): Situation =>
-  lost(
-    { objections: [{ code: "E_NO_SURVIVOR", member: undefined, message: "" }] },
-    { hosts: { a: { reach: "unreachable", error: new QuorateError(code, "no") } } },
-  );
+  lost({ objections: [{ code: "E_NO_SURVIVOR", member: undefined, message: "" }] }, unreached("a", code));
 
 it.each<[string, Situation, string[]]>([
   ["nothing is in the way", lost({}, led("0")), []],
@@ -159,6 +159,13 @@ it.each<[string, Situation, string[]]>([
   ["no survivor is found, and a host is down", withoutSurvivor("E_SSH_TIMEOUT"), ["E_NO_SURVIVOR"]],
   ["no survivor is found, since a helper cannot start", withoutSurvivor("E_CONTAINER"), ["E_CONTAINER"]],
   ["no survivor is found, since sudo refuses", withoutSurvivor("E_SUDO_REFUSED"), ["E_SUDO_REFUSED"]],
+  ["b may serve, and its host is down", lost({ objections }, unreached("b", "E_SSH_TIMEOUT")), ["E_MAY_SERVE"]],
+  ["b may serve, and has no helper", lost({ objections }, unreached("b", "E_CONTAINER")), ["E_CONTAINER"]],
+  [
+    "b may serve, and c has no helper",
+    lost({ objections }, unreached("c", "E_CONTAINER")),
+    ["E_CONTAINER", "E_MAY_SERVE"],
+  ],
   ["a leader has appeared", lost({}, led("0", "a")), ["E_CHANGED"]],
   ["the cluster of one has a leader", lost(resumed, { ...at("alone"), ...led("a") }), []],
   ["an earlier recovery is done", lost({}, at("done", 1)), []],

@@ -4,6 +4,7 @@ import { invariant } from "../../../base/errors/errors.js";
 import { adviceFor } from "../../../platforms/of-cluster.js";
 import { servingIn } from "../../observe/observation.js";
 import { isLive } from "../../observe/quorum.js";
+import type { Objection } from "../../recovery/diagnosis.js";
 import { settingsHazards } from "../etcd-settings.js";
 import type { HazardCheck, HazardContext } from "../hazards.js";
 import { refuse, type Problem } from "../plan.js";
@@ -34,9 +35,11 @@ export const diagnosisHazards: HazardCheck = (context) => hazardsOfDiagnosis(con
 export function hazardsOfDiagnosis(context: HazardContext, beforeStarts: readonly HazardCheck[]): Problem[] {
   const { spec, request, observation, facts } = context;
   const { objections = [], record, choice, isSupposed } = request.diagnosis ?? {};
-  const mayHideSurvivor = deniedHosts(context).length > 0;
-  const founded = objections.filter(({ code }) => code !== "E_NO_SURVIVOR" || !mayHideSurvivor);
-  const problems = [...accessHazards(context), ...founded.map((one): Problem => ({ ...one, severity: "refuse" }))];
+  const denied = deniedHosts(context);
+  const refusals = objections
+    .filter((objection) => !followsFromDenial(objection, denied))
+    .map((objection): Problem => ({ ...objection, severity: "refuse" }));
+  const problems = [...accessHazards(context), ...refusals];
   if (record === undefined || objections.length > 0) return problems;
   // The diagnosis is older than the observation under the lock.
   const hasLeader = isSupposed !== true && servingIn(observation.etcd).some(({ status }) => status.leaderId !== "0");
@@ -56,6 +59,12 @@ export function hazardsOfDiagnosis(context: HazardContext, beforeStarts: readonl
       ),
     ];
   return [...problems, ...beforeStarts.flatMap((check) => check(context))];
+}
+
+/** A host that denies access may have the best data, and is not gone. So neither a restore nor `--gone` is advised. */
+function followsFromDenial({ code, member }: Objection, denied: readonly string[]): boolean {
+  if (code === "E_NO_SURVIVOR") return denied.length > 0;
+  return code === "E_MAY_SERVE" && member !== undefined && denied.includes(member);
 }
 
 /** Old members have the cluster's ID and a member list of their own, so a plan could take them for the cluster. */
