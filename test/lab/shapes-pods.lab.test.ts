@@ -59,6 +59,17 @@ describe("with fsGroup, the WAL in the data directory, root by certificate, a qu
     expect(await tracesOf(place)).toEqual(before);
   });
 
+  test("a policy that refuses every helper is the only problem of a restore and a recovery", async () => {
+    await scene.place.apply(imagePolicy("shop", "image.matches('^etcd:[0-9.]+$')"));
+    await untilAdmission(scene.place, "busybox:1.37", false);
+    const refusal = expect.objectContaining({ code: "E_CONTAINER", next: expect.stringContaining("--helper-image") });
+    for (const [verb, ...args] of [["restore", "--vault", "v"], ["recover"]] as const) {
+      const ended = await scene.run(verb, ...args, "--yes", "--json");
+      const { problems } = JSON.parse(ended.stdout.trim().split("\n").at(-1) ?? "");
+      expect([ended.code, problems], said(ended)).toEqual([1, [refusal, refusal, refusal]]);
+    }
+  });
+
   test("each rehearsal would work, and leaves no trace", async () => {
     const { place } = scene;
     await place.apply(imagePolicy("shop", "image.matches('^(etcd|busybox).*:')"));
