@@ -188,6 +188,25 @@ describe("an effect", () => {
     expect([away.code, away.message, away.details.where]).toEqual(["E_HOST_UNREACHABLE", "timed out", "b"]);
   });
 
+  describe("of a fault that lasts 28 s", () => {
+    const connectedAfter = (kind: Step["kind"], milliseconds: number): Promise<string | undefined> => {
+      const all: Stubs = stubs({ facts: () => facts(all.clock.now < milliseconds ? { b: { connected: "no" } } : {}) });
+      return waitForEffect(step(kind, { seconds: 28 }), ["connections"], { ...all, keepsQuorum: false });
+    };
+
+    it("may come as much later after a cut, since TCP doubles its pauses", async () => {
+      await expect(connectedAfter("isolate-member", 58_000)).resolves.toBeUndefined();
+      await expect(connectedAfter("isolate-member", 65_000)).rejects.toMatchObject({ code: "E_NOT_CONNECTED" });
+    });
+
+    it("has the usual limit after a freeze, and the failure does not speak of a start", async () => {
+      await expect(connectedAfter("freeze-member", 35_000)).rejects.toMatchObject({
+        code: "E_NOT_CONNECTED",
+        message: expect.stringMatching(/^b is still not connected/),
+      });
+    });
+  });
+
   it("of a start that neither fails nor serves shows the log", async () => {
     const all = stubs({ facts: () => facts(stopped) });
     const host = { reach: "reachable", service: { logTail: ["ping: bad address"] } };

@@ -28,7 +28,9 @@ test("all drills but lose-data hold, and no helper is left", async () => {
   const { place } = scene;
   await enforce("privileged");
   const ended = await place.quorate(["drill", "--all", ...place.words, ...consent], { timeout: 1_200_000 });
-  expect(verdictsIn(ended.stdout), said(ended).slice(-3_000)).toEqual(allHeld.slice(0, -1));
+  const logs = await place.kubectl(["logs", "--selector=app=etcd", "--prefix", "--tail=-1"]);
+  const aboutPeers = logs.split("\n").filter((line) => /peer became|TCP streaming/.test(line));
+  expect(verdictsIn(ended.stdout), [...aboutPeers, said(ended).slice(-3_000)].join("\n")).toEqual(allHeld.slice(0, -1));
   expect([ended.code, eventsIn(ended.stdout, "drill-left-out")]).toMatchObject([3, [{ fault: "lose-data" }]]);
   await expectNoTraces([place.host]);
   await scene.expectWhole(ended);

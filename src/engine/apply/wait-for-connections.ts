@@ -1,7 +1,8 @@
-/** Waits until a started member is connected with the others. */
+/** Waits until a member that was started, or has had the fault of a drill, is connected with the others. */
 import { QuorateError } from "../../base/errors/errors.js";
 import { brokenLinks } from "../observe/connections.js";
 import { everyone } from "../../cluster-file/spec.js";
+import type { Disturbance } from "../../adapters/host/host.js";
 import type { FactSource } from "../steps/step.js";
 import type { RunWorld } from "../../world/upkeep-world.js";
 import type { Watcher } from "./watcher.js";
@@ -9,18 +10,27 @@ import type { Watcher } from "./watcher.js";
 /** Milliseconds between two requests for connections while other effects are missing too. */
 const pause = 1_000;
 
+/**
+ * Milliseconds for which connections may still be stalled after this has ended. TCP doubles its pause between
+ * retransmissions, so the first one after a cut can be as late again as the cut has lasted.
+ */
+export const stalledMsAfter = (disturbance: Disturbance | undefined): number =>
+  disturbance?.kind === "cut" ? disturbance.seconds * 1_000 : 0;
+
 export class Connecting {
   readonly #member: string;
   readonly #world: RunWorld;
   readonly #watcher: Watcher;
+  readonly #disturbance: Disturbance | undefined;
   #askedAt: number;
   /** Monotonic milliseconds of the member's first answer. */
   #answersSince: number | undefined;
 
-  constructor(member: string, world: RunWorld, watcher: Watcher) {
+  constructor(member: string, world: RunWorld, watcher: Watcher, disturbance?: Disturbance) {
     this.#member = member;
     this.#world = world;
     this.#watcher = watcher;
+    this.#disturbance = disturbance;
     this.#askedAt = world.clock.elapsed();
   }
 
@@ -40,7 +50,7 @@ export class Connecting {
     const tlsError = this.#tlsError();
     if (facts?.serving !== "yes" && facts?.peer !== "yes" && tlsError === undefined) return;
     this.#answersSince ??= now;
-    if (now - this.#answersSince < this.#watcher.connectTimeout) return;
+    if (now - this.#answersSince < this.#watcher.connectTimeout + stalledMsAfter(this.#disturbance)) return;
     const broken = brokenLinks(this.#watcher.observation().etcd, this.#id());
     // The others are connected with the member, so it may still be replaying its log.
     if (facts?.serving !== "yes" && broken.length === 0) return;
@@ -65,7 +75,9 @@ export class Connecting {
     const service = host?.reach === "reachable" ? host.service : undefined;
     const log = service?.logTail ?? [];
     const pairs = broken.length > 0 ? broken.join("; ") : "its connections are unknown";
-    const message = `${this.#member} was started and is not connected with the other members in both directions: ${pairs}`;
+    const hasKeptProcess = this.#disturbance?.kind === "cut" || this.#disturbance?.kind === "freeze";
+    const state = hasKeptProcess ? "is still not connected" : "was started and is not connected";
+    const message = `${this.#member} ${state} with the other members in both directions: ${pairs}`;
     return new QuorateError("E_NOT_CONNECTED", message, { where: this.#member, found: lastAbout(log).join("\n") });
   }
 }

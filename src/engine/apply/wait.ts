@@ -10,7 +10,7 @@ import { effectOf, kindOf, type Step } from "../steps/kinds.js";
 import { affectsMember, type FactSource, type Refusal } from "../steps/step.js";
 import { hasLastingCause } from "./explain-failure.js";
 import { QuorumWatch, type Waiting } from "./quorum-watch.js";
-import { Connecting } from "./wait-for-connections.js";
+import { Connecting, stalledMsAfter } from "./wait-for-connections.js";
 import { changedSources, type Watcher } from "./watcher.js";
 import { reachableHost } from "../observe/observation.js";
 
@@ -86,13 +86,15 @@ export async function waitForEffect(
   waiting: Waiting,
 ): Promise<string | undefined> {
   const { world, watcher } = waiting;
-  const { timeoutMs, risk, process, initialDelayMs, changes } = kindOf(step);
+  const { risk, process, initialDelayMs, changes } = kindOf(step);
+  const disturbance = kindOf(step).disturbs?.(step);
+  const timeoutMs = kindOf(step).timeoutMs + stalledMsAfter(disturbance);
   const started = world.clock.elapsed();
   const initialDelay = initialDelayMs?.(step) ?? 0;
   if (initialDelay > 0) await world.clock.sleep(initialDelay);
   let hostSeenAt = sources.includes("host") ? Number.NEGATIVE_INFINITY : started;
   const quorumWatch = new QuorumWatch(step.member, waiting);
-  const connecting = new Connecting(step.member, world, watcher);
+  const connecting = new Connecting(step.member, world, watcher, disturbance);
   let unprobedSince: number | undefined;
   let rejectingSince: number | undefined;
   for (;;) {
