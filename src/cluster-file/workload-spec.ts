@@ -8,10 +8,6 @@ import type { MemberAddresses } from "./machines.js";
 import type { MemberSpec, ServiceSpec, Spec } from "./spec.js";
 import type { ContainerStorage, Workload, WorkloadMember } from "./workload.js";
 
-export const usualHelperImage = "busybox:1.37";
-/** CRI-O refuses a short name that several registries could have. */
-export const qualifiedHelperImage = `docker.io/library/${usualHelperImage}`;
-
 /** A helper runs as etcd's user, so an owner is set only where that is root. */
 export const containerService: ServiceSpec = {
   kind: "container",
