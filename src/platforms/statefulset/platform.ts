@@ -1,7 +1,7 @@
 /** The pods of a StatefulSet. They share their settings, and kubelet starts one again that has stopped. */
 import { namesText } from "../../base/errors/advice.js";
 import type { Command, Remedy } from "../../base/errors/remedy.js";
-import { qualifiedHelperImage } from "../../cluster-file/helper-image.js";
+import { qualifiedHelperImage } from "../../cluster-file/busybox-image.js";
 import { dataPathsInside, doubledMebibytes, restoreInPlace } from "../plain/data.js";
 import { numericUser, ownerCommands } from "../plain/owner.js";
 import type { Platform } from "../platform.js";

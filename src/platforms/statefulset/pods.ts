@@ -1,6 +1,6 @@
 /** The pods of a StatefulSet by their DNS names, and kubectl's commands for them. */
 import type { Command, Remedy } from "../../base/errors/remedy.js";
-import { qualifiedHelperImage } from "../../cluster-file/helper-image.js";
+import { qualifiedHelperImage } from "../../cluster-file/busybox-image.js";
 import { isInPod, peerHostOf } from "../signs.js";
 import type { Site, SiteMember } from "../site.js";
 import { joinedWord, known, line, say, textOf, type Word } from "../words.js";

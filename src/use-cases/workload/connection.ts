@@ -2,7 +2,7 @@
 import { digestOf } from "../../base/files/digest.js";
 import { clusterFolder } from "../../base/files/user-state-folder.js";
 import type { Connection } from "../../cluster-file/connection.js";
-import { qualifiedHelperImage, usualHelperImage } from "../../cluster-file/helper-image.js";
+import { qualifiedHelperImage, usualHelperImage } from "../../cluster-file/busybox-image.js";
 import { isRepairable } from "../../cluster-file/workload-spec.js";
 import type { Workload, WorkloadRequest } from "../../cluster-file/workload.js";
 import { containerName, type ContainerCluster } from "./clusters.js";

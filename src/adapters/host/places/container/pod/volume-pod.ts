@@ -1,7 +1,7 @@
 /** A pod on the node and the volumes of a member, with no more rights than that member, except for a drill. */
 import { setTimeout as pause } from "node:timers/promises";
 import { QuorateError } from "../../../../../base/errors/errors.js";
-import { qualifiedHelperImage, usualHelperImage } from "../../../../../cluster-file/helper-image.js";
+import { qualifiedHelperImage, usualHelperImage } from "../../../../../cluster-file/busybox-image.js";
 import { currentAccess, demandNotClosing } from "../../../access.js";
 import { helperCommand, helperName } from "../volume-shell.js";
 import { openShellBy, programTimeoutMs } from "../program.js";
