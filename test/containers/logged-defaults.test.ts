@@ -50,3 +50,28 @@ test.each([
   const starts = await Promise.all(["a", "b"].map((name) => readStart(pod(name, { command, files }))));
   expect(membersOf(starts)[0]?.client.urls).toEqual([`https://${host}:2379`]);
 });
+
+const zap = (msg: string, fields: object): string =>
+  JSON.stringify({ level: "info", ts: "2026-01-01T00:00:00.000Z", caller: "etcdmain/etcd.go:100", msg, ...fields });
+const zapStart = zap("starting an etcd server", {
+  "data-dir": "/data",
+  "initial-advertise-peer-urls": ["http://10.244.0.35:2380"],
+});
+const zapDetection = zap("detected default host for advertise", { host: "10.244.0.35" });
+const textStart = [
+  "etcdmain: etcd Version: 3.4.23",
+  'etcdmain: advertising using detected default host "10.244.0.35"',
+  "embed: name = a",
+  "embed: data dir = /data",
+  "embed: initial advertise peer URLs = http://10.244.0.35:2380",
+].map((text) => `2026-01-01 00:00:00.000000 I | ${text}`);
+
+test.each([
+  ["in its plain log", textStart, undefined],
+  ["in its JSON log", [zapDetection, zapStart], undefined],
+  ["at its second start", [zapStart, zapDetection, zapStart], undefined],
+  ["only at an earlier start", [zapDetection, zapStart, zapStart], "http://10.244.0.35:2380"],
+])("behind an unread script, 3.4 reports the address of the default route %s", async (_, lines, peerUrl) => {
+  const { settings } = await readStart({ ...pod("a", { command: ["/start.sh"] }), readLogStart: async () => lines });
+  expect([settings["data-dir"], settings["initial-advertise-peer-urls"]]).toEqual(["/data", peerUrl]);
+});

@@ -4,6 +4,7 @@ import type { Flags } from "../flags.js";
 import type { DefinedStart } from "./defined-start.js";
 import { flagsWhere, settingsOfCommand } from "./of-command.js";
 import type { LoggedStart, SettingsReading, StartSettings } from "./reading.js";
+import { urlsIn } from "./urls.js";
 import { flagsFrom } from "./values.js";
 
 /** etcd logs these as they were given, so a difference shows that a file was edited since. */
@@ -29,7 +30,8 @@ export function lastStart(reading: SettingsReading, defined: DefinedStart | unde
   const hasAllFlags = given.hasAllFlags && (hasWholeCommand || given.configurationFile !== undefined);
   if (logged === undefined) return { ...given, hasAllFlags };
   const stated = flagsFrom(logged.stated, "log");
-  const leavesOutPeerUrl = hasAllFlags || (defined !== undefined && cannotAdvertiseAddress(defined));
+  const leavesOutPeerUrl =
+    hasAllFlags || hasDetectedPeerHost(logged) || (defined !== undefined && cannotAdvertiseAddress(defined));
   const added = flagsWhere(
     withoutDefaultPeers(stated, leavesOutPeerUrl),
     // The variables may be missing from a log whose beginning is gone.
@@ -45,6 +47,12 @@ const showsSettings = (logged: LoggedStart | undefined): boolean =>
 function variablesIn(logged: LoggedStart | undefined): LoggedStart["environment"] {
   const { environment, configurationFile } = logged ?? {};
   return { ...environment, ...(configurationFile !== undefined && { ETCD_CONFIG_FILE: configurationFile }) };
+}
+
+/** etcd reports the same for its client URL, so the report counts only where that has another host. */
+function hasDetectedPeerHost({ defaultHost, stated }: LoggedStart): boolean {
+  const hasIt = (flag: string): boolean => urlsIn(stated[flag]).some(({ host }) => host === defaultHost);
+  return hasIt("initial-advertise-peer-urls") && !hasIt("advertise-client-urls");
 }
 
 /** A script that gives the member a name at its first start may leave the flag out at a restart. */

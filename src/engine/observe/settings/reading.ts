@@ -40,6 +40,8 @@ export interface LoggedStart {
   readonly configurationFile: string | undefined;
   /** The settings that it has reported as in force. Its defaults are among them. */
   readonly stated: Settings;
+  /** The address of the default route, where etcd has put that into a URL that it was not given. */
+  readonly defaultHost?: string | undefined;
   readonly version: string | undefined;
 }
 

@@ -2,7 +2,16 @@
 import type { LoggedStart } from "../../../../observe/settings/reading.js";
 import type { LogLine } from "../pattern.js";
 import { LineReader } from "./line-reader.js";
-import { argumentsIn, configurationFileIn, learn, phase, startIn, variableIn, type Identity } from "./start-lines.js";
+import {
+  argumentsIn,
+  configurationFileIn,
+  defaultHostIn,
+  learn,
+  phase,
+  startIn,
+  variableIn,
+  type Identity,
+} from "./start-lines.js";
 import { SyslogClock } from "./syslog-clock.js";
 
 /**
@@ -41,11 +50,13 @@ function startOf(lines: readonly LogLine[]): LoggedStart {
   const isGiven = (line: LogLine): boolean =>
     (argumentsIn(line) ?? variableIn(line) ?? configurationFileIn(line)) !== undefined;
   for (const line of lines) if (!isGiven(line)) learn(identity, line);
+  const defaultHost = lines.map(defaultHostIn).find((host) => host !== undefined);
   return {
     arguments: lines.map(argumentsIn).find((words) => words !== undefined),
     environment: Object.fromEntries(lines.map(variableIn).filter((variable) => variable !== undefined)),
     configurationFile: lines.map(configurationFileIn).find((path) => path !== undefined),
     stated: identity.settings ?? {},
+    ...(defaultHost !== undefined && { defaultHost }),
     version: identity.version,
   };
 }

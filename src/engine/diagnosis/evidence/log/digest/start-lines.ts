@@ -17,7 +17,7 @@ export interface Identity {
 export const phase = { environment: 0, program: 1, running: 2 } as const;
 
 const startLine =
-  /^(?:((?:un)?recognized (?:and used )?environment variable|conflicting environment variable)|(Running: ?$|etcd Version: |flag provided but not defined: )|(starting an etcd server$|name = )|(Running http and grpc server on))/;
+  /^(?:((?:un)?recognized (?:and used )?environment variable|conflicting environment variable)|(Running: ?$|etcd Version: |flag provided but not defined: )|(starting an etcd server$|name = )|(Running http and grpc server on|detected default host for advertise))/;
 
 /** @returns the phase after the line, and whether a new process wrote it; undefined when it is no line of a start */
 export function startIn({ message }: LogLine, before: number): { phase: number; isNew: boolean } | undefined {
@@ -27,7 +27,7 @@ export function startIn({ message }: LogLine, before: number): { phase: number; 
   if (found[1] !== undefined) return { phase: phase.environment, isNew: before > phase.environment };
   if (found[2] !== undefined) return { phase: phase.program, isNew: before >= phase.program };
   if (found[3] !== undefined) return { phase: phase.running, isNew: isRunning };
-  // This warning comes both before and after the line that names the program.
+  // These come both before and after the line that names the program, which not every version logs.
   return { phase: isRunning ? phase.environment : before, isNew: isRunning };
 }
 
@@ -110,6 +110,12 @@ export const configurationFileIn = ({ message, fields }: LogLine): string | unde
   /^[Ll]oad(?:ed|ing) server configuration/.test(message)
     ? textOf(fields["path"]) || /from "([^"]+)"/.exec(message)?.[1]
     : undefined;
+
+/** @returns the address of the default route, if this line says that etcd advertises it for lack of a setting */
+export const defaultHostIn = ({ message, fields }: LogLine): string | undefined =>
+  message === "detected default host for advertise"
+    ? textOf(fields["host"])
+    : /^advertising using detected default host "([^"]+)"/.exec(message)?.[1];
 
 function settingsIn(line: LogLine): Record<string, string> {
   const { message, fields } = line;
