@@ -38,9 +38,14 @@ export function restoreLines(spec: Spec, prepared: PreparedRestore, width: numbe
   const network = isLocalCluster(spec) ? "" : ", with 1 Gbit/s to the hosts";
   const { name, hasControlPlane } = platformOfCluster(spec);
   const pods = hasControlPlane === true ? `, and then the time that ${name} and the pods take` : "";
+  const peers = (prepared.changedPeerUrls ?? []).map(
+    ({ member, inBackup, restored }) =>
+      `${member} gets the peer URL ${restored}, and had ${inBackup.join()} in the backup`,
+  );
   const rows = {
     data: `revision ${revision}, ${count(record.keys, "key")}${snapshot ? `, ${size(snapshot.length)}` : ""}`,
     ...(prepared.v2Outcome !== undefined && { "v2 keys": prepared.v2Outcome }),
+    ...(peers.length > 0 && { peers: peers.join("; ") }),
     lost: describeLoss(prepared.reverting),
     ...(prepared.hasLater === true && {
       note: "the backup location has later data; `--revision latest` restores that",
@@ -71,12 +76,24 @@ export const restoredLines = ({ source, revision, keys, clusterId, token }: Rest
 
 export function restoreJson(spec: Spec, prepared: PreparedRestore, access?: KeysAccess): object {
   const { source, token, clusterId, revision, bumpedTo, keys, version } = prepared.record;
-  const { snapshot } = prepared;
+  const { snapshot, changedPeerUrls } = prepared;
   const definitions = prepared.coordination?.definitions?.map((one) => ({
     ...one,
     command: commandForOld(one, access),
   }));
   const coordination = prepared.coordination && { ...prepared.coordination, definitions };
   const times = { measuredMs: prepared.measuredMs, expectedMs: expectedMs(spec, prepared) };
-  return { source, token, clusterId, revision, bumpedTo, keys, version, continues: !snapshot, ...times, coordination };
+  return {
+    source,
+    token,
+    clusterId,
+    revision,
+    bumpedTo,
+    keys,
+    version,
+    continues: !snapshot,
+    ...times,
+    coordination,
+    changedPeerUrls,
+  };
 }

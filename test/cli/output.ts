@@ -312,6 +312,7 @@ export const events = [
     ...{ keys: z.number(), version: text, continues: z.boolean() },
     ...{ measuredMs: z.number().optional(), expectedMs: z.number().optional() },
     coordination: coordination.optional(),
+    changedPeerUrls: z.array(z.object({ member: text, inBackup: z.array(text), restored: text })).optional(),
   }),
   answer(keysCoordination),
   answer({ type: z.literal("restore-plan"), ...plan }),

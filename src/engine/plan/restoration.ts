@@ -77,6 +77,8 @@ export interface PreparedRestore
   readonly measuredMs?: number;
   /** What the runtime of the members adds to a stop and a start. The time of a control plane is not estimated. */
   readonly restartMs?: number;
+  /** The members that get another peer URL than the backup lists for them. */
+  readonly changedPeerUrls?: readonly ChangedPeerUrl[] | undefined;
   /** What becomes of the keys of the v2 API, in words. */
   readonly v2Outcome?: string | undefined;
   /** What becomes of leaders, locks and leases; absent when a restore continues. */
@@ -90,6 +92,12 @@ export interface PreparedRestore
   readonly oldRevision?: bigint | undefined;
   /** What the members that serve lose; absent when a restore continues. */
   readonly reverting?: Reverting | undefined;
+}
+
+export interface ChangedPeerUrl {
+  readonly member: string;
+  readonly inBackup: readonly string[];
+  readonly restored: string;
 }
 
 /** The cluster that is there when a restore has ended, or was undone. */

@@ -13,6 +13,7 @@ import { leftOutOf, type ExactChoice } from "../../data/coordination/coordinatio
 import { putsOf, v2KeysWith, v2KeysWithout } from "../../data/coordination/old-data.js";
 import { platformKeeps, platformOfCluster } from "../../platforms/of-cluster.js";
 import type { World } from "../../world/world.js";
+import { changedPeerUrls } from "./changed-peer-urls.js";
 import { contentOf, fitSnapshot, oldDataOf } from "./fit-snapshot.js";
 import { keepDefinitions } from "./keep-definitions.js";
 import { prepareV2Keys } from "./prepare-v2-keys.js";
@@ -125,6 +126,7 @@ export async function prepareRestore(
     record,
     snapshot,
     newData,
+    changedPeerUrls: await changedPeerUrls(spec, fetched),
     v2Outcome: v2.outcome,
     coordination,
     definitionsRead,
