@@ -202,6 +202,9 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
 }
 
 /** The members are those that are found, so none becomes a former one. */
+/** The journals in a directory of records, which need not exist. */
+export const openJournals = (records: string): Pick<World["ledger"], "runs" | "read"> => openLedger(records);
+
 const ledgerOf = (spec: Spec): World["ledger"] => ({
   ...openLedger(spec.stateDir),
   ...(wasFound(spec) && { knownMembers: async () => [], places: async () => [] }),

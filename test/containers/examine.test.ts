@@ -17,6 +17,7 @@ async function examine(
   state: Partial<ContainerState>,
   api?: MemberEvidence["api"],
   found: Parameters<typeof pod>[1] = {},
+  mayBeUnfinished = false,
 ): ReturnType<typeof examineContainers> {
   const starts = [await readStart(pod("etcd-0", { volumes: [], ...found }))] as const;
   const { workload } = await connectionOf({ name: "etcd", starts }, {}, { HOME: "/home/me" });
@@ -34,6 +35,7 @@ async function examine(
     sinceMs: 1,
     now: 0,
     asking,
+    mayBeUnfinished,
   });
 }
 
@@ -43,6 +45,16 @@ test.each([
 ])("after a failure of the kind %s, the data of a running member is asked for: %s", async (kind, isAsked) => {
   const { sources } = await examine({}, { state: "silent", url: "https://etcd-0:2379", why: "no status", kind });
   expect(sources.some((source) => source.kind === "data")).toBe(isAsked);
+});
+
+test("after a restore that has failed, the volume of a member that runs is asked for its record", async () => {
+  const { sources } = await examine(
+    {},
+    { state: "silent", url: "https://etcd-0:2379", why: "no CA", kind: "tls" },
+    {},
+    true,
+  );
+  expect(sources.map(({ kind }) => kind)).toContain("data");
 });
 
 test("a pod that no node takes has no host that could be reached", async () => {

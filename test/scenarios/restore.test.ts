@@ -6,6 +6,7 @@ import { restoreDeviations } from "../../src/engine/conformance/restored.js";
 import { plannedClusterId } from "../../src/engine/observe/facts-of.js";
 import { keptPath, restoreRecordPath } from "../../src/engine/observe/restore-record.js";
 import { survey } from "../../src/use-cases/change/survey.js";
+import { mayHaveUnfinishedRepair } from "../../src/use-cases/inspect/unfinished-run.js";
 import { attempt, type Attempt, type AttemptOptions } from "../fake/attempt.js";
 import { placeOf, readIdentity, writeIdentity } from "../fake/fake-identity.js";
 import type { FakeWorld } from "../fake/fake-world.js";
@@ -90,6 +91,20 @@ describe("a restore", () => {
     expect(codes(await restore(world))).toEqual(["E_RESTORE_CHECK"]);
     expect(codes(await attempt(world))).toEqual(["E_UNFINISHED"]);
     expect(openMembers(world)).toEqual([]);
+  });
+
+  it("is known from the journal to be open after a failure or a kill, and not after its end", async () => {
+    const world = await running();
+    const mayBeOpen = (): Promise<boolean> => mayHaveUnfinishedRepair(world.session());
+    const answers = [await mayBeOpen()];
+    world.count = 1n;
+    for (const options of [killedIn("start the members"), {}]) {
+      await restore(world, options);
+      answers.push(await mayBeOpen());
+    }
+    world.count = 0n;
+    await restore(world);
+    expect([...answers, await mayBeOpen()]).toEqual([false, true, true, false]);
   });
 
   it("stays unfinished without the fence when a hash differs", async () => {

@@ -23,7 +23,7 @@ export function diagnose(evidence: ClusterEvidence, judges: readonly Judge[] = e
   const doubts = { findings: roots.filter(isFault).filter(lasts), unexplainedOn };
   const all = roots.map((finding) => (lasts(finding) ? earned(finding, evidence, doubts) : finding));
   const faults = all.filter(isFault);
-  const findings = ranked(faults.filter(lasts));
+  const findings = ranked(faults.filter(lasts), judges);
   const obstacles = all.filter(({ onlyQuorate }) => onlyQuorate === true);
   const unexplained = unexplainedSigns(evidence, found);
   const answer = { findings, unexplained, obstacles };

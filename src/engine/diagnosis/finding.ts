@@ -56,6 +56,8 @@ export interface Judge {
   readonly isOnlySign?: true;
   /** It only guesses, so it gives way to every other fault that lasts. */
   readonly isLastResort?: true;
+  /** No other repair works while it holds, so doctor names it before all other findings. */
+  readonly isFirst?: true;
   /** It is observed, and not concluded. */
   readonly isCertain?: true;
   /** While it holds, the cluster is not healthy, even if all members serve. `mayHideFault` must know its signs. */

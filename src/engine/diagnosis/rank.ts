@@ -70,9 +70,10 @@ function explains(cause: Finding, effect: Finding, about: readonly string[] = ef
 }
 
 /** A fault that fails requests comes before a risk, even if it is only possible. Ties keep their order. */
-export const ranked = (findings: readonly Finding[]): Finding[] =>
+export const ranked = (findings: readonly Finding[], judges: readonly Judge[] = []): Finding[] =>
   findings.toSorted(
     (a, b) =>
+      Number(judgeOf(b.id, judges)?.isFirst === true) - Number(judgeOf(a.id, judges)?.isFirst === true) ||
       tierOf(a) - tierOf(b) ||
       impacts.indexOf(a.impact) - impacts.indexOf(b.impact) ||
       certainties.indexOf(a.certainty) - certainties.indexOf(b.certainty),

@@ -9,9 +9,10 @@ import type { BackupEvidence, ClusterEvidence } from "../../engine/diagnosis/evi
 import { breakSinceBackup } from "../../use-cases/doctor/break-since-backup.js";
 import { examineConnection, type ClusterExamineOptions } from "../../use-cases/doctor/examine-cluster.js";
 import { knownBackupOf, type BackupSearch } from "../../use-cases/doctor/known-backup.js";
+import { mayHaveUnfinishedRepair } from "../../use-cases/inspect/unfinished-run.js";
 import { predecessorsOf } from "../../world/cluster-id.js";
 import { backupsForRepair } from "../../world/open-backups.js";
-import { openClusterApi } from "../../world/open.js";
+import { openClusterApi, openJournals } from "../../world/open.js";
 import type { BackupWorld, ConnectionWorld } from "../../world/world.js";
 import type { Context } from "../context.js";
 import { findNamesakeBackup } from "../found/namesake-backup.js";
@@ -53,7 +54,10 @@ async function examine(
 ): Promise<ClusterEvidence> {
   // First, so that no backup is later than what the members report.
   const known = await knownBackupOf(connection, world, await searchFor(context, connection));
-  const examined = await examineConnection(connection, world, options);
+  const { workload, records } = connection;
+  const ledger = workload === undefined || records === undefined ? undefined : openJournals(records);
+  const mayBeUnfinished = await mayHaveUnfinishedRepair({ ledger, clock: world.clock });
+  const examined = await examineConnection(connection, world, { ...options, mayBeUnfinished });
   const evidence = { ...examined, sources: [...examined.sources, ...known.sources] };
   const { manifest, elsewhere } = known;
   if (manifest !== undefined) {

@@ -59,12 +59,21 @@ async function containersOf(
     sinceMs = 3_600_000,
     volumes,
     isForRepair,
+    mayBeUnfinished,
     asking,
   }: ClusterExamineOptions & { readonly asking: Promise<ClusterEvidence> },
 ): Promise<InContainers | undefined> {
   if (workload === undefined || containers === undefined) return undefined;
   const { examineContainers } = await import("./examine-containers.js");
-  return examineContainers(workload, { containers, sinceMs, now: clock.now(), volumes, isForRepair, asking });
+  return examineContainers(workload, {
+    containers,
+    sinceMs,
+    now: clock.now(),
+    volumes,
+    isForRepair,
+    mayBeUnfinished,
+    asking,
+  });
 }
 
 export interface ClusterExamineOptions extends ExamineOptions {
@@ -74,6 +83,8 @@ export interface ClusterExamineOptions extends ExamineOptions {
   readonly sinceMs?: number | undefined;
   /** false: the volumes of members in containers are not read, since that needs a helper. */
   readonly volumes?: boolean | undefined;
+  /** This machine's last run was a restore or a recovery that has not succeeded. */
+  readonly mayBeUnfinished?: boolean | undefined;
   /** A repair follows in the same access, so the helpers that it needs may start early. */
   readonly isForRepair?: boolean | undefined;
 }

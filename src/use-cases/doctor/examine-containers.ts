@@ -35,12 +35,14 @@ interface Examining {
   readonly now: number;
   /** false: no helper is started. */
   readonly volumes?: boolean | undefined;
+  /** The volumes may have the record of a restore or a recovery, so those of members that run are read too. */
+  readonly mayBeUnfinished?: boolean | undefined;
   readonly isForRepair?: boolean | undefined;
   /** The members' answers show which of those that run do not serve. */
   readonly asking?: Promise<Pick<ClusterEvidence, "members">>;
 }
 
-/** Never rejects because of a member. A helper is started only for one that is down, or for a repair. */
+/** Never rejects because of a member. A helper is started only for one that is down, or around a repair. */
 export async function examineContainers(
   { members }: Workload,
   examining: Examining,
@@ -108,6 +110,7 @@ async function examineMember(
   const reading = readLog(name, container, isUp ? examining.now : undefined, examining.sinceMs);
   async function readVolumeIfDown(): Promise<OnVolume> {
     if (examining.volumes === false) return { sources: [] };
+    if (examining.mayBeUnfinished === true) return readVolume(member, examining.containers);
     const isDown = !isUp || (await reading).isInStartScript || (await givesNoAnswer(name, examining));
     return isDown ? readVolume(member, examining.containers) : { sources: [] };
   }

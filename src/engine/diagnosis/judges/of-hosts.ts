@@ -32,7 +32,8 @@ const unfinished = (run: "restore" | "recovery", verb: string, remedy: string): 
     cause: `the hosts have the record of a ${run} that was interrupted`,
     remedy,
     degrades: true,
-    leadsTo: ["manifest-stopped"],
+    isFirst: true,
+    leadsTo: ["manifest-stopped", "stopped-by-signal", "started-empty"],
     sight(evidence) {
       const begun = evidence.unfinished?.[run];
       if (begun === undefined) return [];

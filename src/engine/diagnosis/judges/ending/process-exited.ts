@@ -6,7 +6,7 @@ import { fatalKinds } from "../../evidence/log/patterns/ending.js";
 import type { Found, Judge } from "../../finding.js";
 import { eventsOf, eventsOfLastRun, lastEvent, spanOf } from "../log-events.js";
 import { outageOf, shortened, startOf } from "./ending.js";
-import { hasRecovered, isServing, lastingEnd } from "./runs.js";
+import { failureAfterStop, hasRecovered, isServing, lastingEnd } from "./runs.js";
 
 export const processExited: Judge = {
   id: "process-exited",
@@ -18,7 +18,10 @@ export const processExited: Judge = {
       // A start script that hides etcd's log ends with words of its own, such as those of a timeout.
       if (lastingEnd(member) !== undefined || member.data?.files?.damage !== undefined) return [];
       const fatal = withLastWords(evidence, member);
-      const bare = fatal === undefined || fatal.isPast === true ? withoutWords(evidence, member) : undefined;
+      const bare =
+        fatal === undefined || fatal.isPast === true
+          ? (beforeEtcd(evidence, member) ?? withoutWords(evidence, member))
+          : undefined;
       return bare ?? fatal ?? [];
     }),
 };
@@ -43,6 +46,19 @@ function withLastWords(evidence: ClusterEvidence, member: MemberEvidence): Found
     what: `${name} has exited with: ${shortened(first.text)}`,
     evidence: [`log of ${name}: ${first.text}`],
     remedies: [byHand`correct what that line names; keep its data as it is`, startOf(member)],
+  };
+}
+
+function beforeEtcd(evidence: ClusterEvidence, member: MemberEvidence): Found | undefined {
+  const code = isServing(member) ? undefined : failureAfterStop(member);
+  if (code === undefined) return undefined;
+  const { name } = member;
+  return {
+    ...outageOf(evidence, member),
+    certainty: "likely",
+    what: `the container of ${name} has ended with exit code ${code} before etcd started`,
+    evidence: [`log of ${name}: it has no start of etcd after the last stop`],
+    remedies: [{ kind: "read-log", member: name }, byHand`correct what its last lines name`, startOf(member)],
   };
 }
 

@@ -2,7 +2,7 @@
 import type { MemberEvidence } from "../../evidence/cluster-evidence.js";
 import type { LogEvent } from "../../evidence/log-evidence.js";
 import { fatalKinds } from "../../evidence/log/patterns/ending.js";
-import { eventsOf, isFollowedBy, lastEvent } from "../log-events.js";
+import { eventsOf, isFollowedBy, lastEvent, lastRun } from "../log-events.js";
 
 export const isAbsent = ({ host }: MemberEvidence): boolean =>
   host?.state === "reached" && host.process.state === "absent";
@@ -52,4 +52,17 @@ export function isOver(member: MemberEvidence, event: LogEvent): boolean {
 export function lastingEnd(member: MemberEvidence): LogEvent | undefined {
   const event = lastEvent(member, ...fatalKinds);
   return event === undefined || isOver(member, event) ? undefined : event;
+}
+
+/** A signal gives an exit code above 128, and a supervisor may need long to send its last one. */
+const failedContainer = /^the container has ended with exit code ([1-9]\d?|1[01]\d|12[0-7])\b/;
+
+/** @returns the exit code of a container that has failed long after etcd's last stop, and without a new start of etcd */
+export function failureAfterStop(member: MemberEvidence): string | undefined {
+  const { host } = member;
+  const stop = lastEvent(member, "stop");
+  if (stop?.last === undefined || stop.run !== lastRun(member) || host?.state !== "reached") return undefined;
+  const laterThan = stop.last + stopMs;
+  const later = host.supervisor?.log.filter(({ at = 0 }) => at > laterThan) ?? [];
+  return later.map(({ text }) => failedContainer.exec(text)?.[1]).findLast((code) => code !== undefined);
 }

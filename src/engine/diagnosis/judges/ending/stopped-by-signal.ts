@@ -7,7 +7,7 @@ import { eventsOf, lastEvent, lastRun, spanOf } from "../log-events.js";
 import { wasCutOff } from "../peers/member-state.js";
 import { outageOf, startOf } from "./ending.js";
 import { othersOf } from "./others.js";
-import { crashLoops, isServing, lastingEnd } from "./runs.js";
+import { crashLoops, failureAfterStop, isServing, lastingEnd } from "./runs.js";
 import { hasRepairs } from "../../evidence/access.js";
 
 /** So many stops within an hour are no maintenance. */
@@ -26,6 +26,8 @@ function ofMember(evidence: ClusterEvidence, member: MemberEvidence): Found[] {
   const stop = lastEvent(member, "stop");
   if (stop === undefined || (stop.run !== lastRun(member) && !crashLoops(member, stop))) return [];
   if (isServing(member) || lastingEnd(member) !== undefined) return [];
+  // Whatever has stopped it then, it is down now because its start fails.
+  if (member.data?.files?.damage !== undefined || failureAfterStop(member) !== undefined) return [];
   const { name, host } = member;
   const supervisor = host?.state === "reached" ? host.supervisor : undefined;
   const stops = eventsOf(member, "stop").filter(({ last = 0 }) => last > (stop.last ?? 0) - hourMs);
@@ -41,10 +43,7 @@ function ofMember(evidence: ClusterEvidence, member: MemberEvidence): Found[] {
   const wayOut = isNeeded ? [lastResort(evidence)] : [];
   // Nothing stops it again, so a start is enough.
   const isKeptStopped = hasRepairs(evidence.access) && supervisor?.state === "stopped" && !isLoop;
-  // The triage then puts a repair in place of the start.
-  const needsRepair = hasRepairs(evidence.access) && member.data?.files?.damage !== undefined;
-  const correction =
-    isKeptStopped || needsRepair ? [] : [byHand`read why in the log of what runs it${hint}; correct that`];
+  const correction = isKeptStopped ? [] : [byHand`read why in the log of what runs it${hint}; correct that`];
   return [
     {
       ...outageOf(evidence, member),

@@ -3,7 +3,7 @@ import type { Remedy } from "../../../../base/errors/remedy.js";
 import { isIpHost } from "../../../../cluster-file/any-address.js";
 import { isQualifiedFormOf } from "../../../../cluster-file/flags/listed-peer-url.js";
 import { mayBeOfDefaultRoute } from "../../../members/bootstrapped.js";
-import type { ClusterEvidence } from "../../evidence/cluster-evidence.js";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
 import type { Found, Judge } from "../../finding.js";
 import { lastingLinks, linkLine } from "../peers/failed-links.js";
 import { listenAsListed, listenersOf, mayHaveMappedPorts, unheardPart } from "../peers/listeners.js";
@@ -13,6 +13,22 @@ import { namesOf, placeOf, rosterOf, type Peer } from "../peers/roster.js";
 import { withNewMemberList } from "./new-member-list.js";
 
 const ownUrls = ({ seen }: Peer): string[] => seen.settings?.["initial-advertise-peer-urls"]?.split(",") ?? [];
+
+/**
+ * The URLs for the member list. A pod or container gets another address when it is replaced, so one that only
+ * advertises that of its default route is listed under the name that it tells its clients.
+ */
+function urlsToList({ members }: ClusterEvidence, peer: Peer): string[] {
+  const { seen } = peer;
+  const hostOf = ({ settings }: MemberEvidence): string | undefined =>
+    placeOf(settings?.["advertise-client-urls"]?.split(",")[0])?.host;
+  const host = hostOf(seen);
+  const isInContainer = (seen.origin?.pod ?? seen.origin?.container) !== undefined;
+  if (!isInContainer || host === undefined || isIpHost(host) || host === "localhost") return ownUrls(peer);
+  const isShared = members.some((other) => other.name !== seen.name && hostOf(other) === host);
+  if (isShared || seen.hasAllSettings === true) return ownUrls(peer);
+  return ownUrls(peer).map((own) => (mayBeOfDefaultRoute(own) ? `http://${host}:${placeOf(own)?.port}` : own));
+}
 
 function hasMoved(peer: Peer): boolean {
   const { url } = peer;
@@ -99,7 +115,7 @@ function ofOnlyMember(evidence: ClusterEvidence): Found[] {
       certainty: "likely",
       what: `${name} has a new peer URL, and the member list still has the old one`,
       evidence: [`${name} advertises ${peerUrls.join()}, not ${url}`],
-      remedies: [{ kind: "set-peer-urls", member: name, peerUrls, isAlone: true }],
+      remedies: [{ kind: "set-peer-urls", member: name, peerUrls: urlsToList(evidence, only), isAlone: true }],
     },
   ];
 }
@@ -109,7 +125,11 @@ function mending(evidence: ClusterEvidence, moved: readonly Peer[]): Pick<Found,
     return {
       remedies: [
         ...certificatesFor(evidence, moved),
-        ...moved.map((peer): Remedy => ({ kind: "set-peer-urls", member: peer.name, peerUrls: ownUrls(peer) })),
+        ...moved.map((peer): Remedy => ({
+          kind: "set-peer-urls",
+          member: peer.name,
+          peerUrls: urlsToList(evidence, peer),
+        })),
       ],
     };
   const back = [...moved.map((peer) => listenAsListed(evidence, peer)), ...restartOf(evidence, namesOf(moved))];
@@ -141,6 +161,6 @@ function certificatesFor({ access }: ClusterEvidence, moved: readonly Peer[]): R
 function newCluster(evidence: ClusterEvidence): string {
   const voters = rosterOf(evidence).filter(({ isLearner }) => !isLearner);
   return voters
-    .flatMap((peer) => (hasMoved(peer) ? ownUrls(peer) : [peer.url]).map((url) => `${peer.name}=${url}`))
+    .flatMap((peer) => (hasMoved(peer) ? urlsToList(evidence, peer) : [peer.url]).map((url) => `${peer.name}=${url}`))
     .join();
 }
