@@ -7,7 +7,7 @@ import { desiredOf } from "../../src/engine/plan/desired.js";
 import { digestOf } from "../../src/base/files/digest.js";
 import { hopsBetween } from "../../src/base/versions/hops.js";
 import { planOf, survey, type Survey } from "../../src/use-cases/change/survey.js";
-import { effectOf } from "../../src/engine/steps/kinds.js";
+import { effectOf, kindOf } from "../../src/engine/steps/kinds.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 import type { Spec } from "../../src/cluster-file/spec.js";
 import { arrange, formOnce } from "../properties/arrange.js";
@@ -182,6 +182,20 @@ describe("an adopted cluster", () => {
     );
     const restarts = plan.stages.flatMap(({ steps }) => steps.filter(({ kind }) => kind === "restart-member"));
     expect(restarts.map(({ member }) => member).sort()).toEqual(["a", "b", "c"]);
+  });
+
+  test("is not said to lose the keys of a removed member, unless quorate has installed them", () => {
+    function wordsOfRemoval(surveyed: Survey): (string | undefined)[] {
+      const smaller = { ...spec, members: spec.members.slice(0, 2), former: spec.members.slice(2) };
+      const steps = planOf({ ...surveyed, spec: smaller }).stages.flatMap((stage) => stage.steps);
+      const retired = steps.filter(({ kind }) => kind === "retire-member");
+      return retired.flatMap((step) => [kindOf(step).title(step), kindOf(step).final?.(step)]);
+    }
+    expect(wordsOfRemoval(adoptedSurvey())).toEqual([expect.stringContaining("did not install stay there"), undefined]);
+    expect(wordsOfRemoval(formed)).toEqual([
+      expect.not.stringContaining("keys"),
+      expect.stringMatching(/^the TLS keys in \/.*; keys and copies in other places stay valid$/),
+    ]);
   });
 
   test("gets quorate's unit without a restart when the old one was edited", () => {

@@ -5,8 +5,8 @@ import { unlinking } from "./put-links.js";
 import type { StepBase, StepKind } from "./step.js";
 
 /**
- * Clean up the host of a removed member: stop and disable its unit, delete its keys, and keep its data under another
- * name.
+ * Clean up the host of a removed member: stop and disable its unit, delete the keys that quorate has installed, and keep
+ * its data under another name.
  */
 export interface RetireMember extends StepBase<"retire-member"> {
   readonly unit: string;
@@ -14,6 +14,8 @@ export interface RetireMember extends StepBase<"retire-member"> {
   readonly moves: readonly { readonly path: string; readonly to: string }[];
   /** Folder of the certificates and keys. */
   readonly trust: string;
+  /** That folder has no keys: the cluster has no TLS, or quorate has not installed them, as after an adoption. */
+  readonly lacksKeys?: "no-tls" | "not-installed" | undefined;
   readonly state: string;
   /** Targets of quorate's links there, by path. */
   readonly links?: Readonly<Record<string, string>> | undefined;
@@ -29,8 +31,13 @@ export const retireMember: StepKind<RetireMember> = {
   guardedBy: ["cluster"],
   removes: ({ links = {} }) => Object.keys(links),
   timeoutMs: 60_000,
-  title: (step) => `clear the host: stop and disable the unit, move the data to ${step.moves[0]?.to ?? "nowhere"}`,
-  final: () => "its TLS keys; its data is kept under the new name",
+  title({ moves, lacksKeys }) {
+    const keys =
+      lacksKeys === "not-installed" ? "; TLS keys that quorate did not install stay there, and stay valid" : "";
+    return `clear the host: stop and disable the unit, move the data to ${moves[0]?.to ?? "nowhere"}${keys}`;
+  },
+  final: ({ trust, lacksKeys }) =>
+    lacksKeys === undefined ? `the TLS keys in ${trust}; keys and copies in other places stay valid` : undefined,
   guard(step, now) {
     if (now.members[step.member]?.listed !== "started") return undefined;
     return { code: "E_MEMBERSHIP", message: `${step.member} is still a member of the cluster` };

@@ -59,6 +59,9 @@ export const retire: Rule = ({ spec, suffix }, now) => {
       unitPath: member.paths.unit,
       moves: renamed(member, `removed-${suffix}`),
       trust: trustRoot(spec, member),
+      ...(now.members[member.name]?.trust === "none" && {
+        lacksKeys: spec.tls === undefined ? ("no-tls" as const) : ("not-installed" as const),
+      }),
       state: member.paths.state,
       links: now.members[member.name]?.links,
       dropIns: now.members[member.name]?.setAside,
