@@ -132,16 +132,21 @@ export function succession({ desired, ...context }: Omit<TrustContext, "cas"> & 
     if (!hasOwnClient && !isRecorded() && textNow(clientCaFile) === undefined) await change((known) => known);
   }
 
-  /** Names of clients whose newest certificate is valid and not revoked, but was not issued by the desired CA. */
-  async function clientsOfOthers(): Promise<string[]> {
-    const trustedCertificates = certificatesIn(desired.trusted() ?? "", desired.file);
+  /**
+   * Names of clients whose newest certificate the members accept now, but not with the desired CA alone.
+   * @param accepted the CAs that are trusted and have not expired, by fingerprint
+   */
+  async function clientsOfOthers(accepted: readonly string[]): Promise<string[]> {
+    const acceptedCas = certificatesIn(bundle(accepted), desired.file);
+    const desiredCas = certificatesIn(desired.trusted() ?? "", desired.file);
     const revoked = revokedSerials(folder);
     const clients = (await issuedClients(spec)).filter(({ isCurrent }) => isCurrent);
     return clients.flatMap(({ name, cert }) => {
       const [leaf, ...between] = certificatesIn(cert, name);
       const isValid = leaf !== undefined && validityOf(leaf).notAfter.getTime() >= nowOf(options);
       if (!isValid || revoked.has(leaf.serialNumber)) return [];
-      return chainTo(trustedCertificates, leaf, between) === undefined ? [name] : [];
+      const isAccepted = chainTo(acceptedCas, leaf, between) !== undefined;
+      return isAccepted && chainTo(desiredCas, leaf, between) === undefined ? [name] : [];
     });
   }
 
@@ -157,8 +162,9 @@ export function succession({ desired, ...context }: Omit<TrustContext, "cas"> & 
       if (now === undefined) return { first: [], desired: target, trusted: [], signing: [], waiting: [] };
       const trusted = rootsOf(now.trusted);
       const expired = expiredIn(now.trusted);
-      const changing = trusted.some((root) => !target.includes(root) && !(root in expired));
-      const waiting = changing ? await clientsOfOthers() : [];
+      const accepted = trusted.filter((root) => !(root in expired));
+      const changing = accepted.some((root) => !target.includes(root));
+      const waiting = changing ? await clientsOfOthers(accepted) : [];
       const anchors = { first: now.first, desired: target, trusted, signing: now.signing, waiting };
       return Object.keys(expired).length === 0 ? anchors : { ...anchors, expired };
     },

@@ -1,6 +1,7 @@
 /** `quorate certs`. */
 import { certificates } from "../../library/certificates/certificates.js";
 import { certsTable } from "../../render/certs-table.js";
+import { needsAttention } from "../../use-cases/certificates/certificate-rows.js";
 import { targetOfRun } from "../connection/target.js";
 import type { SecretOptions } from "../secrets.js";
 import { exit, type Session } from "../session.js";
@@ -19,5 +20,5 @@ export async function run(
   session.answer({ cluster: name, certificates: found.rows, remarks: found.remarks });
   if (tls === undefined) session.print(`${name} has no TLS, so it has no certificates.`);
   else session.print(...certsTable(found, session.layout, options.output === "wide"));
-  return found.rows.some(({ daysLeft, chain }) => daysLeft < 0 || chain === undefined) ? exit.trouble : exit.done;
+  return found.rows.some(needsAttention) ? exit.trouble : exit.done;
 }

@@ -16,3 +16,12 @@ export interface Certificates {
   readonly rows: readonly CertificateRow[];
   readonly remarks: readonly string[];
 }
+
+/** The place of the operator's records. */
+export const here = "this machine";
+
+/** It has expired, or is of no trusted CA. One that is revoked, and was seen only in the records, is done with. */
+export function needsAttention({ daysLeft, chain, revoked, places }: CertificateRow): boolean {
+  if (revoked !== undefined && places.every((place) => place === here)) return false;
+  return daysLeft < 0 || chain === undefined;
+}

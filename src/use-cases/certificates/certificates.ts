@@ -12,7 +12,7 @@ import { readRevocations, type RevokedCertificate } from "../../adapters/pki/rev
 import { servedCertificate } from "../../adapters/pki/served.js";
 import { readCertificateFile } from "../../adapters/pki/supplied-pem.js";
 import { platformKeeps } from "../../platforms/of-cluster.js";
-import type { CertificateRow, Certificates } from "./certificate-rows.js";
+import { here, needsAttention, type CertificateRow, type Certificates } from "./certificate-rows.js";
 import { observeHosts, textOn } from "../change/observe-hosts.js";
 import type { Endpoint, MemberSpec, Spec } from "../../cluster-file/spec.js";
 import type { World } from "../../world/world.js";
@@ -30,8 +30,6 @@ interface FoundCertificate {
 
 /** Milliseconds for one listener to show its certificate. */
 const dialDeadline = 3_000;
-
-const here = "this machine";
 
 /** Every certificate that can be seen now, one row each. Hosts and listeners that do not answer are in the remarks. */
 export async function collectCertificates(spec: Spec, world: World): Promise<Certificates> {
@@ -62,11 +60,24 @@ export async function collectCertificates(spec: Spec, world: World): Promise<Cer
   const replaced = merge(await replacedClients(spec), trustedCertificates, world.clock.now())
     .map((row) => withRevocation(row, revoked))
     .filter((row) => isAccepted(row, world.clock.now()));
+  const current = rows.map((row) => withRevocation(row, revoked));
+  const issuedRemarks = [...current.filter(isLeftBehind).map(leftBehindRemark), ...replaced.map(replacedRemark)];
   return {
-    rows: [...rows.map((row) => withRevocation(row, revoked)), ...replaced],
-    remarks: [...hosts.remarks, ...wire.remarks, ...clients.remarks, ...replaced.map(replacedRemark), ...crlRemarks],
+    rows: [...current, ...replaced],
+    remarks: [...hosts.remarks, ...wire.remarks, ...clients.remarks, ...issuedRemarks, ...crlRemarks],
   };
 }
+
+/** quorate has issued it to a client, and has dropped its CA since. */
+const isLeftBehind = (row: CertificateRow): boolean =>
+  needsAttention(row) &&
+  row.chain === undefined &&
+  row.use.startsWith("client ") &&
+  row.use !== "client root" &&
+  row.places.every((place) => place === here);
+
+const leftBehindRemark = ({ use, issuer }: CertificateRow): string =>
+  `${use}: the members no longer trust its CA (${issuer}); issue a new certificate, or revoke this one if the client is gone`;
 
 /** A client uses its old certificate until somebody gives it the new file, which quorate sees only on listed hosts. */
 const replacedClients = async (spec: Spec): Promise<FoundCertificate[]> =>

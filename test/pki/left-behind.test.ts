@@ -1,0 +1,53 @@
+/** A client that `--drop-old-ca` has left with a certificate of a CA that no member trusts. */
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { issueClient } from "../../src/adapters/pki/issue-client.js";
+import { makeNextCa } from "../../src/adapters/pki/next-ca.js";
+import { openAuthority } from "../../src/adapters/pki/open-authority.js";
+import { loadSpec } from "../../src/cluster-file/load.js";
+import type { Spec } from "../../src/cluster-file/spec.js";
+import { collectCertificates, openWorld, revoke } from "../../src/index.js";
+import { needsAttention, type Certificates } from "../../src/use-cases/certificates/certificate-rows.js";
+import { freePorts } from "../support/free-ports.js";
+import { testFolder } from "./test-folder.js";
+
+/** The records after a finished rotation, in which the client `gone` got no new certificate. */
+async function rotated(): Promise<Spec> {
+  const [client, peer] = await freePorts(2);
+  const file = join(testFolder(), "cluster.yaml");
+  const member = `  m0: { client: { port: ${client} }, peer: { port: ${peer} } }`;
+  writeFileSync(file, `name: trial\nhosts: local\nallow-single: true\nmembers:\n${member}\n`);
+  const spec = await loadSpec(file);
+  await openAuthority(spec).client();
+  await issueClient(spec, "gone");
+  await makeNextCa(spec);
+  await openAuthority(spec).adoptCa();
+  await openAuthority(spec).forgetCas();
+  return spec;
+}
+
+test("the next rotation waits only for clients that the members accept", async () => {
+  const spec = await rotated();
+  await issueClient(spec, "app");
+  await makeNextCa(spec);
+  expect((await openAuthority(spec).trustAnchors()).waiting).toEqual(["app"]);
+});
+
+test("the list says what to do about its certificate, until that is revoked", async () => {
+  const spec = await rotated();
+  const world = await openWorld(spec);
+  const faultsIn = ({ rows }: Certificates): string[] => rows.filter(needsAttention).map(({ use }) => use);
+  const remarksIn = ({ remarks }: Certificates): string[] => remarks.filter((one) => one.startsWith("client gone"));
+  try {
+    const before = await collectCertificates(spec, world);
+    expect([faultsIn(before), remarksIn(before)]).toEqual([["client gone"], [expect.stringContaining("revoke")]]);
+    await revoke(spec, world, "gone");
+    const after = await collectCertificates(spec, world);
+    expect([faultsIn(after), remarksIn(after)]).toEqual([[], []]);
+    const row = after.rows.find(({ use }) => use === "client gone")!;
+    expect(needsAttention({ ...row, places: [...row.places, "on m0"] })).toBe(true);
+  } finally {
+    await world.close();
+  }
+});
