@@ -1,5 +1,6 @@
 /** Shows the progress of a job's transfers, and lets Ctrl-C abort the job while it transfers or applies. */
 import { milliseconds } from "../base/time/monotonic.js";
+import { restOfRepair, type RestOfRepair } from "../engine/apply/rest-of-repair.js";
 import type { JobEvent } from "../library/events.js";
 import type { JobOptions } from "../library/job.js";
 import { movedText, transferLine } from "../render/progress.js";
@@ -13,12 +14,17 @@ export function followJob(session: Session, onEvent?: OnEvent): JobOptions {
   const stop = new AbortController();
   const showProgress = progressView(session);
   let interrupt: Interrupt | undefined;
+  let planned: Extract<JobEvent, { type: "planned" }> | undefined;
+  let rest: RestOfRepair | undefined;
   return {
     signal: AbortSignal.any([stop.signal, leavingSignal]),
     onEvent(event) {
       if (event.type === "progress") showProgress(event);
+      if (event.type === "planned") [planned, rest] = [event, undefined];
+      if (event.type === "run" && event.event.type === "stage-started")
+        rest = planned && restOfRepair(planned.survey.spec, planned.plan, event.event.stage);
       if (event.type === "phase-started" && (event.phase === "transfer" || event.phase === "apply")) {
-        interrupt = onInterrupt(session);
+        interrupt = onInterrupt(session, undefined, undefined, () => rest?.next);
         interrupt.signal.addEventListener("abort", () => stop.abort());
       }
       if (event.type === "phase-ended" && event.phase !== "files") interrupt?.release();

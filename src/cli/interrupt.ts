@@ -42,15 +42,23 @@ export async function withCommandAccess(session: Session, command: () => Promise
   }
 }
 
-/** @param grace milliseconds from SIGTERM to the end of the process, even if it still waits for something */
+/**
+ * @param grace milliseconds from SIGTERM to the end of the process, even if it still waits for something
+ * @param howToContinue gives a clause, once the same command is no longer the way to continue
+ */
 export function onInterrupt(
   session: Session,
   leave: (code: number) => void = (code) => process.exit(code),
   grace = usualGrace,
+  howToContinue?: () => string | undefined,
 ): Interrupt {
   const controller = new AbortController();
   const stop = (): void => {
-    session.warn("", "Stopped at once. Run the same command again to continue.");
+    const other = howToContinue?.();
+    session.warn(
+      "",
+      `Stopped at once. ${other === undefined ? "Run the same command again to continue" : `To continue, ${other}`}.`,
+    );
     leave(exit.interrupted);
   };
   const onSignal = (name: NodeJS.Signals): void => {

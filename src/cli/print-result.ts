@@ -1,4 +1,5 @@
 /** The end of a job that changes a cluster: what is printed, and the exit code. */
+import { adviceWord } from "../base/errors/advice.js";
 import { isOfClient } from "../engine/plan/clients/client-problems.js";
 import type { ChangeResult } from "../library/change/result.js";
 import { failureLines, problemBlocks, problemLines, problemListLines } from "../render/error-text.js";
@@ -33,10 +34,21 @@ export function printResult(session: Session, result: ChangeResult, view?: View)
   if (report === undefined) printNoRun(session, result, view !== undefined);
   else if (outcome === "degraded") session.note(...problemListLines(ofMembers, session.layout));
   else if (outcome === "interrupted")
-    session.note("Stopped after the current stage. Run the same command again to continue.");
+    session.note(`Stopped after the current stage.${report.rest ? "" : " Run the same command again to continue."}`);
   else if (outcome === "failed") printFailure(session, result, view);
   if (report !== undefined) printClients(session, result);
   printSideEffects(session, result);
+  printRest(session, result);
+}
+
+/** After a failure, the state of the members is followed by the command already. */
+function printRest(session: Session, { report, members }: ChangeResult): void {
+  const rest = report?.rest;
+  if (rest === undefined) return;
+  session.event({ type: "rest-of-repair", ...rest });
+  const done = `The data is ${rest.data}, and clients may write to it, so do not repeat this run.`;
+  const text = members === undefined ? `${done} For what is left, ${rest.next}.` : done;
+  session.note("", ...fitted([text], session.layout.width));
 }
 
 function printSideEffects(session: Session, { plan, sideEffects: problems }: ChangeResult): void {
@@ -57,8 +69,9 @@ function printFailure(session: Session, result: ChangeResult, view: View | undef
   const { members, undone = false } = result;
   if (!session.json) printFailedSteps(session, result, view);
   if (members === undefined) return;
-  session.event({ type: "members-left", members, undone, command: session.command });
-  session.note("", ...leftLines(members, undone, session.layout.width), `  ${session.command}`);
+  const command = result.report?.rest?.commands[0]?.map(adviceWord).join(" ") ?? session.command;
+  session.event({ type: "members-left", members, undone, command });
+  session.note("", ...leftLines(members, undone, session.layout.width), `  ${command}`);
 }
 
 export function printWayBack(session: Session, { wayBack }: ChangeResult): void {

@@ -46,7 +46,10 @@ export function restoreLines(spec: Spec, prepared: PreparedRestore, width: numbe
     data: `revision ${revision}, ${count(record.keys, "key")}${snapshot ? `, ${size(snapshot.length)}` : ""}`,
     ...(prepared.v2Outcome !== undefined && { "v2 keys": prepared.v2Outcome }),
     ...(peers.length > 0 && { peers: peers.join("; ") }),
-    lost: describeLoss(prepared.reverting),
+    lost:
+      prepared.isInPlace === true
+        ? "nothing more: the restored data is in place, and stays"
+        : describeLoss(prepared.reverting),
     ...(prepared.hasLater === true && {
       note: "the backup location has later data; `--revision latest` restores that",
     }),

@@ -201,10 +201,10 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
   return world;
 }
 
-/** The members are those that are found, so none becomes a former one. */
 /** The journals in a directory of records, which need not exist. */
 export const openJournals = (records: string): Pick<World["ledger"], "runs" | "read"> => openLedger(records);
 
+/** The members are those that are found, so none becomes a former one. */
 const ledgerOf = (spec: Spec): World["ledger"] => ({
   ...openLedger(spec.stateDir),
   ...(wasFound(spec) && { knownMembers: async () => [], places: async () => [] }),

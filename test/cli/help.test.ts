@@ -64,7 +64,7 @@ describe("help", () => {
 
   it.each([
     ["Restore a file", ["--snapshot", "--skip-hash-check", "--revision", "--time"]],
-    ["After a restore", ["--anew", "--undo"]],
+    ["After a restore", ["--continue", "--anew", "--undo"]],
     ["Older spellings", ["--into-live", "--prefix", "--delete-extra", "--missing-only", "--drop-leases", "--from"]],
     ["Write data directories", ["--to-dir", "--initial-cluster", "--initial-cluster-token", "--name"]],
   ])("of restore groups options by job: %s", async (heading, flags) => {

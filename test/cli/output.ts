@@ -323,6 +323,7 @@ export const events = [
     command: text,
     members: z.array(z.strictObject({ name: text, process: text, role: text, data: text })),
   }),
+  answer({ type: z.literal("rest-of-repair"), data: z.enum(["restored", "recovered"]), next: text, ...ifRemedies }),
   answer({ type: z.literal("way-back"), next: text }),
   answer({ type: z.literal("restore-undoable"), command: text }),
   answer({ type: z.literal("adopted"), cluster: text, file: text }),

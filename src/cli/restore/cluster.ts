@@ -29,7 +29,9 @@ export async function restoreCluster(
   };
   const result = await restore(context, { ...source, ...options, ...followChange(session, context, following) });
   if (consent.dryRun === true) return printRestorePlan(session, result);
-  if (result.undoable) offerWayBack(session, await context.readSpec());
+  // Clients may be writing to members that serve, and the way back would set those writes aside.
+  const isInUse = result.report?.rest !== undefined && result.members?.some(({ process }) => process === "serving");
+  if (result.undoable && isInUse !== true) offerWayBack(session, await context.readSpec());
   return printProof(session, result);
 }
 

@@ -28,6 +28,7 @@ export interface JobFlags extends ChangeOptions, MomentOptions {
   readonly skipHostChecks?: boolean;
   readonly moveAside?: readonly string[];
   readonly gone?: readonly string[];
+  readonly continue?: boolean;
   readonly anew?: boolean;
   readonly undo?: boolean;
   readonly intoLiving?: boolean;
@@ -92,6 +93,7 @@ function declareWholeCluster(command: Command): void {
 
 function declareUnfinished(command: Command): void {
   command
+    .option("--continue", "only finish the last restore; never begin one")
     .option("--anew", "give up an unfinished restore, and begin again")
     .option("--undo", "give up an unfinished restore, and return to the old data and units");
 }

@@ -28,6 +28,7 @@ export const ofCluster = [
   "moveAside",
   "gone",
   "anew",
+  "continue",
 ] as const;
 
 const rules: Readonly<Record<JobKind, Rule>> = {

@@ -24,6 +24,7 @@ import { holderOf } from "./lock.js";
 import { leftDownBy, observeFinally } from "./final-observation.js";
 import { confirm, performStage, type StageContext } from "./perform-stage.js";
 import { keepsQuorum, reportRestoredQuorum } from "./quorum-watch.js";
+import { ofDeviation, ofFailedRun, ofFailedStep, ofThrown, restOfRepair, type RestOfRepair } from "./rest-of-repair.js";
 import { Silence } from "./silence.js";
 import { failureOf, emitRest, type Begun } from "./step-events.js";
 import { Watcher } from "./watcher.js";
@@ -73,6 +74,8 @@ export interface Report {
   readonly stagesDone: number;
   /** A repair has failed, and the members have their old data again. */
   readonly undone?: true;
+  /** A restore or a recovery has put its data in place, and has not ended as "done". */
+  readonly rest?: RestOfRepair;
   readonly milliseconds: number;
 }
 
@@ -103,7 +106,12 @@ export async function apply(options: AnyRun): Promise<Report> {
   const run = runName(begun);
   const keeper = keeperOf(options);
   const journal = new Journal(world.ledger, run, keeper.owner);
-  const emit: Emit = (body) => {
+  let stage: number | undefined;
+  const restNow = (): RestOfRepair | undefined => (stage === undefined ? undefined : restOfRepair(spec, plan, stage));
+  const emit: Emit = (told) => {
+    if (told.type === "stage-started") ({ stage } = told);
+    const isLateFailure = told.type === "step-failed" && restNow() !== undefined;
+    const body = isLateFailure ? { ...told, failure: ofFailedStep(spec, told.failure) } : told;
     const event = { at: new Date(world.clock.now()).toISOString(), run, ...body };
     journal.record(event);
     silence.hear(body);
@@ -157,6 +165,8 @@ export async function apply(options: AnyRun): Promise<Report> {
         { lock, signal, observation, formed, planUndo: options.planUndo },
       );
     const result = await (options.around?.(stages, run, emit) ?? stages());
+    stage = result.undone === true ? undefined : result.stagesDone;
+    const rest = restNow();
     // The final check and the health after it must not rest on connections from before the change.
     if (hasClusterFile(spec)) world.cluster.dialAnew?.();
     const { versions, expected } = options;
@@ -167,11 +177,12 @@ export async function apply(options: AnyRun): Promise<Report> {
       if (isOnHosts(options)) shortfalls.push(...(await lapsedClients(options, plan, watcher.facts())));
       return [...ofMembers, ...shortfalls];
     };
-    const deviations = result.outcome === "done" ? await silence.during(finalCheck, checkAll) : [];
+    const found = result.outcome === "done" ? await silence.during(finalCheck, checkAll) : [];
+    const deviations = rest === undefined ? found : found.map((one) => ofDeviation(spec, rest, one));
     const isShort = deviations.length > 0 || plan.problems.some(({ severity }) => severity === "degraded");
     const ending: Ending = {
       outcome: result.outcome === "done" && isShort ? "degraded" : result.outcome,
-      failure: result.failure,
+      failure: rest && result.failure ? ofFailedRun(spec, rest, result.failure) : result.failure,
     };
     const { outcome, failure } = (await options.conclude?.({ ...ending, run, deviations })) ?? ending;
     // What a client lacks, or a drop-in overrides, does not change which cluster there is now.
@@ -195,7 +206,11 @@ export async function apply(options: AnyRun): Promise<Report> {
       stagesDone: result.stagesDone,
       milliseconds,
       ...(result.undone && { undone: true }),
+      ...(rest && outcome !== "done" && { rest }),
     };
+  } catch (error) {
+    const rest = restNow();
+    throw rest !== undefined && error instanceof QuorateError ? ofThrown(spec, rest, error) : error;
   } finally {
     // The lock is released after the last journal lines, in the same round trip.
     const sent = acting ? keeper.sendJournal?.(journal) : undefined;

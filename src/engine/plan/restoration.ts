@@ -77,6 +77,8 @@ export interface PreparedRestore
   readonly measuredMs?: number;
   /** What the runtime of the members adds to a stop and a start. The time of a control plane is not estimated. */
   readonly restartMs?: number;
+  /** A restore continues, and its data may serve clients already. So no data is replaced. */
+  readonly isInPlace?: boolean | undefined;
   /** The members that get another peer URL than the backup lists for them. */
   readonly changedPeerUrls?: readonly ChangedPeerUrl[] | undefined;
   /** What becomes of the keys of the v2 API, in words. */

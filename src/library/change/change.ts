@@ -4,6 +4,7 @@ import type { Connection } from "../../cluster-file/connection.js";
 import { withUsualRemedies } from "../../use-cases/change/usual-remedies.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { Spec } from "../../cluster-file/spec.js";
+import { restOfRepair, withProblemsAfter } from "../../engine/apply/rest-of-repair.js";
 import { problemsLeft } from "../../engine/conformance/problems.js";
 import { proveHealth } from "../../engine/observe/health.js";
 import { startsMember } from "../../engine/plan/hazards/stop-effects.js";
@@ -89,7 +90,9 @@ export async function prepare(
     ? await tryPlan({ surveyed: survey, plan: secured }, world, { command: context.command, stealsLock })
     : undefined;
   const ofJob = refused(secured) || isEmpty(secured) ? undefined : await change.obstaclesTo?.(survey, secured);
-  const plan = withObstacles(secured, [...(trials?.obstacles ?? []), ...(ofJob ?? [])]);
+  const tried = withObstacles(secured, [...(trials?.obstacles ?? []), ...(ofJob ?? [])]);
+  // A repair that is continued may have its data in place already.
+  const plan = restOfRepair(spec, tried, 0) === undefined ? tried : withProblemsAfter(spec, tried);
   let file = rewrite;
   return preparedOf({
     plan,
@@ -133,14 +136,14 @@ export async function carryOut(context: Context, prepared: Prepared, options: Op
 }
 
 async function askAndApply(context: Context, prepared: Applicable, options: Options): Promise<ChangeResult> {
-  const { plan, survey, question } = prepared;
+  const { survey, question } = prepared;
   const { spec, world } = prepared.site;
   demandNotAborted(options);
   await obtainConsent(options, question);
   demandNotAborted(options);
   await prepared.onConsent?.();
   if (hasHosts(prepared.site) && context.isWithinDrill !== true) {
-    const text = await takeOverLostMember(prepared.site, plan, context.command);
+    const text = await takeOverLostMember(prepared.site, prepared.plan, context.command);
     if (text !== undefined) options.onEvent?.({ type: "finishing-drill", text });
   }
   const report = await inPhase(options, "apply", () =>
@@ -150,7 +153,9 @@ async function askAndApply(context: Context, prepared: Applicable, options: Opti
       signal: options.signal,
     }),
   );
-  const { outcome, deviations, undone } = report;
+  const { outcome, deviations, undone, rest } = report;
+  const isInPlace = outcome === "done" || rest !== undefined;
+  const plan = isInPlace ? withProblemsAfter(spec, prepared.plan, rest) : prepared.plan;
   const { problems } =
     outcome === "degraded"
       ? withUsualRemedies(spec, { ...plan, problems: problemsLeft(deviations, plan.problems) })

@@ -52,7 +52,8 @@ export function demandSuccess(result: ChangeResult): void {
   if (refusal !== undefined) throw new ChangeError(refusal, result);
   if (outcome === "interrupted") {
     const message = "stopped after the current stage";
-    throw new ChangeError({ code: "E_INTERRUPTED", message, next: "make the same call again to continue" }, result);
+    const advice = report?.rest ?? { next: "make the same call again to continue" };
+    throw new ChangeError({ code: "E_INTERRUPTED", message, ...advice }, result);
   }
   if (outcome === "failed")
     throw new ChangeError(report?.failure ?? { code: "E_NO_EFFECT", message: "the run failed" }, result);

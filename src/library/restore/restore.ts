@@ -2,6 +2,7 @@ import { QuorateError } from "../../base/errors/errors.js";
 import { inWorkFolder } from "../../base/files/work-folder.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { wasFound } from "../../cluster-file/target.js";
+import { continuation, ofThrown } from "../../engine/apply/rest-of-repair.js";
 import { describeLoss } from "../../engine/copies/reverting.js";
 import type { RestoreRecord } from "../../engine/observe/restore-record.js";
 import type { PreparedRestore } from "../../engine/plan/restoration.js";
@@ -62,6 +63,14 @@ export async function restore(
   if (("beforeDeletion" in options && options.beforeDeletion === true) || ("deletions" in options && options.deletions))
     throw new QuorateError("E_USAGE", "`restore` replaces all keys, so it undoes no deletion", {
       next: "use `restoreKeys` or `restoreNamespace`",
+    });
+  const { anew, isRehearsal, backup, snapshot, revision, time } = options;
+  if (
+    options.continue === true &&
+    (anew === true || isRehearsal === true || (backup ?? snapshot ?? revision ?? time) !== undefined)
+  )
+    throw new QuorateError("E_USAGE", "--continue begins no restore, so it takes no source, --anew or --rehearse", {
+      next: "give only --continue to finish the last restore, or leave it out to begin one",
     });
   if (context.options.vaults?.from !== undefined) await inheritRecords(context, options);
   if (
@@ -137,9 +146,13 @@ async function restoreIn(
   const result = await changeAndCheck(context, change, options, planned);
   const record = chosen?.record;
   if (hasEnded(result) && options.dryRun !== true && options.isRehearsal !== true) {
-    if (wasFound(spec) && record !== undefined && record.replaces !== "no")
-      await recordRestored(record.clusterId, { clusterId: record.replaces }, context.options.env);
-    await surveyor.conclude().then(() => nodes?.conclude());
+    try {
+      if (wasFound(spec) && record !== undefined && record.replaces !== "no")
+        await recordRestored(record.clusterId, { clusterId: record.replaces }, context.options.env);
+      await surveyor.conclude().then(() => nodes?.conclude());
+    } catch (error) {
+      throw error instanceof QuorateError ? ofThrown(spec, continuation(spec), error) : error;
+    }
   }
   const isUnfinished = result.outcome === "failed" && result.undone !== true;
   return { ...result, record, undoable: isUnfinished && (await planUndo(spec, world)) !== undefined };
@@ -149,6 +162,8 @@ async function restoreIn(
 function questionOf({ name }: Spec, chosen: PreparedRestore | undefined): string {
   const question = `Replace the data of cluster "${name}"?`;
   if (chosen === undefined) return question;
-  const { record, reverting } = chosen;
+  const { record, reverting, isInPlace } = chosen;
+  if (isInPlace === true)
+    return `The data of ${record.source} is in place, and stays.\nFinish the restore of cluster "${name}"?`;
   return `This restores ${record.source}, and loses ${describeLoss(reverting)}.\n${question}`;
 }

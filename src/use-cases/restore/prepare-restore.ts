@@ -24,6 +24,8 @@ export interface RestoreChoices extends ExactChoice {
   readonly source: RestoreSource;
   /** A private folder on this machine, with room for the snapshot twice, which exists until the restore ends. */
   readonly folder: string;
+  /** Only finish the last restore. No other one is begun, however long ago that one has ended. */
+  readonly continue?: boolean | undefined;
   /** Give up an unfinished restore. */
   readonly anew?: boolean | undefined;
   /**

@@ -33,7 +33,10 @@ export function restoreSurveyor(
         if (record instanceof QuorateError) throw record;
         const fence = choices.fence ?? (record !== undefined && wasFenced(record));
         if (fence && (record === undefined || !isCheckedOnAHost(surveyed, record))) await checkFences(surveyed, world);
-        prepared = record === undefined ? await prepareRestore(surveyed, world, choices) : { record, own: [], fence };
+        prepared =
+          record === undefined
+            ? await prepareRestore(surveyed, world, choices)
+            : { record, own: [], fence, isInPlace: isCheckedOnAHost(surveyed, record) };
         chosen(prepared);
       }
       return withRestoration(surveyed, world, prepared, choices);
@@ -41,6 +44,9 @@ export function restoreSurveyor(
     async conclude() {
       if (prepared === undefined) return;
       const { clusterId, version, bumpedTo, at } = prepared.record;
+      const formed = await world.ledger.formed();
+      // The record of a restore that was concluded before may have later facts.
+      if (choices.continue === true && formed?.clusterId === clusterId && formed.unreported !== true) return;
       await world.ledger.recordFormed({ clusterId, version, bumpedTo, at: new Date(at).toISOString() });
     },
   };
@@ -69,17 +75,30 @@ const isCheckedOnAHost = ({ spec, observation }: Survey, { token }: RestoreRecor
 /** Milliseconds for which a run that was killed after its last step is taken for the one that the operator means. */
 const unreportedMs = 3_600_000;
 
-/** @returns E_UNFINISHED when the operator asks for something else than the unfinished restore */
+const nothingToContinue = (why: string): QuorateError =>
+  new QuorateError("E_USAGE", `there is no restore to continue: ${why}`, {
+    remedies: [byHand`${quorate("doctor")} shows whether anything is left to do`],
+  });
+
+/** @returns an error when the operator asks for something else than the unfinished restore, or for one that is not there */
 function toContinue(
   { spec, observation, formed }: Survey,
-  { anew, exact, isRehearsal, source: { asked } }: RestoreChoices,
+  { anew, continue: onlyContinues, exact, isRehearsal, source: { asked } }: RestoreChoices,
 ): RestoreRecord | QuorateError | undefined {
   if (anew === true || isRehearsal === true) return undefined;
   const { record, phases = [] } = latestRestore(spec, observation) ?? {};
-  if (record === undefined) return undefined;
+  if (record === undefined)
+    return onlyContinues === true ? nothingToContinue("no host that answers records a restore") : undefined;
   const isSame = (asked === "" || asked === record.asked) && !(exact === true && record.leavesOutKeys === true);
   if (phases.every((phase) => phase === "done")) {
     const serves = servingIn(observation.etcd).some(({ status }) => status.clusterId === record.clusterId);
+    if (onlyContinues === true) {
+      // The plan would take the members back to the version of the restore.
+      const isAsRestored =
+        serves && servingIn(observation.etcd).every(({ status }) => status.version === record.version);
+      const end = record.undone === true ? "was undone" : "has ended";
+      return isAsRestored ? record : nothingToContinue(`the restore of ${record.source} ${end}`);
+    }
     const isOwn = formed?.unreported === true && formed.clusterId === record.clusterId;
     const isMeant = isSame && observation.at - record.at < unreportedMs;
     return isOwn && serves && isMeant ? record : undefined;

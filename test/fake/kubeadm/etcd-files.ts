@@ -84,5 +84,5 @@ export const salvage: NonNullable<World["salvage"]> = async ({ name, peer }, ord
   await makeDataFolder(folder);
   await writeRaftFiles(folder, order, snapshotOf([alone], BigInt(order.term)));
   const files = await filesOf(folder, false);
-  return { files, tryOut: async () => undefined, remove: () => rm(folder, { recursive: true }) };
+  return { files, tryOut: async () => undefined, remove: () => rm(folder, { recursive: true, force: true }) };
 };
