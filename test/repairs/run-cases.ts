@@ -54,7 +54,7 @@ export class Run {
     }
     const { isLabSpoiled, ...report } = await runCase(site, one, transcript);
     this.#keepResult(one, transcript, report);
-    if (this.options.keep && !isPass(report)) await holdForLook(site);
+    if (this.options.keep && !isPass(report)) await holdForLook(site.describeAccess());
     if (isLabSpoiled || this.#isClosed) return false;
     return await site.remove().then(
       () => true,
@@ -81,8 +81,8 @@ export class Run {
 }
 
 /** The next lab on this machine would remove one whose process has ended. */
-async function holdForLook(site: Site): Promise<void> {
-  console.log(`${site.describeAccess()}\n\`kill ${process.pid}\` ends the run; \`kill -USR2 ${process.pid}\` goes on.`);
+export async function holdForLook(access: string): Promise<void> {
+  console.log(`${access}\n\`kill ${process.pid}\` ends the run; \`kill -USR2 ${process.pid}\` goes on.`);
   const keepsAlive = setInterval(() => undefined, 60_000);
   await once(process, "SIGUSR2");
   clearInterval(keepsAlive);

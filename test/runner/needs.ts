@@ -36,6 +36,7 @@ const byCall: Readonly<Record<string, Provide>> = {
   needActionlint: orReason(async () => (await import("../package/actionlint.js")).needActionlint()),
   builtExecutable: orReason(async () => (await import("../../scripts/release-node.mjs")).releaseNode()),
   needPorcupine: orReason(async () => (await import("../drill/porcupine.js")).needPorcupine()),
+  needFlanneld: orReason(async () => (await import("../layouts/programs.js")).needFlanneld()),
   needNodes: orReason(async () => (await import("../package/nodes.js")).needNodes()),
 };
 

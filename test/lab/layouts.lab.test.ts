@@ -1,0 +1,26 @@
+/** One layout of `npm run test:layouts`, with the traits that have done most harm. */
+import { rmSync } from "node:fs";
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { caseNamed } from "../layouts/generate.js";
+import { layerOfClients, needFlanneld } from "../layouts/programs.js";
+import { runCase } from "../layouts/run-case.js";
+import { Site } from "../layouts/site.js";
+import { needClients } from "../recovery/real-clients.js";
+import { copyBuild } from "../repairs/copy-build.js";
+import { Transcript } from "../repairs/transcript.js";
+import { project } from "./folders.js";
+
+test("an API server that requires the etcd on its loopback follows when that member moves", async () => {
+  needClients();
+  needFlanneld();
+  const one = caseNamed("gate");
+  const build = await copyBuild(project);
+  onTestFinished(() => rmSync(build, { recursive: true, force: true }));
+  const site = await Site.of(one, { build, programs: await layerOfClients(build) });
+  const transcript = new Transcript(join(project, ".cache", "layouts", "gate"));
+  const verdict = await runCase(site, one, transcript).finally(() => site.destroy());
+  expect(verdict, await readFile(transcript.path, "utf8")).toMatchObject({ outcome: "passed" });
+  expect(verdict.acts).toContain("up (3)");
+}, 900_000);

@@ -1,0 +1,29 @@
+import { expect, test } from "vitest";
+import { advisedCommands, clientProblems, type Problem } from "./answer.js";
+import { longestOutage } from "./judge.js";
+
+const problem = (code: string, client: string): Problem => ({ code, client, message: "" });
+
+test("an outage lasts while no API server is ready", () => {
+  const rounds = ["10", "00", "01", "00", "00", "11"].map((round) => ({
+    ready: round.split("").map((digit) => digit === "1"),
+  }));
+  expect(longestOutage(rounds)).toBe(2);
+});
+
+test("what a run says last about a client counts", () => {
+  const [planned, other] = [problem("E_CLIENT_OUTDATED", "one"), problem("E_CLIENT_OUTDATED", "two")];
+  const last = problem("E_CLIENT_WAITS", "one");
+  const documents = [
+    { plan: { problems: [planned, other, problem("E_LAST_API_SERVER", "two")] } },
+    { problems: [last] },
+  ];
+  expect(clientProblems({ documents })).toEqual([last, other]);
+});
+
+test("the advised commands are those in backticks", () => {
+  const next = "run `systemctl daemon-reload` there, and run `quorate up --balancer-updated`";
+  const problems = [{ ...problem("E_CLIENT_WAITS", "one"), next }];
+  expect(advisedCommands("systemctl", problems)).toEqual([["daemon-reload"]]);
+  expect(advisedCommands("quorate", problems)).toEqual([["up", "--balancer-updated"]]);
+});
