@@ -84,7 +84,7 @@ export const fixedCases: readonly LayoutCase[] = [
     docker: "required-by",
     hasContainer: true,
   }),
-  fixed("B2", "move", { apiServer: client({ form: "exec-start", endpoints: "loopback" }) }),
+  fixed("B2", "move", { apiServer: client({ form: "exec-start", endpoints: "loopback" }), edits: "late" }),
   fixed("B3", "renew", { apiServer: client({ form: "one-variable" }) }),
   fixed("B4", "move", { apiServer: client({ onEtcd: "Requires" }) }),
   fixed("B5", "renew", { flannel: client({ form: "own-variables" }), prefix: flannelsOwnPrefix }),

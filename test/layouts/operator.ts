@@ -34,14 +34,21 @@ export class Operator {
 
   /** Runs one command, which must end as done or as waiting, with every client served and nothing else restarted. */
   async run(words: readonly string[]): Promise<Answer> {
-    const began = Date.now();
+    const [began, starts] = [Date.now(), await this.judge.clientStarts()];
     const consent = words[0] === "backup" || words.includes("--yes") ? [] : ["--yes"];
     const answer = await runQuorate(this.site, [...words, ...consent, "--json"], this.transcript);
     this.acts.push(`${words.join(" ")} (${answer.code ?? "killed"})`);
     const isRestore = words[0] === "restore";
     if (answer.code === undefined) {
       const step = answer.documents.findLast(({ type }) => type === "step-started")?.title;
-      throw new Complaint(`no progress for ${standstillSeconds} s after the step "${step}"`);
+      const restarted = changedIn(starts, await this.judge.clientStarts()).join(", ") || "no client";
+      const state = await this.judge.served().then(
+        () => "every client is served",
+        (error: Error) => error.message,
+      );
+      throw new Complaint(
+        `no progress for ${standstillSeconds} s in "${step}"; it has restarted ${restarted}; ${state}`,
+      );
     }
     if (answer.code !== 0 && answer.code !== 3) {
       const reasons = answer.documents.flatMap(problemsOf).slice(-1);

@@ -209,6 +209,8 @@ export const gateFiles: readonly string[] = [
   lab("journey-docker"),
   lab("journey-pods"),
   lab("tutorial"),
+  // One generated layout of listed clients
+  lab("layouts"),
   ...longUnitFiles,
   ...slowUnitFiles,
 ];
@@ -224,6 +226,7 @@ export const aloneFiles: readonly string[] = [
   lab("drills-pods"),
   lab("earlier-releases-pods"),
   lab("from-a-mac-pods"),
+  lab("layouts"),
   lab("listed-kubeadm"),
   lab("listed-units"),
   lab("heal-pods"),
