@@ -38,7 +38,7 @@ export function printResult(session: Session, result: ChangeResult, view?: View)
   else if (outcome === "failed") printFailure(session, result, view);
   if (report !== undefined) printClients(session, result);
   printSideEffects(session, result);
-  printRest(session, result);
+  if (result.members === undefined) printRest(session, result);
 }
 
 /** After a failure, the state of the members is followed by the command already. */
@@ -69,6 +69,7 @@ function printFailure(session: Session, result: ChangeResult, view: View | undef
   const { members, undone = false } = result;
   if (!session.json) printFailedSteps(session, result, view);
   if (members === undefined) return;
+  printRest(session, result);
   const command = result.report?.rest?.commands[0]?.map(adviceWord).join(" ") ?? session.command;
   session.event({ type: "members-left", members, undone, command });
   session.note("", ...leftLines(members, undone, session.layout.width), `  ${command}`);

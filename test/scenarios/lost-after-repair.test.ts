@@ -97,7 +97,7 @@ function switchHost(world: FakeWorld, host: string, isOn: boolean): void {
   else world.machine(host).powerOff();
 }
 
-const withClients = (): Promise<FakeWorld> =>
+const withClients = (): Promise<ClientsWorld> =>
   ClientsWorld.running(only("abc", { tls: true }), "{ kubeadm: { hosts: [cp1, cp2] } }");
 
 async function withOneSurvivor(): Promise<FakeWorld> {
@@ -197,6 +197,19 @@ describe("restore --continue", () => {
     world.machine("c").powerOn();
     await pass(world, 60_000);
     expect([(await run(world, continuing)).result.outcome, survives()]).toEqual(["done", true]);
+  });
+
+  test("starts the API servers without a member's host that was lost at the start of the members", async () => {
+    const world = await withClients();
+    await run(
+      world,
+      restoring(),
+      (title) => void (title.startsWith("start the members") && world.machine("c").powerOff()),
+    );
+    expect(world.clients.map(({ isReady }) => isReady)).toEqual([false, false]);
+    await pass(world, 60_000);
+    expect((await run(world, continuing)).result.outcome).toBe("degraded");
+    expect(world.clients.map(({ isReady }) => isReady)).toEqual([true, true]);
   });
 
   test("has nothing to do after a restore that has ended, unlike the command that began it", async () => {

@@ -2,7 +2,7 @@
  * Advice for the time when clients may write to restored or recovered data. Steps, hosts and the catalogue do not know
  * how far a run has come, and advise the same command again, which may then replace that data. Pure.
  */
-import { byHand, command, joined, onlyIf, quorate } from "../../base/errors/advice.js";
+import { byHand, command, joined, onlyIf, quorate, withFile } from "../../base/errors/advice.js";
 import { catalogue } from "../../base/errors/catalogue.js";
 import type { ErrorCode, QuorateError } from "../../base/errors/errors.js";
 import type { Instructions, Remedy } from "../../base/errors/remedy.js";
@@ -35,7 +35,9 @@ export function restOfRepair(spec: Connection, plan: Plan, stage: number): RestO
   if (plan.goal !== "restored" || stepsFrom(stage + 1).some(opensToClients)) return undefined;
   // A host that was away still records the restore as unfinished, and other commands refuse once it is back.
   const isAnyAway = spec.members.some(({ name }) => plan.before.members[name]?.reachable !== "yes");
-  if (stage < plan.stages.length || isAnyAway) return continuation(spec);
+  if (stage < plan.stages.length) return continuation(spec);
+  const ifGone = onlyIf("a host is gone for good", byHand`see docs/guides/members.md#replace-a-host`);
+  if (isAnyAway) return { data: "restored", ...adviceFor(spec, ...continuation(spec).remedies, withFile(ifGone)) };
   return { data: "restored", ...adviceFor(spec, byHand`run ${quorate(hasClusterFile(spec) ? "up" : "doctor")}`) };
 }
 
@@ -52,10 +54,14 @@ const mayReplaceData =
 
 const isSafe = ({ next }: Advised, code: ErrorCode): boolean => !mayReplaceData.test(next ?? catalogue[code].next);
 
+/** These two commands are refused until the repair is finished. */
+const fitsUnfinished = (advised: Advised, code: ErrorCode): boolean =>
+  isSafe(advised, code) && !/\bquorate (?:plan|up)\b/.test(advised.next ?? "");
+
 /** What removes the cause, without a command that repeats the run. */
 function corrections(advised: Advised, code: ErrorCode): readonly Remedy[] {
-  if (isSafe(advised, code)) return advised.remedies ?? [byHand`${advised.next ?? catalogue[code].next}`];
-  if (isHostDown(code)) return [byHand`check that the host is up, and that this machine can reach it`];
+  if (fitsUnfinished(advised, code)) return advised.remedies ?? [byHand`${advised.next ?? catalogue[code].next}`];
+  if (isHostDown(code)) return [byHand`bring the host back if you can`];
   if (code === "E_RESTORE_CHECK" || code === "E_RECOVERY_CHECK")
     return [byHand`check the host and the disk of each member that differs or does not answer`];
   return [byHand`correct the cause`];
@@ -75,7 +81,7 @@ function adviceWith(spec: Connection, rest: RestOfRepair, advised: Advised, code
 
 /** A step's failure names no command, since the run may yet return to the old data. */
 export function ofFailedStep(spec: Connection, failure: Failure): Failure {
-  if (isSafe(failure, failure.code)) return failure;
+  if (fitsUnfinished(failure, failure.code)) return failure;
   const { remedies: _remedies, steps: _steps, commands: _commands, ...seen } = failure;
   return { ...seen, next: adviceFor(spec, ...corrections(failure, failure.code), ...lastResorts(failure.code)).next };
 }
