@@ -60,7 +60,7 @@ export interface Examination {
   readonly healing?: IdleHealing | undefined;
 }
 
-type Collecting = DoctorOptions & { readonly isForRepair?: true };
+type Collecting = DoctorOptions & { readonly isForRepair?: true; readonly leavesOutClients?: true };
 
 type Asked = Pick<Examination, "evidence" | "healing">;
 
@@ -93,12 +93,12 @@ export async function examineForRepair(
   return { ...(await conclude(read, context.cwd, options)), ...(healing && { healing }) };
 }
 
-/** Only the evidence, for a job that asks the judges itself. */
+/** Only the evidence of etcd, without its clients, for a job that asks the judges itself. */
 export async function collectEvidence(
   context: Context,
   options: Pick<DoctorOptions, "sampleMs" | "hashesAnySize" | "signal">,
 ): Promise<ClusterEvidence> {
-  return withoutSecrets((await collect(context, options)).evidence);
+  return withoutSecrets((await collect(context, { ...options, leavesOutClients: true })).evidence);
 }
 
 async function collect(context: Context, options: Collecting): Promise<Asked> {
@@ -178,7 +178,14 @@ const reachMs = (since = Infinity): number => Math.max(hourMs, Date.now() - sinc
 async function askCluster(
   context: Context,
   connection: Connection,
-  { sampleMs, hashesAnySize, signal, samplingEnd, isForRepair }: Collecting & { readonly samplingEnd: SamplingEnd },
+  {
+    sampleMs,
+    hashesAnySize,
+    signal,
+    samplingEnd,
+    isForRepair,
+    leavesOutClients,
+  }: Collecting & { readonly samplingEnd: SamplingEnd },
   since: number | undefined,
 ): Promise<Asked> {
   if (specBehind(connection) === undefined) {
@@ -200,8 +207,18 @@ async function askCluster(
       ? ""
       : ` -f ${adviceWord(context.file)}`;
   return context.inWorld({ observing: true, connectSeconds }, async (spec, world) => {
+    const asksClients = spec.clients !== undefined && leavesOutClients !== true;
+    const clients = asksClients ? await import("../../use-cases/doctor/examine-clients.js") : undefined;
+    const examining = examineCluster(spec, world, {
+      sampleMs,
+      hashesAnySize,
+      signal,
+      samplingEnd,
+      fileFlag,
+      sinceMs: reachMs(since),
+    });
     const [evidence, healing] = await Promise.all([
-      examineCluster(spec, world, { sampleMs, hashesAnySize, signal, samplingEnd, fileFlag, sinceMs: reachMs(since) }),
+      clients?.withListedClients(examining, { spec, world }, { isForRepair }) ?? examining,
       idleHealing(spec, context.file, { spec, world }),
     ]);
     return { evidence, healing };

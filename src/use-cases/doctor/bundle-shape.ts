@@ -245,6 +245,19 @@ const source = object({
   }).optional(),
 });
 
+const byHand = object({
+  kind: z.literal("by-hand"),
+  words: z.array(z.union([text, object({ argv: texts })])).max(100),
+});
+const listedClient = object({
+  client: text,
+  code: text,
+  message: text,
+  edits: texts,
+  next: text,
+  remedies: z.array(byHand).max(100).optional(),
+});
+
 export const evidenceShape: z.ZodType = object({
   at: time,
   cluster: text.optional(),
@@ -262,6 +275,7 @@ export const evidenceShape: z.ZodType = object({
   }),
   login: login.optional(),
   unfinished: optional({ restore: texts, recovery: texts }).optional(),
+  listedClients: z.array(listedClient).max(10_000).optional(),
   sources: z.array(source).max(10_000),
   verdict: verdict.optional(),
   listed: z

@@ -4,7 +4,7 @@
  * hex. It holds no value of a key, no private key and no password.
  */
 import type { MemberList } from "../../../cluster-file/member-list.js";
-import type { Sudo } from "../../../base/errors/remedy.js";
+import type { Remedy, Sudo } from "../../../base/errors/remedy.js";
 import type { ReleasedAccess } from "../../../platforms/kubeadm/released.js";
 import type { ConfigFile, Issuer, Origin } from "../../../platforms/site.js";
 import type { ClusterVerdict } from "../../observe/verdict.js";
@@ -50,6 +50,8 @@ export interface ClusterEvidence {
   readonly refusal?: RefusalEvidence | undefined;
   /** The members whose hosts have the record of a restore or a recovery that has begun. */
   readonly unfinished?: Readonly<Partial<Record<"restore" | "recovery", readonly string[]>>> | undefined;
+  /** What is wrong with the clients that the cluster file lists; absent when they were not asked. */
+  readonly listedClients?: readonly ListedClientEvidence[] | undefined;
   readonly usage?: UsageEvidence | undefined;
   readonly statefulSet?: StatefulSetEvidence | undefined;
   /** The variable with which a start script replaces the data by a snapshot of its own when it sees no quorum. */
@@ -60,6 +62,18 @@ export interface ClusterEvidence {
   readonly areKeysMasked?: boolean | undefined;
   /** It is sought only for members on machines that have no backup of their own, and serve no key. */
   readonly namesakeBackup?: NamesakeBackup | undefined;
+}
+
+/** One problem of a listed client, as `status` reports it. */
+export interface ListedClientEvidence {
+  readonly client: string;
+  readonly code: string;
+  readonly message: string;
+  /** The lines that the operator has to put into its settings. */
+  readonly edits: readonly string[];
+  readonly next: string;
+  /** Only those of the kind "by-hand". Without them, `next` has the advice. */
+  readonly remedies?: readonly Remedy[] | undefined;
 }
 
 export interface BackupEvidence {

@@ -4,11 +4,14 @@ import { advertisedUrl } from "./advertised-url.js";
 import { clientError } from "./client-error.js";
 import { gatewayRefusesCn } from "./gateway-refuses-cn.js";
 import { gatewayOff } from "./gateway-off.js";
+import { clientCutOff, clientOutdated } from "./listed-clients.js";
 import { requestTooLarge } from "./request-too-large.js";
 import { revisionCompacted } from "./revision-compacted.js";
 import { v2Off } from "./v2-off.js";
 
 export const clientsJudges: readonly Judge[] = [
+  clientCutOff,
+  clientOutdated,
   requestTooLarge,
   gatewayOff,
   gatewayRefusesCn,

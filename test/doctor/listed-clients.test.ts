@@ -1,0 +1,92 @@
+/** doctor and the clients that a cluster file lists, on the fake world. */
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { inWorkFolder } from "../../src/base/files/work-folder.js";
+import type { Spec } from "../../src/cluster-file/spec.js";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
+import type { ClusterEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
+import { evidenceOf } from "../../src/engine/diagnosis/evidence/of-observation.js";
+import { withoutSecrets } from "../../src/engine/diagnosis/evidence/without-secrets.js";
+import { repairFor } from "../../src/engine/diagnosis/repair.js";
+import { judgeCluster } from "../../src/engine/diagnosis/verdict/judge-cluster.js";
+import { observeAnswers } from "../../src/engine/diagnosis/verdict/observe-answers.js";
+import { observe } from "../../src/engine/observe/observe.js";
+import { doctorWithoutCluster } from "../../src/library/inspect/doctor.js";
+import { bundleText } from "../../src/use-cases/doctor/bundle.js";
+import { withListedClients } from "../../src/use-cases/doctor/examine-clients.js";
+import { ClientsWorld } from "../fake/clients/clients-world.js";
+import { only } from "../scenarios/changes.js";
+
+const running = (): Promise<ClientsWorld> =>
+  ClientsWorld.running(only("abc", { tls: true }), "{ kubeadm: { hosts: [cp1, cp2] } }");
+
+const moved = only("abd", { tls: true });
+
+async function examine(
+  fake: ClientsWorld,
+  members: Spec,
+  options?: Parameters<typeof withListedClients>[2],
+): Promise<ClusterEvidence> {
+  const spec = { ...members, clients: fake.spec.clients };
+  const site = { spec, world: fake.session(undefined, spec) };
+  const answers = await observeAnswers(site.spec, site.world, await observe(site.spec, site.world, []));
+  return withoutSecrets(
+    await withListedClients(Promise.resolve(evidenceOf(answers, judgeCluster(answers))), site, options),
+  );
+}
+
+/** cp2 has only the endpoint of a member that was moved away without it. */
+async function withCutOffClient(): Promise<ClientsWorld> {
+  const world = await running();
+  const [, , ofC] = world.spec.members.map(({ client }) => client.url);
+  expect((await world.change(moved)).report?.outcome).toBe("done");
+  world.on("cp2").install((flags) => flags.map((flag) => flag.replace(/(--etcd-servers=).*/, `$1${ofC}`)));
+  await world.settle();
+  return world;
+}
+
+test("clients that are served add nothing", async () => {
+  const world = await running();
+  expect(diagnose(await examine(world, world.spec))).toMatchObject({ state: "healthy", findings: [], notes: [] });
+});
+
+test("a client that is cut off is a finding, also in a bundle, and `up` ends it", async () => {
+  const world = await withCutOffClient();
+  const evidence = await examine(world, moved);
+  const diagnosis = diagnose(evidence);
+  expect(diagnosis).toMatchObject({
+    state: "findings",
+    summary: "etcd serves, but kubeadm on cp2 is cut off",
+    findings: [{ id: "client-cut-off", members: [], commands: [["quorate", "up"]] }],
+  });
+  expect(repairFor(diagnosis, evidence)).toMatchObject({ kind: "none", reason: "person" });
+  expect(JSON.stringify(evidence)).not.toContain("CANARY");
+  await inWorkFolder(async (folder) => {
+    await writeFile(join(folder, "bundle"), bundleText(evidence));
+    expect((await doctorWithoutCluster({ from: join(folder, "bundle") })).diagnosis.findings).toEqual(
+      diagnosis.findings,
+    );
+  });
+  await world.change(moved);
+  expect(diagnose(await examine(world, moved)).state).toBe("healthy");
+});
+
+test("a client neither comes before a member that is down, nor holds up its repair", async () => {
+  const world = await withCutOffClient();
+  world.machine("b").supervisor.stop();
+  world.etcd.settle();
+  const evidence = await examine(world, moved);
+  const diagnosis = diagnose(evidence);
+  expect(diagnosis.findings.map(({ id }) => id)).toEqual(["not-running", "client-cut-off"]);
+  expect(repairFor(diagnosis, evidence)).toMatchObject({ kind: "start", members: ["b"] });
+  expect((await examine(world, moved, { isForRepair: true })).listedClients).toBeUndefined();
+});
+
+test("a client's host that never answers is named as not seen, and is no fault of etcd", async () => {
+  const world = await running();
+  world.on("cp2").perform = () => new Promise(() => undefined);
+  const { state, notSeen } = diagnose(await examine(world, world.spec, { deadlineMs: 1_000 }));
+  expect(state).toBe("healthy");
+  expect(notSeen).toContainEqual(expect.objectContaining({ of: "kubeadm on cp2", state: "failed" }));
+});
