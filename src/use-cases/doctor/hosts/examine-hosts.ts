@@ -9,7 +9,7 @@ import { withHostDeadline } from "./deadline.js";
 import { examineHost, unreachedHost, type ExaminedHost, type HostOptions, type HostSubject } from "./examine-host.js";
 import { otherPeers } from "../../discovery/peers.js";
 import { whyOf } from "./why.js";
-import { startOf } from "../../../engine/observe/member-start.js";
+import { startWithDropIns } from "./with-drop-ins.js";
 
 /**
  * All hosts in parallel, with three round trips each, and more for the files of a member that is down. Changes nothing.
@@ -27,9 +27,9 @@ export function examineHosts(spec: Spec, world: World, options: HostOptions = {}
   );
 }
 
-function subjectOf(spec: Spec, member: MemberSpec, observed: Reachable): HostSubject {
+export function subjectOf(spec: Spec, member: MemberSpec, observed: Reachable): HostSubject {
   const { pid, state, restarts } = observed.service;
-  const start = startOf(member, observed);
+  const start = startWithDropIns(member, observed);
   const logSource = supervisorOf(spec).logSource(member);
   return {
     name: member.name,
@@ -44,7 +44,7 @@ function subjectOf(spec: Spec, member: MemberSpec, observed: Reachable): HostSub
     logSource,
     flags: Object.keys(start?.flags ?? {}).length === 0 ? undefined : start?.flags,
     lacksFlags: start?.hasAllFlags === false,
-    definitions: [member.paths.unit],
+    definitions: [member.paths.unit, ...(observed.ownStart?.dropIns ?? []).map(({ path }) => path)],
     place: member,
     version: start?.version,
     peers: otherPeers(spec, member),
