@@ -129,8 +129,12 @@ function unfinished({ spec, facts, hasQuorum, options }: Situation): Diagnosis |
     member: undefined,
     ...adviceFor(spec, stopAll(spec), again),
   } as const;
-  if ((recovery.phase === "begun" && !isAlone) || options.startOver === true)
-    return unclear(summary, { ...objection, message: "members have a leader, so no survivor can be chosen" });
+  const message = "members have a leader, so no survivor can be chosen";
+  if (recovery.phase === "begun" && !isAlone) return unclear(summary, { ...objection, message });
+  if (options.startOver === true) {
+    const finishing = byHand`the data is recovered, and clients may have written to it; ${quorate("recover")} does the rest`;
+    return unclear(summary, { ...objection, message, ...adviceFor(spec, finishing) });
+  }
   if (voters.filter(({ serving }) => serving === "yes").length < quorumOf(voters.length))
     return unclear(summary, { ...objection, message: "a member has a leader, but too few answer", passing: true });
   const skipsBump = isFenced(recovery) && options.bumpRevision === 0n;

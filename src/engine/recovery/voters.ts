@@ -5,7 +5,7 @@ import { adviceWord, byHand, onlyIf } from "../../base/errors/advice.js";
 import type { ListedMember } from "../../adapters/etcd/cluster.js";
 import { adviceFor } from "../../platforms/of-cluster.js";
 import { isUsable } from "../copies/copy.js";
-import { saysNoLeader } from "../observe/failed-request.js";
+import { saysNoLeader, tlsRefusalOf } from "../observe/failed-request.js";
 import { servingIn } from "../observe/observation.js";
 import type { Objection } from "./diagnosis.js";
 import { isRunning, stopAll, type Situation } from "./situation.js";
@@ -54,6 +54,16 @@ export function doubtsAbout(
     if (reachable === "yes") {
       const isSound = survivors.some((one) => one.name === name && isUsable(one));
       if (!isSound || !isRunning(situation, name) || hasAnswered) return [];
+      // Its port is reached then. The cause and the advice are added from the evidence.
+      const why = tlsRefusalOf(observation.etcd[name]);
+      if (why !== undefined)
+        return [
+          {
+            ...doubt,
+            message: `etcd runs on ${name}, and may have a quorum; TLS with it fails (${why})`,
+            passing: true,
+          },
+        ];
       const message = `etcd runs on ${name} and does not answer this machine, so it may have a quorum`;
       const advice = adviceFor(spec, byHand`make its ports reachable from here`, onlyIf("it hangs", stopAll(spec)));
       return [{ ...doubt, message, ...advice, passing: true }];

@@ -1,6 +1,7 @@
 /** These repairs run where quorate reaches the client API, but neither the metrics nor the peer ports. */
 import { expect, it } from "vitest";
 import { EtcdError, type Cluster, type Member } from "../../../src/adapters/etcd/cluster.js";
+import { planRecovery } from "../../../src/use-cases/recover/recover.js";
 import { attempt } from "../../fake/attempt.js";
 import { adoptedNodes, type KubeadmWorld } from "../../fake/kubeadm/kubeadm-world.js";
 import { rebuild, recover } from "../../fake/kubeadm/repairs.js";
@@ -81,6 +82,21 @@ it("does not take members whose certificates it refuses for a lost quorum", asyn
   await world.loseData("c");
   changeMembers(world, ["a", "b"], { status: () => Promise.reject(new EtcdError("tls", "another name")) });
   expect(codesOf(await rebuild(world, "c"))).toEqual(["E_MAY_SERVE"]);
+});
+
+it("names the refused certificate, and no port, when a recovery cannot ask a member that runs", async () => {
+  const world = await adoptedNodes();
+  await world.loseData("b", "c");
+  changeMembers(world, ["a"], {
+    status: () => Promise.reject(new EtcdError("tls", "unable to get issuer certificate")),
+  });
+  const session = world.session();
+  const cluster = { ...session.cluster, peerServes: async () => false };
+  const { objections = [] } = (await planRecovery(world.spec, { ...session, cluster })).diagnosis;
+  expect(objections).toMatchObject([
+    { code: "E_MAY_SERVE", message: expect.stringContaining("TLS with it fails (unable to get issuer certificate)") },
+  ]);
+  expect(objections[0]?.next).not.toContain("port");
 });
 
 it.each<[string, Partial<Member>]>([

@@ -1,0 +1,45 @@
+/** What `recover` advises when it refuses because members may have a quorum. */
+import { expect, test } from "vitest";
+import type { Diagnosed } from "../../src/engine/recovery/diagnosis.js";
+import { withCauses } from "../../src/use-cases/change/explain-refusal.js";
+import { planRecovery } from "../../src/use-cases/recover/recover.js";
+import { byHand, quorate } from "../../src/base/errors/advice.js";
+import { generally } from "../../src/base/errors/instructions.js";
+import type { Cause } from "../../src/engine/observe/verdict.js";
+import { adoptedNodes } from "../fake/kubeadm/kubeadm-world.js";
+import { recover } from "../fake/kubeadm/repairs.js";
+import { killedIn } from "../fake/restoring.js";
+
+const alive: NonNullable<Diagnosed["diagnosis"]["objections"]>[number] = {
+  code: "E_QUORUM_ALIVE",
+  member: undefined,
+  message: "the log of a grows",
+  passing: true,
+};
+const cause = (id: string, what: string, ...args: string[]): Cause => ({
+  ...{ id, what, members: ["b"], evidence: [] },
+  ...generally(byHand`run ${quorate(...args)}`),
+});
+const missing = cause("data-missing", "the data of b is missing", "recover");
+
+test("a quorum that has come back is waited for, and the refused command is not advised", () => {
+  expect(withCauses(alive, [missing], "a")).toEqual(alive);
+});
+
+test("a cause that `recover` does not mend gives the advice", () => {
+  const { next, message } = withCauses(
+    alive,
+    [missing, cause("ca-expired", "the CA has expired", "certs", "rotate-ca")],
+    "a",
+  );
+  expect([message, next]).toEqual(["the log of a grows. Cause: the CA has expired", "run `quorate certs rotate-ca`"]);
+});
+
+test("--start-over on recovered data that serves advises to continue, and not to stop the members", async () => {
+  const world = await adoptedNodes();
+  await world.loseData("b", "c");
+  await recover(world, killedIn("b joins"));
+  await world.wait();
+  const { diagnosis } = await planRecovery(world.spec, world.session(), { startOver: true });
+  expect(diagnosis.objections).toMatchObject([{ code: "E_QUORUM_ALIVE", commands: [["quorate", "recover"]] }]);
+});
