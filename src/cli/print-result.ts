@@ -2,7 +2,13 @@
 import { adviceWord } from "../base/errors/advice.js";
 import { isOfClient } from "../engine/plan/clients/client-problems.js";
 import type { ChangeResult } from "../library/change/result.js";
-import { failureLines, problemBlocks, problemLines, problemListLines } from "../render/error-text.js";
+import {
+  failureLines,
+  problemBlocks,
+  problemLines,
+  problemListLines,
+  withEffectsJoined,
+} from "../render/error-text.js";
 import { healthSummary } from "../render/health-lines.js";
 import { leftLines } from "../render/left-lines.js";
 import { nothingMoreToDo, nothingToDo, planLines } from "../render/plan-text.js";
@@ -54,7 +60,8 @@ function printRest(session: Session, { report, members }: ChangeResult): void {
 function printSideEffects(session: Session, { plan, sideEffects: problems }: ChangeResult): void {
   if (problems === undefined) return;
   session.event({ type: "side-effects", cluster: plan.cluster, problems });
-  if (!session.json) session.warn(...problems.flatMap((one) => ["", ...problemLines(one, session.layout)]));
+  if (!session.json)
+    session.warn(...withEffectsJoined(problems).flatMap((one) => ["", ...problemLines(one, session.layout)]));
 }
 
 /** The plan has named these clients, but its warnings have scrolled away by the end of the run. */

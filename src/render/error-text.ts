@@ -77,8 +77,24 @@ export function problemBlocks(
     layout.brief === true && code === "E_VERSION_RISKY" && next === undefined;
   return [
     ...(problems.some(isShortened) ? [riskyVersionLines(version, layout)] : []),
-    ...problems.filter((problem) => !isShortened(problem)).map((problem) => problemLines(problem, layout)),
+    ...withEffectsJoined(problems)
+      .filter((problem) => !isShortened(problem))
+      .map((problem) => problemLines(problem, layout)),
   ];
+}
+
+/** All members of a chart have the same side effects. Those with the same advice become one, with a line for each. */
+export function withEffectsJoined(problems: readonly Problem[]): Problem[] {
+  const isAlike = (one: Problem, other: Problem): boolean =>
+    [one, other].every(({ code, member }) => code === "E_STOP_EFFECT" && member !== undefined) &&
+    one.severity === other.severity &&
+    one.next === other.next;
+  return problems.flatMap((problem) => {
+    const alike = problems.filter((other) => isAlike(problem, other));
+    if (alike.length <= 1) return problem;
+    const member = [...new Set(alike.map((one) => one.member))].join(", ");
+    return problem === alike[0] ? { ...problem, member, message: alike.map(({ message }) => message).join("\n") } : [];
+  });
 }
 
 function messageOf(error: QuorateError): Omit<Message, "sign"> {

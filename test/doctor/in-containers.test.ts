@@ -36,6 +36,10 @@ test("a damaged member is not also said to have been stopped", () => {
   expect(diagnose(recorded("failed-after-stop")).findings.map(({ id }) => id)).toEqual(["damaged-database"]);
 });
 
+test("the rebuild of a damaged member beside a quorum is said to lose no acknowledged write", () => {
+  expect(diagnose(recorded("failed-after-stop")).findings[0]?.loses).toMatch(/^no acknowledged write, unless/);
+});
+
 test("a container that has failed since its last signal is said to have failed", () => {
   const { findings } = diagnose(recorded("unfinished-restore"));
   expect(findings.slice(1).map(({ what }) => what)).toEqual(

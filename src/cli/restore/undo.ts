@@ -15,6 +15,7 @@ export async function undoRestore(session: Session, { access, consent }: UndoJob
   const preview = `${session.command} --dry-run`;
   const result = await undo(context, followChange(session, context, { ...consent, preview }));
   if (consent.dryRun === true) return printRestorePlan(session, result);
-  if (result.outcome === "done") session.print("", "The restore is undone: the members have their old data and units.");
+  if (result.outcome === "done")
+    session.print("", "The restore is undone: the members have their old data and settings.");
   return codeOf(result);
 }

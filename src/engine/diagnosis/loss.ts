@@ -103,6 +103,8 @@ export function lossOfMember(member: MemberEvidence, evidence: ClusterEvidence, 
   const isOfOtherCluster = clusterId !== undefined && others.some((other) => other.clusterId !== clusterId);
   const elsewhere = `the writes to the other cluster on ${name}`;
   if (own === undefined && isOfOtherCluster) return { text: elsewhere };
+  if (own === undefined && member.data?.files?.damage !== undefined && !haveDiverged(evidence))
+    return { text: `no acknowledged write, unless the others were restored; the damaged data of ${name} is set aside` };
   if (own === undefined)
     return {
       text: `not known: the revision of ${name} could not be read. Unless the others were restored, they have every acknowledged write`,

@@ -25,8 +25,8 @@ export const returnData: StepKind<ReturnData> = {
   process: "starts",
   timeoutMs: 60_000,
   title({ from, starts }) {
-    const data = from.length > 0 ? `, and the old data from ${from.join(" and ")}` : "";
-    return `put back the old unit${data}${starts ? "; start etcd" : ""}`;
+    const data = from.length > 0 ? `, with the old data from ${from.join(" and ")}` : "";
+    return `return to the state before the restore${data}${starts ? "; start etcd" : ""}`;
   },
   effect: ({ member, record, starts }, now) =>
     withMember(withPhase(now, member, record), member, {

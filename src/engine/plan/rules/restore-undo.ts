@@ -31,7 +31,7 @@ export const stopRestored: Rule = (request, now) => ({
 });
 
 export const returnEverywhere: Rule = (request, now) => ({
-  title: "return to the old data and units",
+  title: "return to the old data",
   steps: pending(request, now).map(({ member, from, starts }) => ({
     kind: "return-data",
     member: member.name,

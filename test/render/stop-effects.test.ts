@@ -1,0 +1,30 @@
+import { expect, test } from "vitest";
+import type { Problem } from "../../src/engine/plan/plan.js";
+import { problemBlocks } from "../../src/render/error-text.js";
+import { plain } from "../../src/render/style.js";
+
+const hook = (member: string): Problem => ({
+  code: "E_STOP_EFFECT",
+  member,
+  severity: "warn",
+  message: `a stop of ${member} runs its hook`,
+  next: "check the hook",
+});
+
+test("side effects with the same advice share one block, and a refusal keeps its own", () => {
+  const problems: Problem[] = [hook("a"), { ...hook("b"), severity: "refuse" }, hook("c")];
+  const blocks = problemBlocks({ problems, version: "3.5.30" }, { style: plain, width: 100 });
+  expect(blocks.map((lines) => lines.map((line) => line.replaceAll(/ +/g, " ")))).toEqual([
+    [
+      "! a, c this has a side effect where the member runs E_STOP_EFFECT",
+      " saw a stop of a runs its hook",
+      " a stop of c runs its hook",
+      " next check the hook",
+    ],
+    [
+      "✗ b this has a side effect where the member runs E_STOP_EFFECT",
+      " saw a stop of b runs its hook",
+      " next check the hook",
+    ],
+  ]);
+});
