@@ -290,5 +290,8 @@ export interface ServiceSpec {
 export interface ConsumersSpec {
   readonly flannelPrefix: string;
   readonly clusterCidr: string;
+  /** The file names these values. Otherwise they are defaults, and a listed flannel keeps its own. */
+  readonly isPrefixNamed?: true;
+  readonly isClusterCidrNamed?: true;
   readonly serviceCidr: string;
 }

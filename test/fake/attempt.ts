@@ -14,6 +14,7 @@ import { expectationOf, planOf, survey, type PlanOptions, type Survey } from "..
 import type { FakeOperator, FakeSession, FakeWorld } from "./fake-world.js";
 import { Killed } from "./killed.js";
 import { atEachBoundary } from "../support/step-boundaries.js";
+import { heldForClients } from "../../src/engine/plan/clients/client-waits.js";
 
 export interface AttemptOptions {
   readonly goal?: Goal;
@@ -104,7 +105,7 @@ export async function attempt(world: FakeWorld, options: AttemptOptions = {}): P
     plan = planOf(surveyed, { ...options.choices, goal, moveAside, replaceData, remove, downtime, only, fault });
     if (refused(plan) || isEmpty(plan)) {
       if (plan.problems.every(({ severity }) => severity === "warn"))
-        await expectNoDeviations(session, surveyed, { goal, remove, only });
+        await expectNoDeviations(session, surveyed, plan, { goal, remove, only });
       return ended({});
     }
     await options.meanwhile?.();
@@ -133,7 +134,7 @@ export async function attempt(world: FakeWorld, options: AttemptOptions = {}): P
       ...whenGiven(options),
     };
     const report = await atEachBoundary(passed, () => applyPlan(plannedSteps));
-    if (report.outcome === "done") await expectNoDeviations(session, surveyed, { goal, remove, only });
+    if (report.outcome === "done") await expectNoDeviations(session, surveyed, plan, { goal, remove, only });
     return ended({ report });
   } catch (error) {
     if (error instanceof Killed) return ended({ killed: true });
@@ -145,8 +146,13 @@ export async function attempt(world: FakeWorld, options: AttemptOptions = {}): P
 }
 
 /** Checks with a new observation that the goal was reached, as quorate reported. @throws Error with the deviations */
-async function expectNoDeviations(session: FakeSession, surveyed: Survey, options: PlanOptions): Promise<void> {
-  const expected = expectationOf(surveyed, options);
+async function expectNoDeviations(
+  session: FakeSession,
+  surveyed: Survey,
+  plan: Plan,
+  options: PlanOptions,
+): Promise<void> {
+  const expected = { ...expectationOf(surveyed, options), required: heldForClients(plan).required };
   const observation = await observe(expected.spec, session, surveyed.versions);
   const unexpectedMembers = unexpectedMembersIn(expected.spec, observation);
   const deviations = deviationsFrom(expected, { observation, unexpectedMembers }).filter(({ transient }) => !transient);

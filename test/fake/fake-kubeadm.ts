@@ -16,7 +16,8 @@ export const kubeadmActions = {
 export const clientActions = {
   "observe-client": noNode,
   "observe-client-files": noNode,
-  "identify-etcd": noNode,
+  "read-addresses": noNode,
+  "ask-endpoints": noNode,
   "keep-client-files": noNode,
   "return-client-files": noNode,
   "restart-client": noNode,

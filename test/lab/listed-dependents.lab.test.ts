@@ -6,6 +6,8 @@ import { copyFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
 import { clientCommand } from "../../src/adapters/host/clients/commands.js";
+import { controls } from "../../src/adapters/host/places/systemd/controls.js";
+import { textOfCall } from "../../src/adapters/host/script-call.js";
 import { parseSpec } from "../../src/cluster-file/load.js";
 import type { LabHost } from "./host.js";
 import { createLab, type Lab } from "./lab.js";
@@ -139,6 +141,51 @@ test(
     await expect.poll(async () => Math.max(...Object.values(await pidsOf(...all))), { timeout: 30_000 }).toBe(0);
     await node.must(clientCommand({ do: "resume-client", client: clients[0]! }).script);
     await expectRunning("flanneld", ...all);
+  },
+  long,
+);
+
+test(
+  "a unit whose own command restarts Docker gets its certificate only when downtime is accepted",
+  async () => {
+    const restartsDocker = "ExecStartPost=systemctl --no-block try-restart docker\n[Install]";
+    await install("flanneld", flannelUnit().replace("[Install]", restartsDocker));
+    const before = await pidsOf("flanneld", ...all);
+    expect(await renew(3)).toContain("its unit has a command that stops or restarts docker.service");
+    expect(await pidsOf("flanneld", ...all)).toEqual(before);
+  },
+  long,
+);
+
+test(
+  "a user that cannot enter the directory is named before anything restarts",
+  async () => {
+    await install("flanneld", flannelUnit().replace("[Service]", "[Service]\nUser=nobody"));
+    await node.must("systemctl stop flanneld && chmod 700 /etc/flannel");
+    const printed = await expectExit(operator, 1, "up", "--yes").finally(() => node.must("chmod 755 /etc/flannel"));
+    expect(printed).toContain("its user nobody cannot enter /etc/flannel");
+  },
+  long,
+);
+
+test.each([
+  { stop: "before a restart", isBrief: true, stopped: [] },
+  { stop: "for a repair", isBrief: false, stopped: ["flanneld", "bound"] },
+])(
+  "a member's stop $stop takes as few units along as it can, when a listed client requires it",
+  async ({ isBrief, stopped }) => {
+    await install("member", "[Service]\nExecStart=sleep infinity\n");
+    await install("flanneld", flannelUnit().replace("[Unit]", "[Unit]\nRequires=member.service\nAfter=member.service"));
+    await node.must("systemctl start member");
+    const context = { unitPath: "/etc/systemd/system/member.service", state: "/var/lib/member", later: [] };
+    const kept = ["flanneld", ...all].filter((unit) => !stopped.some((one) => one === unit));
+    const before = await pidsOf(...kept);
+    const stop = { do: "stop", unit: "member", graceSeconds: 5, isBrief, clientUnits: ["flanneld"] } as const;
+    await node.must(textOfCall(controls.stop(stop, context)));
+    await expect.poll(async () => Math.max(...Object.values(await pidsOf("member", ...stopped)))).toBe(0);
+    await node.must(textOfCall(controls.start({ do: "start", unit: "member" }, context)));
+    await expectRunning("member", ...stopped);
+    expect(await pidsOf(...kept)).toEqual(before);
   },
   long,
 );

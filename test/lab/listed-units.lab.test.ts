@@ -104,7 +104,9 @@ test(
       "flanneld",
       flannelUnit("/etc/flannel/etcd/flanneld.env\nEnvironmentFile=/etc/default/flanneld"),
     );
-    expect(await expectExit(operator, 0, "status")).toContain("below the line with /etc/default/flanneld");
+    expect(await expectExit(operator, 0, "status")).toContain(
+      "in /etc/systemd/system/flanneld.service, add this line at the end of [Service]: EnvironmentFile=/etc/flannel/etcd/flanneld.env",
+    );
   },
   long,
 );

@@ -181,7 +181,16 @@ export type HostAction =
   /** Start without waiting for readiness. */
   | { readonly do: "start"; readonly unit: string }
   /** SIGTERM, wait, and SIGKILL after the grace time. What stops with it starts with the next start, unless `isFinal`. */
-  | { readonly do: "stop"; readonly unit: string; readonly graceSeconds: number; readonly isFinal?: boolean }
+  | {
+      readonly do: "stop";
+      readonly unit: string;
+      readonly graceSeconds: number;
+      readonly isFinal?: boolean;
+      /** The member is started again at once. */
+      readonly isBrief?: boolean;
+      /** The units of the listed clients. If one depends on the member, as few units stop with it as possible. */
+      readonly clientUnits?: readonly string[];
+    }
   /** Fail where "stop", or the "start" after it, would be refused. Changes nothing. */
   | { readonly do: "try-stop"; readonly unit: string }
   /** @deprecated Use "schedule-undo" with "revive", and "signal". SIGKILL, and a start after that time at the latest. */

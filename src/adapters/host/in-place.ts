@@ -11,8 +11,8 @@ export interface DataAge {
 
 /** What quorate does to a member. A helper is a second container on the volume of a member that runs. */
 export type Disturbance =
-  /** After a final stop, quorate does not start the member again. */
-  | { readonly kind: "stop"; readonly isFinal?: boolean }
+  /** After a final stop, quorate does not start the member again. After a brief one, it does so at once. */
+  | { readonly kind: "stop"; readonly isFinal?: boolean; readonly isBrief?: boolean }
   | { readonly kind: "start" | "kill" | "helper" }
   /** `seconds` is the longest time for which it lasts. */
   | { readonly kind: "freeze" | "cut"; readonly seconds: number };
@@ -28,7 +28,14 @@ export type StopEffect =
   /** Only the running member has told its SELinux level, so the effect is "relabel" once it has crashed. */
   | { readonly kind: "drawn-level" }
   /** These units run, and systemd stops them too. quorate starts them with the member, unless the stop is final. */
-  | { readonly kind: "dependents"; readonly units: readonly string[] }
+  | {
+      readonly kind: "dependents";
+      readonly units: readonly string[];
+      /** Those that no way to stop the member can spare, because of BindsTo=. */
+      readonly bound?: readonly string[];
+      /** Those that depend on it only through another unit, and can stay when that one stops. */
+      readonly distant?: readonly string[];
+    }
   /** kubelet may delay the pod's next start for long, which quorate avoids by naming its image by digest. */
   | { readonly kind: "back-off" }
   /** kubelet may delay the pod's next start by this much, under every name that its image has. */

@@ -17,6 +17,22 @@ export function setOff(member: string, disturbance: Disturbance, effects: readon
   return effects.flatMap((effect) => consequenceOf(member, disturbance, effect, effects) ?? []);
 }
 
+/** The effects that are left of a stop that spares the listed clients, as `places/systemd/stop.sh` does. */
+export function sparingClients(
+  effects: readonly StopEffect[],
+  disturbance: Disturbance,
+  clientUnits: readonly string[],
+): readonly StopEffect[] {
+  if (disturbance.kind !== "stop" || disturbance.isFinal === true) return effects;
+  return effects.flatMap((effect): StopEffect[] => {
+    if (effect.kind !== "dependents") return [effect];
+    const { units, bound = [], distant = [] } = effect;
+    if (!clientUnits.some((unit) => units.includes(`${unit}.service`))) return [effect];
+    const stopping = disturbance.isBrief === true ? bound : units.filter((unit) => !distant.includes(unit));
+    return stopping.length === 0 ? [] : [{ kind: "dependents", units: stopping }];
+  });
+}
+
 /** @returns the units that the undo of a kill has to start */
 export function dependentsIn(effects: readonly StopEffect[]): string[] {
   return effects.flatMap((effect) => (effect.kind === "dependents" ? effect.units : []));

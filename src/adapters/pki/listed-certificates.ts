@@ -11,6 +11,7 @@ import { keptClient } from "./kept-client.js";
 import { leafIn, readableCertificates } from "./leaf-certificate.js";
 import { revokedSerials } from "./revocation-record.js";
 import { Secret } from "./secret.js";
+import { issuedClients } from "./issued-clients.js";
 
 export function openClientIssuer(spec: Spec, authority: Authority, options: AuthorityOptions): ClientIssuer {
   const issuing = new Map<ListedKind, Promise<unknown>>();
@@ -18,12 +19,25 @@ export function openClientIssuer(spec: Spec, authority: Authority, options: Auth
   // A forced renewal of some members is not meant for the clients.
   const isForced = spec.members.every(({ name }) => options.renew?.members.includes(name) === true);
 
-  function stateOf({ serial = "", notBefore = 0, notAfter = 0 }: LeafCertificate): ClientLeaf["state"] {
+  /** A host that was down during a renewal has a certificate which the program's other hosts have left behind. */
+  async function isSuperseded({ serial, commonName }: LeafCertificate): Promise<boolean> {
+    const names = spec.clients?.map(({ kind }) => certificateNameOf(kind)) ?? [];
+    const issued = (await issuedClients(spec)).flatMap(({ name, cert, isCurrent }) => {
+      const leaf = names.includes(name) ? leafIn(cert, [], nowOf(options)) : undefined;
+      return leaf?.commonName === commonName ? [{ name, isCurrent, serial: leaf.serial }] : [];
+    });
+    const own = issued.find((one) => one.serial === serial);
+    return own?.isCurrent === false && issued.some(({ name, isCurrent }) => name === own.name && isCurrent);
+  }
+
+  async function stateOf(leaf: LeafCertificate): Promise<ClientLeaf["state"]> {
+    const { serial = "", notBefore = 0, notAfter = 0 } = leaf;
     const leftMs = notAfter - nowOf(options);
     if (revokedSerials(pkiFolder(spec)).has(serial)) return "revoked";
     if (leftMs < 0) return "expired";
     const isDue = isForced || leftMs / (notAfter - notBefore) <= (spec.tls?.renewAt ?? 0);
-    return isDue && !delivered.has(serial) ? "due" : "fit";
+    if (delivered.has(serial)) return "fit";
+    return isDue || (await isSuperseded(leaf)) ? "due" : "fit";
   }
 
   async function issue({ kind, user }: ListedClient, isFirst: boolean): ReturnType<ClientIssuer["pairFor"]> {
@@ -38,7 +52,7 @@ export function openClientIssuer(spec: Spec, authority: Authority, options: Auth
   return {
     async describe(pem) {
       const leaf = leafIn(pem, readableCertificates(await authority.trusted()), nowOf(options));
-      return leaf && { ...leaf, state: stateOf(leaf) };
+      return leaf && { ...leaf, state: await stateOf(leaf) };
     },
     pairFor(client) {
       // The hosts of one program share a certificate, so they must not each issue one.

@@ -99,11 +99,20 @@ export interface Formed {
   readonly at: string;
 }
 
+/** An endpoint that leads to a member from a client's host, but is not that member's URL. Loopback is an example. */
+export interface EndpointAlias {
+  readonly url: string;
+  readonly member: string;
+  /** The address of the member's host at which the connection arrives. */
+  readonly address: string;
+}
+
 /** What a listed client used when a run last saw it. CAs are fingerprints, joined with "+". Undefined is unknown. */
 export interface ClientRecord {
   readonly name: string;
-  /** The members' URLs among its endpoints. */
+  /** Those of its endpoints that are a member's: by the member's URL, or by an alias. */
   readonly endpoints: readonly string[];
+  readonly aliases?: readonly EndpointAlias[] | undefined;
   /** The members' URLs that it is taken to reach through a balancer, or by settings that are unknown. */
   readonly presumed: readonly string[];
   /** The endpoints of each entry of `--etcd-servers-overrides`. */

@@ -17,7 +17,7 @@ export const flannel: ClientKind = {
       CLUSTER_CIDR: consumers.clusterCidr,
     };
     return Object.entries(variables)
-      .map(([name, value]) => `${name}="${value}"\n`)
+      .map(([name, value]) => `${name}="${value.replace(/["\\$`]/g, "\\$&")}"\n`)
       .join("");
   },
 };

@@ -29,6 +29,13 @@ export interface ClientPaths extends TlsFiles {
 
 export const isApiServer = ({ kind }: ListedClient): boolean => kind !== "flannel";
 
+export const programOf = (client: ListedClient): string => (isApiServer(client) ? "kube-apiserver" : "flanneld");
+
+/** The names of the listed clients' units, without `.service`. */
+export const clientUnitsOf = ({ clients = [] }: Spec): string[] => [
+  ...new Set(clients.flatMap(({ unit }) => unit ?? [])),
+];
+
 export function clientNamed({ clients }: Spec, name: string): ListedClient {
   const client = clients?.find((one) => one.name === name);
   invariant(client !== undefined, `no client is called ${name}`);

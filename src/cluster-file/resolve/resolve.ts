@@ -117,6 +117,8 @@ export function resolveConsumers(written: ClusterFile["consumers"]): ConsumersSp
     flannelPrefix: written?.["flannel-prefix"] ?? "/kubernetes/network",
     clusterCidr: written?.["cluster-cidr"] ?? "172.30.0.0/16",
     serviceCidr: written?.["service-cidr"] ?? "10.254.0.0/16",
+    ...(written?.["flannel-prefix"] !== undefined && { isPrefixNamed: true }),
+    ...(written?.["cluster-cidr"] !== undefined && { isClusterCidrNamed: true }),
   };
 }
 

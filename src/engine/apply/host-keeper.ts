@@ -52,7 +52,7 @@ export function hostKeeper(run: HostRun): Keeper {
       const formed = await world.ledger.formed();
       await recordMemberList(world, observation);
       await recordUnexpectedMembers(world, spec, observation);
-      await recordClients(world, clientFactsOf(observation), "at-start");
+      await recordClients(world, clientFactsOf(spec, observation), "at-start");
       if (fulfilsFile === true) {
         if (spec.etcd.version === undefined) await world.ledger.recordVersion(plan.version);
         await recordKnownMembers(world, spec, plan);

@@ -26,7 +26,7 @@ export async function lapsedClients(site: HostSite, { stages }: Plan, facts: Fac
 async function lapseOf(client: ListedClient, site: HostSite): Promise<Deviation | undefined> {
   const { clock } = site.world;
   for (const until = clock.elapsed() + settlingMs; ; await clock.sleep(pauseMs)) {
-    const seen = await observeClient(client, site, () => false);
+    const seen = await observeClient(client, site);
     if (seen.state === "unknown") return notSeen(client.name, expected, seen.why);
     if (seen.state === "started" && seen.readiness.ready !== "no") return undefined;
     if (clock.elapsed() >= until)

@@ -5,7 +5,7 @@
  */
 import { withAdviceFor } from "../../platforms/of-cluster.js";
 import type { Stage } from "../plan/plan.js";
-import { invariant } from "../../base/errors/errors.js";
+import { QuorateError, invariant } from "../../base/errors/errors.js";
 import type { Connection } from "../../cluster-file/connection.js";
 import { everyone, type MemberSpec } from "../../cluster-file/spec.js";
 import { hasHosts, type HostSite } from "../../world/upkeep-world.js";
@@ -30,9 +30,9 @@ import { emitDone, emitRest, type Begun } from "./step-events.js";
 import { beforeReplacing, tryCertificates, type Replaced } from "./replaced-certificates.js";
 import type { HostPart } from "../../adapters/host/host.js";
 import type { Deviation } from "../conformance/deviation.js";
-import { performClient } from "./perform-client.js";
 import { recordClients } from "./record-clients.js";
 import { doingOf } from "./step-context.js";
+import { nodesOf } from "../steps/write-external-etcd.js";
 
 export interface StageContext extends Waiting, Pick<RequestContext, "newData"> {
   readonly spec: Connection;
@@ -49,7 +49,7 @@ export interface StageContext extends Waiting, Pick<RequestContext, "newData"> {
 export type HostStageContext = StageContext & HostSite;
 
 /** Sources in which the effect of a step is checked. */
-const elsewhere = ["peer", "client", "cluster", "connections", "auth"] as const;
+const elsewhere = ["peer", "client", "cluster", "connections", "auth", "listed-client", "config-map"] as const;
 const everywhere = ["host", ...elsewhere] as const;
 
 /** The error of each failed step. */
@@ -73,7 +73,6 @@ export async function performStage(
       const since = stageContext.world.clock.elapsed();
       const begun = stage.steps.map((step, position) => ({ id: stepId(index, position), step, since }));
       const own = begun.filter(({ step }) => step.member === member);
-      if (own.some(({ step }) => isClientStep(step))) return performClient(own, stageContext);
       return performMember(member, own, stageContext, unconfirmed);
     }),
   );
@@ -100,12 +99,31 @@ async function performMember(
       failures.set(one, hasHosts(stageContext) ? await putBack(one, explained, stageContext) : explained);
     }
     await emitRest(begun, failures, stageContext);
-    throw [...failures.values()][0];
+    for (const [{ step }, error] of failures) {
+      if (!isOptional(step) || !(error instanceof QuorateError)) throw error;
+      stageContext.shortfalls?.push({
+        member,
+        expected: kindOf(step).title(step),
+        found: error.message,
+        next: error.next,
+      });
+    }
+    return;
   }
   for (const one of begun) {
     if (kindOf(one.step).confirmLater === true) unconfirmed.push(one);
     else emitDone(one, stageContext);
   }
+}
+
+const isOptional = (step: Step): boolean => isClientStep(step) && step.isOptional === true;
+
+/** No guard waits for API servers that have all failed in this run already. */
+function limitedFor(step: Step, stageContext: StageContext): StageContext {
+  const failed = stageContext.shortfalls?.map(({ member }) => member) ?? [];
+  const isHopeless =
+    step.kind === "write-external-etcd" && nodesOf(step).every(({ member }) => failed.includes(member));
+  return isHopeless ? { ...stageContext, limitMs: 0 } : stageContext;
 }
 
 /** The causes of a failure are in the members' logs, which only hosts have. */
@@ -127,14 +145,14 @@ async function actAll(
   // When a prefetch fails, no step is performed.
   if (prefetched.failures.size > 0) return { begun: steps, failures: prefetched.failures };
   // Other members and operators may have changed these facts since planning.
-  for (const source of ["cluster", "auth"] as const)
+  for (const source of ["cluster", "auth", "api-servers"] as const)
     if (steps.some(({ step }) => kindOf(step).guardedBy?.includes(source) === true))
       await stageContext.watcher.look(member, source);
   let facts = stageContext.watcher.facts();
   for (const one of steps) {
     const isAlone = kindOf(one.step).actsOn !== "host";
     if (isAlone && (await hasFailed(Promise.all(running)))) break;
-    const acted = waitForGuard(one.step, facts, stageContext);
+    const acted = waitForGuard(one.step, facts, limitedFor(one.step, stageContext));
     const refused = await hasFailed(acted);
     const performed = refused ? acted : performStep(one, stageContext, prefetched.of);
     performed.catch(() => undefined); // Checked below, when all have ended.
@@ -229,6 +247,7 @@ async function performStep(one: Begun, stageContext: StageContext, prefetched: P
   if (prefetched === undefined) emitStarted(one, stageContext);
   const journalled = hasHosts(stageContext) ? sendJournal(step, stageContext) : undefined;
   if (startsProcess(step)) stageContext.watcher.expectStart(step.member);
+  if (kindOf(step).startsClient === true) stageContext.watcher.expectClientStart(step);
   stageContext.watcher.list?.expect(step);
   const acted = runStep(step, doingOf(one, stageContext), prefetched?.get(one));
   // The member may have just failed. That is a failed step, not an internal error of quorate.

@@ -1,4 +1,4 @@
-/** Puts back what a run has changed for a member that then fails: its settings, or the control plane of its node. */
+/** Puts back what a run has changed for a member or client that then fails: its settings, or its node's control plane. */
 import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
 import type { Facts } from "../observe/facts.js";
 import { isHealthy, isVoter } from "../observe/quorum.js";
@@ -14,6 +14,7 @@ import type { Begun } from "./step-events.js";
 import { startIn } from "../observe/member-start.js";
 import { settingsInUnit } from "../observe/member-tls.js";
 import { putCertificatesBack } from "./replaced-certificates.js";
+import { putClientBack } from "./restore-client.js";
 
 /** Failures of the member itself; others, such as a lost connection to its host, leave no way to restore it. */
 const curable: readonly ErrorCode[] = ["E_NOT_CONNECTED", "E_MEMBER_FAILED", "E_NO_EFFECT"];
@@ -23,6 +24,10 @@ const pause = 500;
 
 /** @returns the error to report: the original one with the result of the restore. Never throws errors of the host. */
 export async function putBack(one: Begun, error: unknown, stageContext: HostStageContext): Promise<unknown> {
+  if (one.step.kind === "restart-client" && error instanceof QuorateError && error.code === "E_CLIENT_FAILED") {
+    const outcome = await putClientBack(one.step, stageContext);
+    return outcome === undefined ? error : withOutcome(error, outcome);
+  }
   const step = kindOf(one.step).restart?.(one.step);
   if (step === undefined || !(error instanceof QuorateError) || !curable.includes(error.code)) return error;
   const { member } = step;
@@ -124,7 +129,7 @@ async function startAsBefore(
       ...(text === undefined
         ? ([{ do: "remove", path: file.path }, { do: "reload-units" }] as const)
         : installing(unit, { ...file, text, dropIns: [] })),
-      ...stopAndStart(unit),
+      ...stopAndStart(unit, stageContext.spec),
     ]);
 }
 

@@ -22,6 +22,7 @@ export function doingOf({ id, step }: Pick<Begun, "id" | "step">, stageContext: 
     world: { ...world, clock: { ...world.clock, sleep } },
     hostOf: (member) => watcher.host(member),
     isGone: (member) => watcher.isGone(member),
+    isReadyClient: (name) => watcher.facts().clients?.[name]?.isReady === true,
     newData: stageContext.newData,
     stopsMembers: stageContext.stopsMembers,
     urlOf: (member) => urlOf(member, stageContext),

@@ -6,7 +6,7 @@ import { hasHosts } from "../../world/upkeep-world.js";
 import { failureIn } from "../diagnosis/etcd-failure.js";
 import { equal, type Facts } from "../observe/facts.js";
 import { restartsTolerated } from "../plan/crash-looping.js";
-import { effectOf, kindOf, type Step } from "../steps/kinds.js";
+import { effectOf, isClientStep, kindOf, type Step } from "../steps/kinds.js";
 import { affectsMember, type FactSource, type Refusal } from "../steps/step.js";
 import { hasLastingCause } from "./explain-failure.js";
 import { QuorumWatch, type Waiting } from "./quorum-watch.js";
@@ -22,6 +22,8 @@ const hostPause = 1_000;
 const hostAlonePause = (waited: number): number => Math.min(hostPause, Math.max(100, waited / 20));
 /** A member that loads a large database needs its processors, so the pause grows to half of the time waited so far. */
 const startingHostPause = (waited: number): number => Math.min(4 * hostPause, Math.max(hostPause, waited / 2));
+/** Milliseconds between two observations of a listed client, each of which needs round trips to its host. */
+const clientPause = 500;
 /** Milliseconds between two searches for a reason why the members that a step waits for will never serve. */
 const hopelessPause = 20_000;
 /** A process that has run for so many milliseconds counts as started, although its peer port cannot be probed. */
@@ -68,7 +70,8 @@ export async function waitForGuard(step: Step, before: Facts, waiting: Waiting):
       const site = { spec: watcher.spec, world };
       if (hasHosts(site) && (await hasLastingCause(site.spec, site.world))) break;
     }
-    await world.clock.sleep(Math.min(1_000, 4 * networkPause(world.clock.elapsed() - started)));
+    const pause = Math.min(1_000, 4 * networkPause(world.clock.elapsed() - started));
+    await world.clock.sleep(isClientStep(step) ? clientPause : pause);
   }
   if (refusal !== undefined)
     throw new QuorateError(refusal.code, refusal.message, { where: step.member, found: logOf(step.member, watcher) });
@@ -99,7 +102,7 @@ export async function waitForEffect(
   let rejectingSince: number | undefined;
   for (;;) {
     const open = missing(step, watcher.facts()).filter((source) => sources.includes(source));
-    if (open.length === 0) return undefined;
+    if (open.length === 0) return unknownReadiness(step, watcher);
     const now = world.clock.elapsed();
     unprobedSince = lacksOnlyProbe(step, watcher.facts()) ? (unprobedSince ?? now) : undefined;
     if (unprobedSince !== undefined && now - unprobedSince >= unprobedMs)
@@ -133,9 +136,31 @@ export async function waitForEffect(
       const isKilledPod = step.kind === "kill-member" && step.isPod === true;
       if ((process === "starts" || process === "restarts") && !isKilledPod) throwIfGivenUp(step.member, watcher);
     }
-    if (missing(step, watcher.facts()).some((source) => sources.includes(source)))
-      await world.clock.sleep(networkPause(now - started));
+    if (missing(step, watcher.facts()).some((source) => sources.includes(source))) {
+      if (isClientStep(step) && isPastHope(step, watcher)) throw clientFailure(step, watcher);
+      await world.clock.sleep(isClientStep(step) ? clientPause : networkPause(now - started));
+    }
   }
+}
+
+/** The step for the ConfigMap does not depend on the host that it names, since other nodes can stand in. */
+function isPastHope(step: Step, watcher: Watcher): boolean {
+  if (kindOf(step).startsClient === true && watcher.clientStarts.hasGivenUp(step.member)) return true;
+  return step.kind !== "write-external-etcd" && watcher.client(step.member) === undefined;
+}
+
+function clientFailure(step: Step, watcher: Watcher): QuorateError {
+  const seen = watcher.observation().clients?.hosts[step.member];
+  const ofStart = kindOf(step).startsClient === true ? watcher.clientStarts.cause(step.member) : undefined;
+  const cause = seen?.state === "unknown" ? seen.why : (ofStart ?? "its host does not show the change");
+  return new QuorateError("E_CLIENT_FAILED", `${step.member} did not take the change: ${cause}`);
+}
+
+function unknownReadiness(step: Step, watcher: Watcher): string | undefined {
+  const readiness = kindOf(step).startsClient === true ? watcher.client(step.member)?.readiness : undefined;
+  return readiness?.ready === "unknown"
+    ? `it keeps running, but its readiness is unknown: ${readiness.why}`
+    : undefined;
 }
 
 /** Why a member that runs with a new unit rejects quorate. A CRL makes it close the connection without an alert. */
@@ -157,6 +182,10 @@ export function missing(step: Step, now: Facts): FactSource[] {
   const sources = changedSources(now.members[step.member], after.members[step.member]);
   if (!equal(now.alarms, after.alarms) || now.downgrade !== after.downgrade) sources.add("cluster");
   if (!equal(now.auth, after.auth)) sources.add("auth");
+  // What a client uses is partly presumed, so the comparison leaves it out.
+  const shown = ({ clients }: Facts): unknown => ({ ...clients?.[step.member], uses: undefined });
+  if (isClientStep(step) && !equal(shown(now), shown(after))) sources.add("listed-client");
+  if (step.kind === "write-external-etcd" && !equal(now.externalEtcd, after.externalEtcd)) sources.add("config-map");
   const others = kindOf(step).others?.(step) ?? [];
   if (others.some((name) => !equal(now.members[name], after.members[name]))) sources.add("cluster");
   return [...sources];
@@ -190,6 +219,7 @@ async function logAfter(step: Step, watcher: Watcher): Promise<string> {
 }
 
 async function noEffect(step: Step, watcher: Watcher, waited: number): Promise<QuorateError> {
+  if (isClientStep(step)) return clientFailure(step, watcher);
   const host = watcher.host(step.member);
   if (host?.reach === "unreachable")
     return new QuorateError(host.error.code, host.error.message, { ...host.error.details, where: step.member });

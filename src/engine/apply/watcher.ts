@@ -23,7 +23,12 @@ import { StreamLogs } from "./stream-logs.js";
 import type { Formed } from "../../adapters/records/ledger.js";
 import { isLocalCluster } from "../../cluster-file/local-cluster.js";
 import { withAnswer } from "../observe/host-parts.js";
-import type { ClientsObservation } from "../observe/clients/client-observation.js";
+import type { ClientsObservation, SeenClient } from "../observe/clients/client-observation.js";
+import { clientNamed, isApiServer, type ListedClient } from "../../cluster-file/clients/listed-client.js";
+import { observeClientAgain } from "../observe/clients/observe-client.js";
+import { observeExternal } from "../observe/clients/observe-clients.js";
+import type { Step } from "../steps/kinds.js";
+import { ClientStarts } from "./client-starts.js";
 
 /** Milliseconds for one request to a member. */
 const observationDeadline = 1_000;
@@ -73,6 +78,7 @@ export class Watcher {
   quorumLost = false;
   /** Milliseconds for a member to be connected after its first answer. */
   readonly connectTimeout: number;
+  readonly clientStarts = new ClientStarts();
   readonly #world: Site["world"];
   /** undefined with endpoints alone: then every source is observed by asking all members. */
   readonly #hosts: HostSite | undefined;
@@ -226,12 +232,39 @@ export class Watcher {
     return this.#hosts !== undefined && isLocalCluster(this.#hosts.spec);
   }
 
-  /** Takes newer observations of some listed clients. Their files are judged by the CAs that the records have now. */
-  async seeClients(newer: Partial<ClientsObservation>): Promise<void> {
-    const trustAnchors = this.#hosts?.spec.tls && (await this.#hosts.world.authority.trustAnchors());
+  /** Call before a step starts a listed client: from then on, its earlier process no longer counts. */
+  expectClientStart(step: Step): void {
+    const before = this.client(step.member);
+    // systemd's own restart of a unit that has failed would restart its dependents, so the old files must return first.
+    const hasOneTry = step.kind === "restart-client" && step.putsBack && (before?.dependents.length ?? 0) > 0;
+    this.clientStarts.expect(step.member, before, hasOneTry);
+    // What the ConfigMap says is unknown after a restore.
+    this.#takeClients({ external: undefined, hosts: before && { [step.member]: { ...before, isStale: true } } });
+  }
+
+  /** The last observation of a listed client; undefined when its host has not answered. */
+  client(name: string): SeenClient | undefined {
+    const seen = this.#observation.clients?.hosts[name];
+    return seen?.state === "unknown" ? undefined : seen;
+  }
+
+  /** The clients' files are judged by the CAs that the records have now. */
+  async #lookAtClients(clients: readonly ListedClient[], site: HostSite): Promise<void> {
+    await Promise.all(
+      clients.map(async (client) => {
+        const seen = await observeClientAgain(client, site, this.client(client.name));
+        this.#takeClients({ hosts: { [client.name]: this.clientStarts.see(client.name, seen) } });
+      }),
+    );
+    const trustAnchors = site.spec.tls && (await site.world.authority.trustAnchors());
+    this.#observation = { ...this.#observation, trustAnchors };
+    this.#facts = undefined;
+  }
+
+  #takeClients({ hosts, ...others }: Partial<Pick<ClientsObservation, "external" | "hosts">>): void {
     const known = this.#observation.clients;
-    const clients = known && { ...known, ...newer, hosts: { ...known.hosts, ...newer.hosts } };
-    this.#observation = { ...this.#observation, clients, trustAnchors };
+    const clients = known && { ...known, ...others, hosts: { ...known.hosts, ...hosts } };
+    this.#observation = { ...this.#observation, clients };
     this.#facts = undefined;
   }
 
@@ -244,6 +277,16 @@ export class Watcher {
       return this.observeConnections(true);
     }
     if (source === "connections") return this.observeConnections(true);
+    if (source === "listed-client") return this.#lookAtClients([clientNamed(spec, name)], this.#hosts);
+    if (source === "api-servers") {
+      // Each look at a host that is down would wait for its deadline.
+      const answering = spec.clients?.filter((client) => isApiServer(client) && this.client(client.name) !== undefined);
+      return isApiServer(clientNamed(spec, name)) ? this.#lookAtClients(answering ?? [], this.#hosts) : undefined;
+    }
+    if (source === "config-map")
+      return this.#takeClients({
+        external: await observeExternal(this.#hosts, this.#observation.clients?.hosts ?? {}),
+      });
     if (source === "auth") {
       this.#observation = await withAuth(spec, world, this.#observation);
       this.#facts = undefined;

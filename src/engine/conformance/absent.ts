@@ -79,7 +79,7 @@ function unexpectedDeviation({ name, peerUrl, endpoint }: Evidence["unexpectedMe
 }
 
 /** What is left on hosts of former members. Ignores unreachable hosts: the plan warns of them (E_FORMER_AWAY) until the operator gives them up. */
-export function formerDeviations(spec: Spec, observation: Observation): Deviation[] {
+export function formerDeviations(spec: Spec, observation: Observation, required: readonly string[] = []): Deviation[] {
   const clusterIds = new Set(servingIn(observation.etcd).map(({ status }) => status.clusterId));
   return spec.former.flatMap((member): Deviation[] => {
     const host = observation.hosts[member.name];
@@ -92,7 +92,7 @@ export function formerDeviations(spec: Spec, observation: Observation): Deviatio
       ...(host.stats[trustRoot(spec, member)] === undefined
         ? []
         : [deviates(member.name, `no keys at ${trustRoot(spec, member)}`, "a directory")]),
-      ...(data.kind === "absent" && host.texts[member.paths.unit] !== undefined
+      ...(data.kind === "absent" && host.texts[member.paths.unit] !== undefined && !required.includes(member.name)
         ? [deviates(member.name, `no unit at ${member.paths.unit}`, "a unit")]
         : []),
     ];

@@ -10,6 +10,8 @@ export interface Expectation<C extends Connection = Spec> {
   readonly goal: Goal;
   /** The peer URLs of members that may stay on the list, since the plan has said that a client needs them. */
   readonly held?: readonly string[] | undefined;
+  /** Former members whose units may stay, since the plan has said that a client needs them. */
+  readonly required?: readonly string[] | undefined;
   /** Exact version of etcd that every member is to run. */
   readonly version: string;
   /** Members whose certificates were to be renewed; undefined means all. */

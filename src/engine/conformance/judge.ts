@@ -83,7 +83,7 @@ export const judges: Readonly<Record<Goal, readonly Check[]>> = {
     alarms,
     ({ spec, version }, { observation }) => configurationDeviations(spec, version, observation),
     ({ spec }, { observation }) => userDeviations(spec, observation),
-    ({ spec }, { observation }) => formerDeviations(spec, observation),
+    ({ spec, required }, { observation }) => formerDeviations(spec, observation, required),
   ],
   stopped: [processDeviations],
   absent: [processDeviations, remainderDeviations],

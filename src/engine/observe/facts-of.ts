@@ -61,7 +61,7 @@ export function factsOf(
     alarms: alarmsOf(observation, [...listing.entries, ...listing.unexpectedMembers]),
     downgrade: downgradeOf(observation),
     ...anchorFacts(observation),
-    ...clientFactsOf(observation),
+    ...clientFactsOf(spec, observation),
     saved,
     ...authFacts(spec, observation.auth, clusterId === "no"),
     members: Object.fromEntries([...known, ...places, ...unexpected]),

@@ -99,3 +99,7 @@ const at = (value: unknown, key: string): unknown =>
   typeof value === "object" && value !== null ? (value as Record<string, unknown>)[key] : undefined;
 
 const list = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
+
+/** What an operator must know before moving the copy of a manifest out of kubelet's directory. */
+export const moveOneAtATime =
+  "kubelet then restarts that pod, so do this on one node at a time, and wait until the pod is ready before the next one";

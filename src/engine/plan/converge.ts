@@ -11,6 +11,7 @@ import { goalFor } from "./goals/goals.js";
 import { refused, type Plan, type Problem, type Stage } from "./plan.js";
 import { inPhase } from "./trust-phase.js";
 import { firstProposed, type Rule, type PlanRequest } from "./request.js";
+import { rulesWithClients, unmetWithClients } from "./clients/with-clients.js";
 
 /** Upper bound on stages; exceeding it means that a rule does not converge. */
 const stageLimit = 200;
@@ -25,10 +26,13 @@ export function converge(
   inOrder: readonly Rule[] = goalFor(request.spec, request.goal).rules,
 ): Plan {
   const phased = (now: Facts): PlanRequest => inPhase(request, now);
-  const plan = simulate(request, before, problems, inOrder, phased);
+  const goal = goalFor(request.spec, request.goal);
+  const plan = simulate(request, before, problems, rulesWithClients(request, inOrder, goal.clients), phased);
   if (refused(plan)) return plan;
   const { after, stages } = plan;
-  const unmet = goalFor(request.spec, request.goal).unmetGoals?.(phased(after), after, stages.length > 0, before) ?? [];
+  const atEnd = phased(after);
+  const ofMembers = goal.unmetGoals?.(atEnd, after, stages.length > 0, before) ?? [];
+  const unmet = unmetWithClients({ request: atEnd, after, unmet: ofMembers }, inOrder, goal.clients);
   const blocked = problems.filter(({ code }) => code === "E_DATA_FOREIGN").map(({ member }) => member);
   // E_DATA_FOREIGN already explains why such a member has not joined.
   const short = unmet.filter(({ code, member }) => code !== "E_NOT_JOINED" || !blocked.includes(member));

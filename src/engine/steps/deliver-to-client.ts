@@ -29,7 +29,7 @@ export async function deliverToClient(
 ): Promise<void> {
   const client = clientNamed(spec, step.member);
   const host = listedClientsOf(world).hostOf(client);
-  const [process] = await Promise.all([readClientProcess(client, world), demandRoutes(step, host)]);
+  const [process] = await Promise.all([readClientProcess(client, { spec, world }), demandRoutes(step, host)]);
   const { paths, settings } = step;
   // The settings come first, since they show that the other files are quorate's.
   const files: TextFile[] = settings === undefined ? [] : [{ ...ofRoot, path: paths.settings, text: settings.text }];

@@ -1,6 +1,7 @@
 import { withMember } from "../observe/facts.js";
 import type { StepBase, StepKind } from "./step.js";
 import { stopMember } from "./stop-member.js";
+import { clientUnitsOf } from "../../cluster-file/clients/listed-client.js";
 
 /** Stop a member so that a reboot does not start it again. */
 export interface DisableMember extends StepBase<"disable-member"> {
@@ -27,10 +28,10 @@ export const disableMember: StepKind<DisableMember> = {
       step.supervised ? { enabled: "no" } : {},
     ),
   // Without a quorum etcd waits for requests that cannot end; what it has acknowledged is on its disk.
-  run: ({ member, unit, bootstrap }, { world }) =>
+  run: ({ member, unit, bootstrap }, { spec, world }) =>
     world.host(member).act([
       { do: "disable", unit },
       { do: "remove", path: bootstrap },
-      { do: "stop", unit, graceSeconds: 0.3 },
+      { do: "stop", unit, graceSeconds: 0.3, clientUnits: clientUnitsOf(spec) },
     ]),
 };

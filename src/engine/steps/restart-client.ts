@@ -3,6 +3,7 @@ import { clientNamed } from "../../cluster-file/clients/listed-client.js";
 import { deliverToClient } from "./deliver-to-client.js";
 import type { StepKind } from "./step.js";
 import { flagEdits, partsOf, withUpdate, type ClientUpdate } from "./update-client.js";
+import { longestStartMs } from "../observe/clients/observe-client.js";
 
 /** Update a listed client and restart it, in one step, since kubelet restarts a pod as soon as its manifest changes. */
 export interface RestartClient extends ClientUpdate {
@@ -13,6 +14,8 @@ export interface RestartClient extends ClientUpdate {
   readonly putsBack: boolean;
   /** The running units that depend on it, and that are not restarted with it; absent when there is none. */
   readonly dependents?: readonly string[];
+  /** The units that the commands of its own unit stop or restart; absent when there is none. */
+  readonly interrupts?: readonly string[];
 }
 
 export const restartClient: StepKind<RestartClient> = {
@@ -21,10 +24,13 @@ export const restartClient: StepKind<RestartClient> = {
   actsOn: "client",
   // The old process may take a minute to end.
   timeoutMs: 240_000,
-  guardTimeoutMs: 150_000,
+  guardedBy: ["api-servers"],
+  guardTimeoutMs: longestStartMs,
+  startsClient: true,
   title(step) {
     const parts = partsOf(step);
-    const restart = step.dependents === undefined ? "restart it" : `restart it, but not ${namesText(step.dependents)}`;
+    const others = step.interrupts === undefined ? "" : ` together with ${namesText(step.interrupts)}`;
+    const restart = `restart it${others}${step.dependents === undefined ? "" : `, but not ${namesText(step.dependents)}`}`;
     return parts === "" ? `${restart}, so that it loads its present files` : `update ${parts}; ${restart}`;
   },
   edits: flagEdits,

@@ -7,6 +7,8 @@ import { installing, withUnit, type UnitFile } from "./install-unit.js";
 import { putText } from "./put-text.js";
 import { withReadyApiServer } from "./start-control-plane.js";
 import type { StepBase, StepKind } from "./step.js";
+import { clientUnitsOf } from "../../cluster-file/clients/listed-client.js";
+import type { Spec } from "../../cluster-file/spec.js";
 
 /** How the member ran before the restart. */
 export interface Before {
@@ -55,7 +57,7 @@ export const restartMember: StepKind<RestartMember> = {
   actsOn: "host",
   guardedBy: ["cluster"],
   process: "restarts",
-  disturbs: () => ({ kind: "stop" }),
+  disturbs: () => ({ kind: "stop", isBrief: true }),
   // etcd reads its database at the start; gigabytes take minutes.
   timeoutMs: 600_000,
   restart: (step) => (step.file === undefined ? undefined : { ...step, file: step.file }),
@@ -105,21 +107,21 @@ export const restartMember: StepKind<RestartMember> = {
       // The members elect the next leader. Who leads is known only in a cluster of one.
       leader: now.members[step.member]?.leader ?? false,
     }),
-  run: (step, { world, hostOf }) =>
+  run: (step, { spec, world, hostOf }) =>
     world
       .host(step.member)
       .act([
         ...keepUnit(step, hostOf(step.member)),
         ...(step.file === undefined ? [] : installing(step.unit, step.file)),
         ...(step.withControlPlane === true ? [{ do: "stop-control-plane" as const }] : []),
-        ...stopAndStart(step.unit),
+        ...stopAndStart(step.unit, spec),
         ...(step.withControlPlane === true ? [{ do: "start-control-plane" as const }] : []),
       ]),
 };
 
 /** The member has half a minute for transferring leadership and closing its files. */
-export const stopAndStart = (unit: string): HostAction[] => [
-  { do: "stop", unit, graceSeconds: 30 },
+export const stopAndStart = (unit: string, spec: Spec): HostAction[] => [
+  { do: "stop", unit, graceSeconds: 30, isBrief: true, clientUnits: clientUnitsOf(spec) },
   { do: "start", unit },
 ];
 

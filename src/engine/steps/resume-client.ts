@@ -12,6 +12,7 @@ export const resumeClient: StepKind<ResumeClient> = {
   sign: () => "+",
   actsOn: "client",
   timeoutMs: 240_000,
+  startsClient: true,
   title: () => "start the API server and what depends on it, until it is ready",
   effect({ member }, now) {
     const started = withClient(now, member, { state: "started", isReady: true });

@@ -2,7 +2,9 @@ import { silent, withMember } from "../observe/facts.js";
 import { markerPath, type HostAction } from "../../adapters/host/host.js";
 import { bringBack, returnable } from "./drop-ins.js";
 import { unlinking } from "./put-links.js";
-import type { StepBase, StepKind } from "./step.js";
+import type { StepBase, StepContext, StepKind } from "./step.js";
+import { clientUnitsOf } from "../../cluster-file/clients/listed-client.js";
+import { configIn } from "../observe/unit-command.js";
 
 /**
  * Clean up the host of a removed member: stop and disable its unit, delete the keys that quorate has installed, and keep
@@ -21,12 +23,14 @@ export interface RetireMember extends StepBase<"retire-member"> {
   readonly links?: Readonly<Record<string, string>> | undefined;
   /** Drop-ins that quorate set aside when it replaced the unit; they are restored. */
   readonly dropIns?: readonly string[] | undefined;
+  /** A listed client needs the unit, so its file stays. */
+  readonly keepsUnit?: true;
 }
 
 export const retireMember: StepKind<RetireMember> = {
   kind: "retire-member",
   risk: "data",
-  disturbs: () => ({ kind: "stop", isFinal: true }),
+  disturbs: ({ keepsUnit }) => (keepsUnit === true ? { kind: "stop", isBrief: true } : { kind: "stop", isFinal: true }),
   actsOn: "host",
   guardedBy: ["cluster"],
   removes: ({ links = {} }) => Object.keys(links),
@@ -54,7 +58,7 @@ export const retireMember: StepKind<RetireMember> = {
       process: "stopped",
       config: "",
       peer: "unknown",
-      unit: "absent",
+      ...(step.keepsUnit !== true && { unit: "absent" }),
       enabled: "no",
       data: "absent",
       trust: "none",
@@ -62,21 +66,44 @@ export const retireMember: StepKind<RetireMember> = {
       marker: "no",
       markedElsewhere: undefined,
       links: undefined,
-      setAside: undefined,
+      ...(step.keepsUnit !== true && { setAside: undefined }),
     });
   },
-  run: ({ member, unit, unitPath, moves, trust, state, links, dropIns = [] }, { world, hostOf }) =>
-    world
+  run(step, context) {
+    const { member, moves, trust, state, links } = step;
+    return context.world
       .host(member)
       .act([
-        { do: "stop", unit, graceSeconds: 15, isFinal: true },
-        { do: "disable", unit },
-        { do: "remove", path: unitPath },
-        ...bringBack(unitPath, returnable(unitPath, dropIns, hostOf(member))),
-        { do: "reload-units" },
+        ...(step.keepsUnit === true ? stoppingUnit(step, context) : removingUnit(step, context)),
         ...moves.map(({ path, to }): HostAction => ({ do: "move-aside", path, to })),
         ...unlinking(links),
         { do: "remove", path: trust },
         { do: "remove", path: markerPath(state) },
-      ]),
+        ...(step.keepsUnit === true ? startingDependents(step, context) : []),
+      ]);
+  },
 };
+
+const removingUnit = (
+  { member, unit, unitPath, dropIns = [] }: RetireMember,
+  { hostOf }: StepContext,
+): HostAction[] => [
+  { do: "stop", unit, graceSeconds: 15, isFinal: true },
+  { do: "disable", unit },
+  { do: "remove", path: unitPath },
+  ...bringBack(unitPath, returnable(unitPath, dropIns, hostOf(member))),
+  { do: "reload-units" },
+];
+
+const stoppingUnit = ({ unit }: RetireMember, { spec }: StepContext): HostAction[] => [
+  { do: "stop", unit, graceSeconds: 15, isBrief: true, clientUnits: clientUnitsOf(spec) },
+  { do: "disable", unit },
+];
+
+/** systemd skips quorate's own unit when it has no data, so its start brings back only the units that stopped with it. */
+function startingDependents({ member, unit, unitPath }: RetireMember, { hostOf }: StepContext): HostAction[] {
+  const host = hostOf(member);
+  return host?.reach === "reachable" && configIn(host.texts[unitPath] ?? "") !== undefined
+    ? [{ do: "start", unit }]
+    : [];
+}

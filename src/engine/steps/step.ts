@@ -32,9 +32,19 @@ export const affectsMember = (risk: Risk): boolean => risk !== "none" && risk !=
 
 /**
  * Where a fact is observed: on the host, at the peer listener, at the member's client API, in the answers of all
- * members, in the connections between members that they report, or in the users and roles.
+ * members, in the connections between members that they report, or in the users and roles. For listed clients: on the
+ * host of the step's own, on those of all API servers, or in kubeadm's ConfigMap.
  */
-export type FactSource = "host" | "peer" | "client" | "cluster" | "connections" | "auth";
+export type FactSource =
+  | "host"
+  | "peer"
+  | "client"
+  | "cluster"
+  | "connections"
+  | "auth"
+  | "listed-client"
+  | "api-servers"
+  | "config-map";
 
 export interface StepBase<K extends string = string> {
   readonly kind: K;
@@ -77,6 +87,8 @@ export interface StepContext<C extends Connection = Spec, W extends RunWorld = W
   readonly hostOf: (member: string) => HostObservation | undefined;
   /** Whether it is a former member that answers neither by its host nor by its API. Nothing waits for such a one. */
   readonly isGone?: (member: string) => boolean;
+  /** Whether a listed client was ready at its last observation. */
+  readonly isReadyClient?: (name: string) => boolean;
   /** The run's goal leaves all members stopped. */
   readonly stopsMembers?: boolean | undefined;
   /** The URL at which a member serves clients now. It may differ from the one in the cluster file. */
@@ -110,8 +122,8 @@ export interface StepKind<S extends StepBase, G = undefined> {
    */
   readonly actsOn: "host" | "cluster" | "operator" | "client";
   /**
-   * Sources of the facts that the guard checks. They are observed again while the guard refuses; "cluster" and "auth",
-   * which other members and operators can change, also right before the step runs.
+   * Sources of the facts that the guard checks. They are observed again while the guard refuses; "cluster", "auth"
+   * and "api-servers", which others can change, also right before the step runs.
    */
   readonly guardedBy?: readonly FactSource[];
   /**
@@ -119,6 +131,8 @@ export interface StepKind<S extends StepBase, G = undefined> {
    * waiting for the effect ends when the supervisor has given up. After an interruption, only the former.
    */
   readonly process?: "starts" | "restarts" | "stops" | "interrupts";
+  /** The step starts a listed client. From then on, its earlier process and failures no longer count. */
+  readonly startsClient?: true;
   /** What the step does to its member. The plan names what that sets off in the member's place. */
   disturbs?(step: S): Disturbance | undefined;
   /** All that it changes on its host, besides text files. Only that is read back; by default the whole host is. */

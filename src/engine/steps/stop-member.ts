@@ -1,5 +1,6 @@
 import { silent, withMember } from "../observe/facts.js";
 import type { StepBase, StepKind } from "./step.js";
+import { clientUnitsOf } from "../../cluster-file/clients/listed-client.js";
 
 /** Stop the process: SIGTERM, a grace period in which a leader transfers leadership, then SIGKILL. The data stays. */
 export interface StopMember extends StepBase<"stop-member"> {
@@ -18,6 +19,8 @@ export const stopMember: StepKind<StopMember> = {
   timeoutMs: 60_000,
   title: () => "stop etcd",
   effect: (step, now) => withMember(now, step.member, { process: "stopped", config: "", peer: "unknown", ...silent }),
-  run: ({ member, unit, graceSeconds = 15 }, { world, stopsMembers }) =>
-    world.host(member).act([{ do: "stop", unit, graceSeconds, ...(stopsMembers === true && { isFinal: true }) }]),
+  run({ member, unit, graceSeconds = 15 }, { spec, world, stopsMembers }) {
+    const manner = stopsMembers === true ? { isFinal: true } : { clientUnits: clientUnitsOf(spec) };
+    return world.host(member).act([{ do: "stop", unit, graceSeconds, ...manner }]);
+  },
 };

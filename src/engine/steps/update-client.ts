@@ -25,6 +25,8 @@ export interface UpdateClient extends ClientStepBase<"update-client"> {
   /** The change for its next start. A manifest may have secrets, so the plan has only these flags of it. */
   readonly flags?: { readonly from: EtcdFlags | undefined; readonly to: EtcdFlags } | undefined;
   readonly editsManifest: boolean;
+  /** flannel changes to this prefix. */
+  readonly prefix?: string;
   /** Its host must be able to connect to these endpoints, since its readiness shows only that one of them works. */
   readonly probes: readonly string[];
 }
@@ -78,5 +80,12 @@ export function withUpdate(step: ClientUpdate, now: Facts, restarts: boolean): F
     ...(loads && flags.ca === paths.ca && { cas: files.cas ?? noCa }),
     ...(flags?.cert === paths.cert && { certificate: files.certificate ?? noCredentials }),
   };
-  return withClient(now, step.member, { files, flags, uses, ...(restarts && { isStale: false, isReady: true }) });
+  const network = own.network && { ...own.network, prefix: step.prefix ?? own.network.prefix };
+  return withClient(now, step.member, {
+    files,
+    flags,
+    uses,
+    network,
+    ...(restarts && { isStale: false, isReady: true }),
+  });
 }

@@ -31,7 +31,7 @@ export async function applyPlan(options: ApplyPlanOptions): Promise<Report> {
     seenClients: survey.observation.clients,
     expected: {
       ...expectationOf(survey, { goal: plan.goal, only: options.only, remove: options.remove }),
-      held: heldForClients(plan),
+      ...heldForClients(plan),
     },
     async replan(now) {
       const observation = isRepair(plan.goal) ? withCrashLoopsAsIn(survey.observation, now) : now;

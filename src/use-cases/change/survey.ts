@@ -48,7 +48,6 @@ import type { PlanOptions, Survey } from "./survey-values.js";
 import { observeClients } from "../../engine/observe/clients/observe-clients.js";
 import { listedProblemsAfter } from "../../engine/plan/clients/listed-problems.js";
 import { clientSceneOf } from "../../engine/plan/clients/scene.js";
-import { concernsClients } from "../../engine/plan/clients/with-clients.js";
 import { heldForClients } from "../../engine/plan/clients/client-waits.js";
 
 export type { PlanOptions, Survey };
@@ -80,7 +79,7 @@ export async function survey(fileSpec: Spec, world: World, goal: Goal = "running
   if (connects && recorded !== undefined) await issueMissingClient({ spec, world });
   const [observation, ofClients] = await Promise.all([
     observe(spec, world, first),
-    concernsClients(goal) ? observeClients({ spec, world }) : {},
+    goals[goal].clients === undefined ? {} : observeClients({ spec, world }),
   ]);
   await rememberTrust(spec, world, observation);
   const formed = wasFound(spec) ? await formedOnVolumes(world, observation, recorded, spec.memberList) : recorded;
@@ -219,7 +218,7 @@ export function planOf(surveyed: Survey, options: PlanOptions = {}): Plan {
     unexpectedMembers: unexpectedMembersIn(spec, observation),
     differing: upkeep?.condemned,
   };
-  const deviations = deviationsFrom({ ...expectationOf(surveyed, options), held: heldForClients(plan) }, evidence);
+  const deviations = deviationsFrom({ ...expectationOf(surveyed, options), ...heldForClients(plan) }, evidence);
   return withUsualRemedies(spec, { ...plan, problems: [...plan.problems, ...problemsOf(deviations, plan.problems)] });
 }
 

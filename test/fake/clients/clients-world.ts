@@ -9,6 +9,7 @@ import type { FakeSession, FakeWorld } from "../fake-world.js";
 import { CountingWorld } from "../restoring.js";
 import { FakeClient } from "./fake-client.js";
 import { Secret } from "../../../src/adapters/pki/secret.js";
+import type { KeyClient } from "../../../src/adapters/etcd/keys/api.js";
 
 export const everyKind = "{ kubeadm: { hosts: [cp1, cp2] }, kube-apiserver: { hosts: cp3 }, flannel: { hosts: n1 } }";
 
@@ -27,6 +28,8 @@ export class ClientsWorld extends CountingWorld {
   unfitUpTo = 0;
   unfit: "due" | "expired" | "revoked" = "due";
   issued = 0;
+  /** The prefixes under which etcd has a network for flannel. */
+  networks = ["/kubernetes/network"];
   /** Called before each action that changes a client's host. */
   beforeChange: (session: FakeSession) => void = () => undefined;
 
@@ -97,6 +100,19 @@ export class ClientsWorld extends CountingWorld {
         };
       },
     };
-    return { ...session, clients };
+    const member: FakeSession["cluster"]["member"] = (url) => {
+      const usual = session.cluster.member(url);
+      const keys = async (): Promise<KeyClient> => {
+        const counting = await usual.keys();
+        const range: KeyClient["kv"]["range"] = async (key, ...rest) => {
+          const answer = await counting.kv.range(key, ...rest);
+          if (!String(key).endsWith("/config")) return answer;
+          return { ...answer, count: BigInt(this.networks.some((prefix) => key === `${prefix}/config`)) };
+        };
+        return { ...counting, kv: { ...counting.kv, range } };
+      };
+      return { ...usual, keys };
+    };
+    return { ...session, cluster: { ...session.cluster, member }, clients };
   }
 }

@@ -1,6 +1,6 @@
 /** The host of a listed client in memory. Whether the client works is decided by the fake members alone. */
 import { parse } from "yaml";
-import type { ClientProcess, HostAction } from "../../../src/adapters/host/host.js";
+import type { ClientProcess, HostAction, UnitRequirement } from "../../../src/adapters/host/host.js";
 import { QuorateError } from "../../../src/base/errors/errors.js";
 import type { ListedClient } from "../../../src/cluster-file/clients/listed-client.js";
 import { issuerIn } from "../fake-authority.js";
@@ -54,6 +54,19 @@ export class FakeClient {
   dependents: readonly string[] = [];
   /** What the restarts were asked to start too. */
   readonly startedToo: string[] = [];
+  /** Flags in its unit's command, before quorate's. */
+  ownFlags: readonly string[] = [];
+  /** More lines of its unit's [Service]. */
+  serviceLines = "";
+  /** Flags that something adds which quorate cannot read. */
+  hiddenFlags: readonly string[] = [];
+  needsReload = false;
+  /** The address of the member whose host it shares. */
+  sharesHost: string | undefined;
+  /** How its unit needs that of etcd. */
+  requires: UnitRequirement["directive"] | undefined;
+  /** The addresses that its host finds for names. */
+  names: Record<string, string[]> = {};
   failsWith: (endpoints: readonly string[]) => boolean = () => false;
 
   constructor(
@@ -85,7 +98,7 @@ export class FakeClient {
     const words =
       this.client.kind === "kubeadm"
         ? parse(this.read(manifestPath)).spec.containers[0].command
-        : ["program", ...(variables["KUBE_ETCD_ARGS"]?.split(" ") ?? [])];
+        : ["program", ...this.hiddenFlags, ...this.ownFlags, ...(variables["KUBE_ETCD_ARGS"]?.split(" ") ?? [])];
     const pid = (this.process?.pid ?? 100) + 1;
     this.process = { pid, startedAt: this.around.clock.now(), words, variables, loaded: new Map(this.files) };
     this.state = "started";
@@ -101,6 +114,21 @@ export class FakeClient {
     return this.#setting("servers", "endpoints").split(",");
   }
 
+  get prefix(): string {
+    return this.#setting("prefix") || "/coreos.com/network";
+  }
+
+  get unitPath(): string {
+    return `/etc/systemd/system/${this.client.unit}.service`;
+  }
+
+  /** The fake members listen on loopback too, as the real ones do. */
+  #resolved(endpoint: string): string {
+    const { hostname } = new URL(endpoint);
+    const address = hostname === "127.0.0.1" ? (this.sharesHost ?? "10.9.9.9") : this.names[hostname]?.[0];
+    return endpoint.replace(hostname, address ?? hostname);
+  }
+
   get trusted(): string {
     return this.process?.loaded.get(this.#setting("cafile"))?.text ?? "";
   }
@@ -113,7 +141,8 @@ export class FakeClient {
 
   #memberAt(endpoint: string): string | undefined {
     const { etcd, balancers } = this.around;
-    for (const url of balancers.get(endpoint) ?? [endpoint]) {
+    if (endpoint === "") return undefined;
+    for (const url of balancers.get(endpoint) ?? [this.#resolved(endpoint)]) {
       const member = etcd.at("client", url);
       if (member === undefined || !etcd.serves(member)) continue;
       const isVoter = etcd.of(member).members.get(member.identity.memberId)?.learner === false;
@@ -136,14 +165,18 @@ export class FakeClient {
   #observed(): ClientProcess {
     const { state, process, client } = this;
     const manifest = { path: manifestPath, mode: "0600", owner: "0", group: "0", text: this.read(manifestPath) };
+    const command = ["program", ...this.ownFlags, "$KUBE_ETCD_ARGS"].join(" ");
+    const requirements = this.requires === undefined ? [] : [this.requires];
+    const source = { path: this.unitPath, isLink: false };
     const definition =
       client.kind === "kubeadm"
         ? { pod: { manifest, copies: [], hasStackedEtcd: this.hasStackedEtcd } }
         : {
             unit: {
-              environmentFiles: [this.environmentFile],
-              assigning: [],
-              words: ["program", "$KUBE_ETCD_ARGS"],
+              files: [{ path: this.unitPath, text: `[Service]\nExecStart=${command}\n${this.serviceLines}` }],
+              environmentFiles: [{ path: this.environmentFile, text: this.read(this.environmentFile) }],
+              needsReload: this.needsReload,
+              requirements: requirements.map((directive) => ({ unit: "etcd", directive, of: "", source })),
               user: "root",
               dependents: this.dependents,
               awaitsRestart: this.failsWith(this.endpoints),
@@ -182,9 +215,15 @@ export class FakeClient {
       const results = action.targets.map(({ address }) => (this.closed.includes(address) ? "refused" : "open"));
       return action.answer(results.map((connection) => ({ source: undefined, connection })));
     }
-    if (action.do === "identify-etcd") {
-      const ids = action.urls.map((url) => [url, this.#memberAt(url)]);
-      return action.answer(Object.fromEntries(ids.filter(([, id]) => id !== undefined)));
+    if (action.do === "read-addresses")
+      return action.answer({ own: ["127.0.0.1", this.sharesHost ?? "10.9.9.9"], byName: this.names });
+    if (action.do === "ask-endpoints") {
+      const answers = action.urls.map((url) => {
+        const memberId = this.closed.includes(new URL(url).hostname) ? undefined : this.#memberAt(url);
+        if (memberId === undefined) return [url, { state: "silent" }];
+        return [url, { state: "answers", memberId: action.identified.includes(url) ? memberId : undefined }];
+      });
+      return action.answer(Object.fromEntries(answers));
     }
     if (action.do !== "observe-client-files") throw new Error(`a client's host got the action ${action.do}`);
     const files = [...this.files].map(([path, { text, at }]) => {

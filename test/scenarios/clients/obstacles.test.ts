@@ -303,7 +303,7 @@ describe("what the owner has written", () => {
     flannel.environmentFile = "/etc/default/flanneld";
     const { plan, harms } = await world.change(of("def"));
     expect([harms, flannel.starts, membersIn(world)]).toEqual([[], 0, 4]);
-    flannel.environmentFile = plan!.problems[0]!.expected!.replace("EnvironmentFile=", "");
+    flannel.environmentFile = plan!.problems[0]!.expected!.split(" at the end of [Service]: EnvironmentFile=")[1]!;
     expect(await world.change(of("def"))).toMatchObject({ harms: [], problems: [], report: { outcome: "done" } });
   });
 });

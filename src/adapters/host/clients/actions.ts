@@ -26,7 +26,7 @@ export interface RunningClient {
   readonly startedAt: number;
   readonly ageMs: number;
   readonly words: readonly string[];
-  /** Only those that an export sets. */
+  /** Only those from which flanneld takes its connection and its prefix. */
   readonly variables: Readonly<Record<string, string>>;
 }
 
@@ -39,17 +39,48 @@ export interface ClientPod {
 }
 
 export interface ClientUnit {
-  readonly environmentFiles: readonly string[];
-  /** Those of them that set a variable of the export. The last one wins. */
-  readonly assigning: readonly string[];
-  /** Its command, with the variables as they are written. */
-  readonly words: readonly string[];
+  /** The unit's file, and then its drop-ins. */
+  readonly files: readonly HostText[];
+  /** In systemd's order, with patterns expanded. One that does not exist has no text. */
+  readonly environmentFiles: readonly HostText[];
+  /** The files have changed since systemd has loaded them, so they do not show the next start. */
+  readonly needsReload: boolean;
   readonly user: string;
+  /** Its user cannot enter this directory, which is on the way to quorate's files. */
+  readonly closedDirectory?: string | undefined;
   /** The running units that systemd would stop or restart with it, also through other units. */
   readonly dependents: readonly string[];
+  readonly requirements: readonly UnitRequirement[];
   /** Its process has ended, and systemd is about to start it again. That restarts the dependents too. */
   readonly awaitsRestart: boolean;
 }
+
+export interface HostText {
+  readonly path: string;
+  readonly text: string;
+}
+
+/** A setting by which the client needs a unit that has the name of a member's. It may be that of a unit in between. */
+export interface UnitRequirement {
+  /** The unit that is needed, without `.service`. */
+  readonly unit: string;
+  readonly directive: "Requires" | "Requisite" | "BindsTo" | "PartOf";
+  /** The unit that has the setting. */
+  readonly of: string;
+  /** The file with the setting, or the link that stands for it. Undefined when neither was found. */
+  readonly source: { readonly path: string; readonly isLink: boolean } | undefined;
+}
+
+/** The addresses of a host, and those that it finds for some names. A name that it does not find has none. */
+export interface HostAddresses {
+  readonly own: readonly string[];
+  readonly byName: Readonly<Record<string, readonly string[]>>;
+}
+
+/** What a client's host gets at an endpoint. `memberId` is there if the endpoint was asked for it, and has told it. */
+export type EndpointAnswer =
+  | { readonly state: "answers"; readonly memberId?: string | undefined }
+  | { readonly state: "silent" };
 
 export interface ClientFile {
   /** Milliseconds since the epoch, by the host's clock. */
@@ -63,19 +94,32 @@ export interface ClientFile {
 export type ClientTlsPaths = Readonly<Partial<Record<"ca" | "cert" | "key", string | undefined>>>;
 
 export type ClientAction =
-  | { readonly do: "observe-client"; readonly client: ListedClient; readonly answer: (found: ClientProcess) => void }
+  | {
+      readonly do: "observe-client";
+      readonly client: ListedClient;
+      /** The names of the members' units, without `.service`. */
+      readonly memberUnits: readonly string[];
+      readonly answer: (found: ClientProcess) => void;
+    }
+  | {
+      readonly do: "read-addresses";
+      readonly names: readonly string[];
+      readonly answer: (found: HostAddresses) => void;
+    }
   /** The answer has no entry for a path that does not exist. */
   | {
       readonly do: "observe-client-files";
       readonly paths: readonly string[];
       readonly answer: (files: Readonly<Record<string, ClientFile>>) => void;
     }
-  /** Ask these URLs with a client's own certificate. The answer has the member ID of each that tells it. */
+  /** Ask these URLs with a client's own certificate. The answer has no entry for one that the host could not ask. */
   | {
-      readonly do: "identify-etcd";
+      readonly do: "ask-endpoints";
       readonly urls: readonly string[];
+      /** These are also asked which member they are, which takes a longer answer. */
+      readonly identified: readonly string[];
       readonly tls: ClientTlsPaths;
-      readonly answer: (ids: Readonly<Record<string, string>>) => void;
+      readonly answer: (answers: Readonly<Record<string, EndpointAnswer>>) => void;
     }
   /** Copy files into the client's directory `previous`, or back from there. Missing directories are created. */
   | {

@@ -2,15 +2,15 @@
 import type { Command } from "../commands/command.js";
 import { quote, quoteOptionalPath, quotePath, quoteUnit } from "../quote.js";
 import { randomBytes } from "node:crypto";
-import { isApiServer, type ListedClient } from "../../../cluster-file/clients/listed-client.js";
+import { programOf, type ListedClient } from "../../../cluster-file/clients/listed-client.js";
 import { kubeadmPaths } from "../../../cluster-file/kubeadm.js";
-import { Sections, fieldsOf, sectionsOf } from "../observe/observe-sections.js";
+import { Sections, sectionsOf } from "../observe/observe-sections.js";
 import { controlPlaneControls } from "../places/static-pod/controls.js";
 import { controlPlaneArguments } from "../places/static-pod/manifests.js";
 import { textOfCall } from "../script-call.js";
 import { shellScript, type Argument } from "../shell-script.js";
 import type { ClientAction } from "./actions.js";
-import { clientFilesIn, clientProcessIn } from "./parse.js";
+import { addressesIn, clientFilesIn, clientProcessIn, endpointAnswersIn } from "./parse.js";
 
 const script = (name: string, ...args: readonly Argument[]): string => shellScript(`host/clients/${name}.sh`, args);
 
@@ -23,8 +23,10 @@ const controlTimeoutMs = 180_000;
 export function clientCommand(action: ClientAction): Command {
   switch (action.do) {
     case "observe-client":
-      return inSections(`observe ${action.client.kind}`, observingScripts(action.client), (sections) =>
-        action.answer(clientProcessIn(sections, action.client)),
+      return inSections(
+        `observe ${action.client.kind}`,
+        observingScripts(action.client, action.memberUnits),
+        (sections) => action.answer(clientProcessIn(sections, action.client)),
       );
     case "observe-client-files": {
       const paths = action.paths.map(quotePath);
@@ -33,12 +35,19 @@ export function clientCommand(action: ClientAction): Command {
         action.answer(clientFilesIn(sections, action.paths)),
       );
     }
-    case "identify-etcd": {
+    case "read-addresses":
+      return {
+        intent: "read the addresses of the client's host",
+        script: script("read-addresses", ...action.names.map(quote)),
+        answer: (text) => action.answer(addressesIn(text, action.names)),
+      };
+    case "ask-endpoints": {
       const { ca, cert, key } = action.tls;
+      const requests = action.urls.flatMap((url) => [url, action.identified.includes(url) ? "metrics" : "version"]);
       return {
         intent: "ask the client's endpoints",
-        script: script("identify-etcd", ...[ca, cert, key].map(quoteOptionalPath), ...action.urls.map(quote)),
-        answer: (text) => action.answer(fieldsOf(text.split("\n"), " ")),
+        script: script("ask-endpoints", ...[ca, cert, key].map(quoteOptionalPath), ...requests.map(quote)),
+        answer: (text) => action.answer(endpointAnswersIn(text, action.urls)),
       };
     }
     case "keep-client-files":
@@ -80,14 +89,16 @@ function inSections(intent: string, scripts: readonly string[], answer: (section
 
 const pauseNoteOf = ({ paths, kind }: ListedClient): string => quotePath(`${paths.directory}/${kind}.paused`);
 
-function observingScripts(client: ListedClient): string[] {
+function observingScripts(client: ListedClient, memberUnits: readonly string[]): string[] {
   if (client.unit !== undefined)
     return [
       script(
         "observe-unit",
         quoteUnit(client.unit),
         pauseNoteOf(client),
-        quote(isApiServer(client) ? "kube-apiserver" : "flanneld"),
+        quote(programOf(client)),
+        quotePath(client.paths.directory),
+        ...memberUnits.map(quoteUnit),
       ),
     ];
   const pods = controlPlaneArguments(stackedNode.unitPath);

@@ -1,9 +1,18 @@
 /** Reads what the observing scripts print about a client. Pure; accepts any output. */
 import { isApiServer, type ListedClient } from "../../../cluster-file/clients/listed-client.js";
 import type { ApiServerFact } from "../node.js";
-import { Sections, fieldsOf } from "../observe/observe-sections.js";
+import { Sections, fieldsOf, type Section } from "../observe/observe-sections.js";
 import { apiServerIn, controlPlaneIn } from "../places/static-pod/observe.js";
-import type { ClientFile, ClientProcess, RunningClient } from "./actions.js";
+import type {
+  ClientFile,
+  ClientProcess,
+  ClientUnit,
+  EndpointAnswer,
+  HostAddresses,
+  HostText,
+  RunningClient,
+  UnitRequirement,
+} from "./actions.js";
 
 export const clientProcessIn = (sections: Sections, client: ListedClient): ClientProcess =>
   client.unit === undefined ? podIn(sections) : unitIn(sections, client);
@@ -32,8 +41,7 @@ function podIn(sections: Sections): ClientProcess {
 }
 
 function unitIn(sections: Sections, client: ListedClient): ClientProcess {
-  const lines = sections.lines("unit");
-  const fields = fieldsOf(lines, "=");
+  const fields = fieldsOf(sections.lines("unit"), "=");
   const { LoadState: loaded, ActiveState: active = "", SubState: detail = "", Job: job = "" } = fields;
   const running = runningIn(sections);
   const last = sections.lines("log").at(-1)?.slice(0, 500);
@@ -47,17 +55,34 @@ function unitIn(sections: Sections, client: ListedClient): ClientProcess {
     hasFailed: active === "failed" && job === "",
   };
   if (loaded !== "loaded") return { ...common, ...absenceIn(sections) };
-  const unit = {
-    environmentFiles: lines.flatMap((line) => /^EnvironmentFiles?=(.*) \(/.exec(line)?.[1] ?? []),
-    assigning: sections.lines("assigning"),
-    words: /argv\[\]=(.*?) ; ignore_errors=/.exec(fields["ExecStart"] ?? "")?.[1]?.split(/\s+/) ?? [],
+  const unit: ClientUnit = {
+    files: textsIn(sections, "unit-file"),
+    environmentFiles: textsIn(sections, "environment-file"),
+    needsReload: fields["NeedDaemonReload"] === "yes",
     user: fields["User"] || "root",
+    closedDirectory: sections.all("closed")[0]?.words.join(" "),
     dependents: sections.lines("dependents").toSorted(),
+    requirements: sections.all("requirement").flatMap(requirementsIn),
     awaitsRestart: detail.startsWith("auto-restart") && job === "",
   };
   const isDown = (active === "inactive" || active === "failed") && job === "";
   if (sections.has("paused")) return { ...common, unit, state: isDown ? "paused" : "partly-paused" };
   return { ...common, unit, state: isDown && active === "inactive" ? "stopped" : "started" };
+}
+
+const textsIn = (sections: Sections, key: string): HostText[] =>
+  sections.all(key).map(({ words, body }) => ({ path: words.join(" "), text: body.toString() }));
+
+const directives: readonly UnitRequirement["directive"][] = ["Requires", "Requisite", "BindsTo", "PartOf"];
+
+function requirementsIn({ words, body }: Section): UnitRequirement[] {
+  const [needed = "", written, of = ""] = words;
+  const directive = directives.find((one) => one === written);
+  if (directive === undefined) return [];
+  const setting = { unit: needed.replace(/\.service$/, ""), directive, of };
+  const sources = [...body.toString().matchAll(/^(file|link) (.+)$/gm)];
+  if (sources.length === 0) return [{ ...setting, source: undefined }];
+  return sources.map(([, kind, path = ""]) => ({ ...setting, source: { path, isLink: kind === "link" } }));
 }
 
 function runningIn(sections: Sections): RunningClient | undefined {
@@ -77,4 +102,21 @@ export function clientFilesIn(sections: Sections, paths: readonly string[]): Rec
     files[path] = { owner, modifiedAt: Date.parse(`${day}T${time}Z`), certificates: certificates[path] ?? "" };
   }
   return files;
+}
+
+export function addressesIn(text: string, names: readonly string[]): HostAddresses {
+  const lines = text.split("\n").map((line) => line.split(" "));
+  const after = (key: string): string[] => [
+    ...new Set(lines.flatMap(([first, address = ""]) => (first === key && address !== "" ? [address] : []))),
+  ];
+  return { own: after("own"), byName: Object.fromEntries(names.map((name, index) => [name, after(String(index))])) };
+}
+
+export function endpointAnswersIn(text: string, urls: readonly string[]): Record<string, EndpointAnswer> {
+  const answers: Record<string, EndpointAnswer> = {};
+  for (const [, index, state, memberId] of text.matchAll(/^(\d+) (answers|silent) ?([0-9a-f]+)?$/gm)) {
+    const url = urls[Number(index)];
+    if (url !== undefined) answers[url] = state === "answers" ? { state, memberId } : { state: "silent" };
+  }
+  return answers;
 }

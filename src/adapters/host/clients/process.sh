@@ -1,7 +1,7 @@
 # shellcheck shell=sh
 # A function that describes a client's process.
 
-etcd_variables='(KUBE_ETCD_ARGS|FLANNELD_ETCD_(ENDPOINTS|CAFILE|CERTFILE|KEYFILE))'
+etcd_variables='FLANNELD_ETCD_(ENDPOINTS|CAFILE|CERTFILE|KEYFILE|PREFIX)'
 
 # print_process PID
 # Prints the sections "process PID START_TICKS UPTIME NOW" and "variables", unless the process has ended.

@@ -192,7 +192,8 @@ function commandFor(
       return kubeadmCommand(action);
     case "observe-client":
     case "observe-client-files":
-    case "identify-etcd":
+    case "read-addresses":
+    case "ask-endpoints":
     case "keep-client-files":
     case "return-client-files":
     case "restart-client":

@@ -1,6 +1,6 @@
 /** Derives the facts about the listed clients from an observation. */
-import type { ClientRecord } from "../../../adapters/records/ledger.js";
-import type { ListedMember } from "../../../cluster-file/spec.js";
+import type { ClientRecord, EndpointAlias } from "../../../adapters/records/ledger.js";
+import { everyone, type ListedMember, type Spec } from "../../../cluster-file/spec.js";
 import type { Facts } from "../facts.js";
 import { servingIn, type Observation } from "../observation.js";
 import { joinCas } from "../trusted-cas.js";
@@ -8,16 +8,20 @@ import { noCa, noCredentials, type ClientCredentials, type ClientFacts, type Del
 import type { ClientsObservation, SeenClient, SeenTls } from "./client-observation.js";
 import type { ClientObstacle } from "./client-settings.js";
 import { withBothSchemes } from "./observe-clients.js";
+import { clientNamed } from "../../../cluster-file/clients/listed-client.js";
+import { aliasAt, isOnHostOf, type Viewpoint } from "./aliases.js";
 
 type Observed = Observation & { readonly clients: ClientsObservation };
 
-export function clientFactsOf(observation: Observation): Pick<Facts, "clients" | "externalEtcd"> {
+export function clientFactsOf(spec: Spec, observation: Observation): Pick<Facts, "clients" | "externalEtcd"> {
   const { clients } = observation;
   if (clients === undefined) return {};
   const observed = { ...observation, clients };
   const facts = Object.entries(clients.hosts).map(([name, seen]) => {
     const record = clients.records[name];
-    return [name, seen.state === "unknown" ? ofUnseen(record, observed) : ofSeen(seen, record, observed)] as const;
+    if (seen.state === "unknown") return [name, ofUnseen(record, observed)] as const;
+    const from = { client: clientNamed(spec, name), addresses: seen.addresses };
+    return [name, ofSeen({ seen, record, from, spec, observed })] as const;
   });
   const { external = "unread" } = clients;
   const isUnreadable = typeof external === "object" && "why" in external;
@@ -36,45 +40,94 @@ function presumedMembers(record: ClientRecord | undefined, observation: Observat
 }
 
 function ofUnseen(record: ClientRecord | undefined, observation: Observation): ClientFacts {
-  const { endpoints = [], overrides = [], cas, certificate } = record ?? {};
+  const { endpoints = [], aliases, overrides = [], cas, certificate } = record ?? {};
   const isDirect = endpoints.length > 0 && record?.presumed.length === 0;
   return {
     state: "unknown",
     isReady: false,
+    isStarting: false,
     isStale: false,
     flags: undefined,
     source: "owner",
     files: {},
-    uses: { endpoints, presumed: isDirect ? [] : presumedMembers(record, observation), overrides, cas, certificate },
+    uses: {
+      endpoints,
+      aliases,
+      presumed: isDirect ? [] : presumedMembers(record, observation),
+      overrides,
+      cas,
+      certificate,
+    },
     balancers: [],
+    requires: [],
+    dependents: [],
+    interrupts: [],
     obstacle: undefined,
   };
 }
 
-function ofSeen(seen: SeenClient, record: ClientRecord | undefined, observed: Observed): ClientFacts {
+interface Sight {
+  readonly seen: SeenClient;
+  readonly record: ClientRecord | undefined;
+  readonly from: Viewpoint;
+  readonly spec: Spec;
+  readonly observed: Observed;
+}
+
+/** A recorded alias stays one after its member has gone, until something else answers there. */
+function aliasesAmong(urls: readonly string[], { seen, record, from, spec, observed }: Sight): EndpointAlias[] {
+  return [...new Set(urls)].flatMap((url) => {
+    const recorded = seen.answers[url]?.state === "answers" ? [] : (record?.aliases ?? []);
+    return aliasAt(url, from, spec, observed) ?? recorded.filter((alias) => alias.url === url);
+  });
+}
+
+function requiredMembers({ seen, from, spec }: Sight): ClientFacts["requires"] {
+  return everyone(spec).flatMap((member) => {
+    const own = seen.requirements.filter(({ unit }) => unit === member.unit);
+    if (own.length === 0 || !isOnHostOf(member, from)) return [];
+    return [{ member: member.name, isBound: own.some(({ directive }) => directive === "BindsTo") }];
+  });
+}
+
+function ofSeen(sight: Sight): ClientFacts {
+  const { seen, record, observed } = sight;
   const { state, isStale, flags, loaded = flags, delivered, used, overrides } = seen;
   const listed = listedIn(observed).flatMap(({ clientUrls }) => clientUrls);
-  const ofMembers = [...observed.clients.memberUrls, ...listed, ...(delivered.flags?.endpoints ?? [])];
+  const memberUrls = [...observed.clients.memberUrls, ...listed, ...(delivered.flags?.endpoints ?? [])];
+  const written = [...(loaded?.endpoints ?? []), ...(flags?.endpoints ?? []), ...overrides.flat()];
+  const aliases = aliasesAmong(
+    written.filter((url) => !memberUrls.includes(url)),
+    sight,
+  );
+  const ofMembers = [...memberUrls, ...aliases.map(({ url }) => url)];
   const endpoints = loaded?.endpoints.filter((url) => ofMembers.includes(url)) ?? [];
   const balancers = (flags ?? loaded)?.endpoints.filter((url) => !ofMembers.includes(url)) ?? [];
-  const ofUnit = seen.linesToAdd === undefined ? "delivered" : "owner";
-  const isIndirect = balancers.length > 0 || (ofUnit === "owner" && loaded === undefined);
+  const ofUnit = seen.ownSettings === undefined ? "delivered" : "owner";
+  const usesBalancer = balancers.length > 0 || endpoints.length < (loaded?.endpoints.length ?? 0);
+  const isIndirect = usesBalancer || (ofUnit === "owner" && loaded === undefined);
   return {
     state,
     isReady: state === "started" && seen.readiness.ready !== "no",
+    isStarting: seen.isStarting,
     isStale,
     flags,
     source: seen.manifest === undefined ? ofUnit : "manifest",
     files: filesOf(seen, observed),
     uses: {
       endpoints,
+      ...(aliases.length > 0 && { aliases }),
       presumed: isIndirect ? presumedMembers(record, observed) : [],
       overrides,
       cas: used.cas && joinCas(used.cas),
       certificate: loaded !== undefined && loaded.cert === undefined ? noCredentials : credentialsOf(used, observed),
     },
     balancers,
-    obstacle: otherEtcd(seen, endpoints.length > 0, observed) ?? seen.obstacle,
+    requires: requiredMembers(sight),
+    dependents: seen.dependents,
+    interrupts: seen.interrupts ?? [],
+    network: seen.network,
+    obstacle: otherEtcd(seen, endpoints, observed) ?? seen.obstacle,
   };
 }
 
@@ -98,8 +151,12 @@ function credentialsOf({ certificate }: SeenTls, { trustAnchors }: Observation):
   return { issuer: issuer || noCa, user, names, state };
 }
 
-function otherEtcd(seen: SeenClient, namesMember: boolean, observation: Observation): ClientObstacle | undefined {
-  const evidence = evidenceOfOther(seen, namesMember, observation);
+function otherEtcd(
+  seen: SeenClient,
+  ofMembers: readonly string[],
+  observation: Observation,
+): ClientObstacle | undefined {
+  const evidence = evidenceOfOther(seen, ofMembers, observation);
   if (evidence === undefined) return undefined;
   return {
     text: `uses another etcd: ${evidence}`,
@@ -108,15 +165,23 @@ function otherEtcd(seen: SeenClient, namesMember: boolean, observation: Observat
   };
 }
 
-function evidenceOfOther(seen: SeenClient, namesMember: boolean, observation: Observation): string | undefined {
+/** @param ofMembers its endpoints that lead to a member */
+function evidenceOfOther(seen: SeenClient, ofMembers: readonly string[], observation: Observation): string | undefined {
   const ids = listedIn(observation).map(({ id }) => id);
-  const answers = Object.entries(seen.answers);
-  const strange = answers.find(([, id]) => !ids.includes(id));
+  const answers = memberIdsIn(seen);
+  // Without a quorum there is no list, but a member still tells its ID.
+  const strange = answers.find(([url, id]) => !ids.includes(id) && (ids.length > 0 || !ofMembers.includes(url)));
   if (strange !== undefined)
     return `${strange[0]} answers as the member ${strange[1]}, which this cluster does not list`;
-  if (namesMember || answers.length > 0) return undefined;
+  if (ofMembers.length > 0 || answers.length > 0) return undefined;
   if (seen.hasStackedEtcd) return "its node has a stacked etcd, and none of its endpoints is a member's";
   const { trusted = [] } = observation.trustAnchors ?? {};
   const trustsNone = seen.used.cas?.every((ca) => !trusted.includes(ca)) === true;
   return trustsNone ? "none of its endpoints is a member's, and it trusts no CA of this cluster" : undefined;
 }
+
+/** The endpoints that have told which member they are, each with that member's ID. */
+export const memberIdsIn = ({ answers }: SeenClient): (readonly [url: string, id: string])[] =>
+  Object.entries(answers).flatMap(([url, answer]) =>
+    answer.state === "answers" && answer.memberId !== undefined ? [[url, answer.memberId] as const] : [],
+  );

@@ -2,12 +2,14 @@
 import type { ClientRecord } from "../../../adapters/records/ledger.js";
 import type { Facts } from "../facts.js";
 import type { SeenClient } from "./client-observation.js";
-import type { ClientObstacle } from "./client-settings.js";
+import type { ClientObstacle, FlannelNetwork } from "./client-settings.js";
 import type { EtcdFlags } from "./etcd-flags.js";
 
 export interface ClientFacts {
   readonly state: SeenClient["state"] | "unknown";
   readonly isReady: boolean;
+  /** If it is not ready, it may only need some more time. */
+  readonly isStarting: boolean;
   /** Its process has loaded other settings or files than its next start would. */
   readonly isStale: boolean;
   /** The settings of its next start; undefined when they are unknown. */
@@ -17,8 +19,15 @@ export interface ClientFacts {
   readonly files: DeliveredFiles;
   /** What a new connection of it would use. While its host is down, this is from the records. */
   readonly uses: ClientUse;
-  /** Its endpoints that are no member's URL. */
+  /** Its endpoints that lead to no single member. */
   readonly balancers: readonly string[];
+  /** The members on its host whose units its own unit needs. With `isBound`, it cannot run while that one restarts. */
+  readonly requires: readonly { readonly member: string; readonly isBound: boolean }[];
+  /** The running units that depend on its unit, and that its restart leaves alone. */
+  readonly dependents: readonly string[];
+  /** The units that its restart would stop or restart all the same. */
+  readonly interrupts: readonly string[];
+  readonly network?: FlannelNetwork | undefined;
   readonly obstacle: ClientObstacle | undefined;
 }
 

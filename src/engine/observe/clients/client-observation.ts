@@ -1,5 +1,5 @@
 /** What was observed of the clients that the cluster file lists. Types only. */
-import type { ClientProcess } from "../../../adapters/host/host.js";
+import type { ClientProcess, EndpointAnswer, HostAddresses, UnitRequirement } from "../../../adapters/host/host.js";
 import type { ClientLeaf } from "../../../adapters/pki/authority.js";
 import type { ClientRecord } from "../../../adapters/records/ledger.js";
 import type { ClientDefinition } from "./client-settings.js";
@@ -14,6 +14,8 @@ export interface ClientsObservation {
   readonly memberUrls: readonly string[];
   /** `etcd.external` in kubeadm's ConfigMap, or why it is unknown; undefined while no API server could be asked. */
   readonly external: EtcdFlags | { readonly why: string } | undefined;
+  /** By prefix, whether etcd has flannel's network there. Only read for a change of the prefix; absent when unknown. */
+  readonly networks?: Readonly<Record<string, boolean>> | undefined;
 }
 
 export interface UnseenClient {
@@ -25,6 +27,8 @@ export interface SeenClient
   extends ClientDefinition, Pick<ClientProcess, "state" | "hasFailed" | "start" | "readiness"> {
   readonly kind: ListedKind;
   readonly pid: number | undefined;
+  /** It is started and has not failed, and its process is young or still to come. */
+  readonly isStarting: boolean;
   /** Its process has loaded other settings or files than its next start would. */
   readonly isStale: boolean;
   /** Its manifest, if it is a static pod. */
@@ -32,6 +36,7 @@ export interface SeenClient
   readonly hasStackedEtcd: boolean;
   /** The running units that depend on its unit. */
   readonly dependents: readonly string[];
+  readonly requirements: readonly UnitRequirement[];
   /** Its process has ended, and systemd is about to restart it together with the dependents. */
   readonly awaitsRestart: boolean;
   /** The account that must own its key. */
@@ -40,8 +45,9 @@ export interface SeenClient
   readonly delivered: SeenTls & { readonly settings: string | undefined; readonly flags: EtcdFlags | undefined };
   /** The files that its process reads, or that its next start would. */
   readonly used: SeenTls;
-  /** The member ID at each of its endpoints that is no member's URL, and that has answered. */
-  readonly answers: Readonly<Record<string, string>>;
+  /** What its host gets at each of its endpoints that could be asked. */
+  readonly answers: Readonly<Record<string, EndpointAnswer>>;
+  readonly addresses: HostAddresses | undefined;
 }
 
 /** A part is undefined when its file is missing or has no certificate. */

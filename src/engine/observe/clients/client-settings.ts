@@ -1,19 +1,17 @@
 /** Where a client gets its settings from, and whether quorate can change them. Pure. */
 import { posix } from "node:path";
-import type { ClientPod, ClientProcess, ClientTlsPaths, ClientUnit } from "../../../adapters/host/host.js";
+import type { ClientPod, ClientProcess, ClientTlsPaths, ClientUnit, HostText } from "../../../adapters/host/host.js";
 import type { ListedClient } from "../../../cluster-file/clients/listed-client.js";
 import { pathOnHost, readApiServerManifest, withEtcdFlags, type ApiServerManifest } from "./api-server-manifest.js";
-import {
-  etcdFlagsIn,
-  flagNamesOf,
-  flannelVariable,
-  overridesIn,
-  tlsParts,
-  valuesOfFlag,
-  type EtcdFlags,
-} from "./etcd-flags.js";
+import { etcdFlagsIn, overridesIn, prefixIn, tlsParts, valuesOfFlag, type EtcdFlags } from "./etcd-flags.js";
 import { externalEtcdIn } from "./external-etcd.js";
 import { adviceWord } from "../../../base/errors/advice.js";
+import { environmentFileOf } from "../../../adapters/host/places/systemd/environment-file.js";
+import { moveOneAtATime } from "../static-pod.js";
+import { isKnown } from "../shell/state.js";
+import type { Command } from "../flags.js";
+import { editsForCertificates, editsToFollow, followsFile, prefixFollowsFile, type ClientTexts } from "./unit-edits.js";
+import { nextStartOf, unitsInterruptedBy } from "./unit-start.js";
 
 export interface ClientDefinition {
   /** The settings of its next start; undefined when they cannot be told. */
@@ -21,11 +19,35 @@ export interface ClientDefinition {
   /** Those of its process. */
   readonly loaded: EtcdFlags | undefined;
   readonly overrides: readonly (readonly string[])[];
-  /** The unit does not take its settings from quorate's file. These are the changes that would make it do so. */
-  readonly linesToAdd?: readonly string[] | undefined;
+  /** Absent unless it has a unit that does not take its settings from quorate's file. */
+  readonly ownSettings?: OwnSettings | undefined;
+  /** The units that the commands of its own unit stop or restart. */
+  readonly interrupts?: readonly string[] | undefined;
+  readonly network?: FlannelNetwork | undefined;
   readonly obstacle?: ClientObstacle | undefined;
   /** The URL of kubeadm's API server. */
   readonly server?: string | undefined;
+}
+
+export type OwnSettings =
+  | {
+      /** Its files give it other settings. */
+      readonly because: "written";
+      /** These make it follow quorate's file. Empty when no file that quorate can read is in the way. */
+      readonly edits: readonly string[];
+      /** These give it quorate's certificates, and leave its endpoints alone. */
+      readonly certificateEdits: readonly string[];
+    }
+  /** not-loaded: systemd has not loaded the edited unit. unexplained: its last start got other settings than its files. */
+  | { readonly because: "not-loaded" | "unexplained" };
+
+/** What flanneld has besides its connection. A value is undefined when nothing sets it. */
+export interface FlannelNetwork {
+  readonly prefix: string | undefined;
+  /** A prefix in quorate's file reaches the process, which it does not past a flag. */
+  readonly prefixFollowsFile: boolean;
+  /** The unit's variable CLUSTER_CIDR. */
+  readonly clusterCidr: string | undefined;
 }
 
 /** Why quorate must not change a client. The text is a clause that follows its name. */
@@ -38,24 +60,62 @@ export interface ClientObstacle {
 /** The settings in a file that quorate has written. */
 export function deliveredFlagsIn({ kind }: ListedClient, text: string): EtcdFlags | undefined {
   if (kind === "kubeadm") return externalEtcdIn(text);
-  const assignments = [...text.matchAll(/^(\w+)="(.*)"$/gm)].map(([, name = "", value = ""]) => [name, value] as const);
-  return etcdFlagsIn(kind, [], Object.fromEntries(assignments));
+  const variables = environmentFileOf(text);
+  return etcdFlagsIn(kind, variables["KUBE_ETCD_ARGS"]?.split(" ") ?? [], variables);
 }
 
-/** @param delivered the settings in quorate's file on the host */
-export function definitionOfClient(
-  client: ListedClient,
-  { pod, unit, running, runsElsewhere }: ClientProcess,
-  delivered: EtcdFlags | undefined,
-  hasTls: boolean,
-): ClientDefinition {
+export interface ClientReading {
+  readonly client: ListedClient;
+  readonly process: ClientProcess;
+  /** The scripts that its unit runs. */
+  readonly scripts: readonly HostText[];
+  /** The settings in quorate's file on the host. */
+  readonly delivered: EtcdFlags | undefined;
+  readonly hasTls: boolean;
+}
+
+export function definitionOfClient({ client, process, scripts, delivered, hasTls }: ClientReading): ClientDefinition {
+  const { pod, unit, running, runsElsewhere } = process;
   const loaded = running && etcdFlagsIn(client.kind, running.words, running.variables);
   if (pod !== undefined) return { ...ofPod(client, pod, hasTls), loaded };
-  const overrides = overridesIn(running?.words ?? unit?.words ?? []);
-  if (runsElsewhere === true) return { flags: undefined, loaded, overrides, obstacle: misplaced(client) };
-  const linesToAdd = unit === undefined ? [] : linesFor(client, unit);
-  if (linesToAdd.length === 0) return { flags: delivered, loaded, overrides };
-  return { flags: loaded ?? etcdFlagsIn(client.kind, unit?.words ?? []), loaded, overrides, linesToAdd };
+  if (runsElsewhere === true) return { flags: undefined, loaded, overrides: [], obstacle: misplaced(client) };
+  if (unit === undefined) return { flags: delivered, loaded, overrides: [] };
+  const given = { client, hasTls, texts: { ...unit, scripts } };
+  const next = nextStartOf(client, given.texts);
+  const common = {
+    loaded,
+    overrides: overridesIn(running?.words ?? next.arguments),
+    interrupts: unitsInterruptedBy(client, given.texts),
+    network: client.kind === "flannel" ? networkOf(given, next, process) : undefined,
+    obstacle: hasTls && loaded?.key !== client.paths.key ? closedObstacle(client, unit) : undefined,
+  };
+  if (unit.needsReload) return { ...common, flags: loaded, ownSettings: { because: "not-loaded" } };
+  if (followsFile(given)) return { ...common, flags: delivered };
+  const written = etcdFlagsIn(client.kind, next.arguments, next.environment);
+  const flags = next.arguments.every(isKnown) ? written : (written ?? loaded);
+  const certificateEdits = flags === undefined ? [] : editsForCertificates(given, flags);
+  return { ...common, flags, ownSettings: { because: "written", edits: editsToFollow(given), certificateEdits } };
+}
+
+const flannelsOwnPrefix = "/coreos.com/network";
+
+/** A unit that has never had endpoints has used no prefix yet, not even flanneld's own. */
+function networkOf(given: ClientTexts, next: Command, { running }: ClientProcess): FlannelNetwork {
+  const start = running === undefined ? next : { arguments: running.words, environment: running.variables };
+  const isConnected = etcdFlagsIn("flannel", start.arguments, start.environment) !== undefined;
+  const [prefix, clusterCidr] = [
+    prefixIn(start) ?? (isConnected || running !== undefined ? flannelsOwnPrefix : undefined),
+    next.environment["CLUSTER_CIDR"],
+  ].map((value) => (value !== undefined && isKnown(value) ? value : undefined));
+  return { prefix, clusterCidr, prefixFollowsFile: prefixFollowsFile(given) };
+}
+
+function closedObstacle({ kind }: ListedClient, { user, closedDirectory }: ClientUnit): ClientObstacle | undefined {
+  if (closedDirectory === undefined) return undefined;
+  return {
+    text: `could not read its new files, since its user ${user} cannot enter ${adviceWord(closedDirectory)}`,
+    next: `give that user access, or name another \`host-dir\` under clients.${kind}`,
+  };
 }
 
 const misplaced = ({ kind, unit }: ListedClient): ClientObstacle =>
@@ -65,22 +125,6 @@ const misplaced = ({ kind, unit }: ListedClient): ClientObstacle =>
         text: `runs, but its host has no unit ${unit}`,
         next: `name its \`unit\` under clients.${kind}; an API server in a static pod belongs under clients.kubeadm`,
       };
-
-function linesFor({ kind, paths }: ListedClient, { environmentFiles, assigning, words }: ClientUnit): string[] {
-  const isVariable = (word: string, name: string): boolean => [`$${name}`, `\${${name}}`].includes(word);
-  const own = Object.values(flagNamesOf(kind)).filter((flag) =>
-    valuesOfFlag(words, flag).some((value) => !isVariable(value, flannelVariable(flag))),
-  );
-  const lines: string[] = [];
-  const position = environmentFiles.lastIndexOf(paths.settings);
-  const overriding = environmentFiles.slice(position + 1).findLast((file) => assigning.includes(file));
-  if (overriding !== undefined) lines.push(`below the line with ${overriding}:`);
-  if (position < 0 || overriding !== undefined) lines.push(`EnvironmentFile=${paths.settings}`);
-  if (kind !== "flannel" && !words.some((word) => word.includes("KUBE_ETCD_ARGS")))
-    lines.push("in ExecStart: $KUBE_ETCD_ARGS");
-  if (own.length > 0) lines.push(`not in ExecStart: ${own.map((flag) => `--${flag}`).join(", ")}`);
-  return lines;
-}
 
 function ofPod(client: ListedClient, pod: ClientPod, hasTls: boolean): Omit<ClientDefinition, "loaded"> {
   const manifest = readApiServerManifest(pod.manifest.text);
@@ -99,7 +143,7 @@ function editObstacle({ manifest, copies }: ClientPod, flags: EtcdFlags | undefi
   if (copies.length > 0)
     return {
       text: `has ${copies.join(", ")}, which kubelet may run in place of the real manifest`,
-      next: "move such copies out of kubelet's directory",
+      next: `move such copies out of kubelet's directory. ${moveOneAtATime}`,
     };
   const sample = { endpoints: ["https://example:2379"], ca: "/ca", cert: "/cert", key: "/key" };
   if (flags !== undefined && withEtcdFlags(manifest.text, sample) !== undefined) return undefined;

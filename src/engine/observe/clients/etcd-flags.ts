@@ -2,6 +2,7 @@
 import type { ClientTlsPaths } from "../../../adapters/host/host.js";
 import type { ListedKind } from "../../../cluster-file/clients/listed-client.js";
 import { includesAll } from "../trusted-cas.js";
+import { unknown, type Command } from "../flags.js";
 
 /** The paths are as the client sees them. */
 export interface EtcdFlags extends ClientTlsPaths {
@@ -37,7 +38,7 @@ export const urlsIn = (list: string): string[] =>
     .map((url) => url.trim().replace(/^"|\/?"?$/g, ""))
     .filter((url) => url !== "");
 
-/** @returns undefined when the endpoints are not there, or depend on a variable */
+/** @returns undefined when the endpoints are not there, or when a value is not known */
 export function etcdFlagsIn(
   kind: ListedKind,
   words: readonly string[],
@@ -46,15 +47,20 @@ export function etcdFlagsIn(
   function valuesOf(part: keyof EtcdFlags): string[] {
     const flag = flagNamesOf(kind)[part];
     const given = valuesOfFlag(words, flag);
-    if (given.length > 0) return given;
-    if (kind === "flannel") return [variables[flannelVariable(flag)] ?? ""];
-    return valuesOfFlag(variables["KUBE_ETCD_ARGS"]?.split(" ") ?? [], flag);
+    // An API server adds up the lists of a repeated flag, and flanneld takes the last one.
+    if (kind !== "flannel") return given;
+    return [given.at(-1) ?? variables[flannelVariable(flag)] ?? ""];
   }
   const endpoints = valuesOf("endpoints").flatMap(urlsIn);
-  if (endpoints.length === 0 || endpoints.some((url) => url.includes("$"))) return undefined;
   const [ca, cert, key] = tlsParts.map((part) => valuesOf(part).at(-1) || undefined);
-  return { endpoints, ca, cert, key };
+  const isUnknown = [...endpoints, ca, cert, key].some((value = "") => value.includes("$") || value.includes(unknown));
+  return endpoints.length === 0 || isUnknown ? undefined : { endpoints, ca, cert, key };
 }
+
+/** @returns undefined when flanneld is given no prefix */
+export const prefixIn = ({ arguments: words, environment }: Command): string | undefined =>
+  (valuesOfFlag(words, "etcd-prefix").at(-1) ?? environment["FLANNELD_ETCD_PREFIX"])?.replace(/(?<=.)\/$/, "") ||
+  undefined;
 
 /** The endpoints of each entry of `--etcd-servers-overrides`, which has the form `group/resource#URL;URL`. */
 export const overridesIn = (words: readonly string[]): string[][] =>

@@ -1,10 +1,12 @@
-/** Observes one listed client in two round trips: how it runs, and then the files that it names. */
+/** Observes one listed client by steps: how it runs, the scripts that start it, and then the files and endpoints that it names. */
 import type {
   ApiServerFact,
   ClientFile,
   ClientProcess,
   ClientTlsPaths,
+  Host,
   HostAction,
+  HostText,
 } from "../../../adapters/host/host.js";
 import { QuorateError, invariant } from "../../../base/errors/errors.js";
 import { digestOf } from "../../../base/files/digest.js";
@@ -21,9 +23,17 @@ import {
   type ClientDefinition,
   type ClientObstacle,
 } from "./client-settings.js";
+import { posix } from "node:path";
+import { isIpHost } from "../../../cluster-file/any-address.js";
+import { everyone, type Spec } from "../../../cluster-file/spec.js";
+import { readScripts } from "../start-script.js";
+import { hostsIn, hostsOfMember } from "./aliases.js";
+import { commandsOfRestart } from "./unit-start.js";
 
 /** Milliseconds for which a process must have run. An API server without etcd exits after 20 s. */
 const provenAfterMs = { silentApiServer: 25_000, unit: 3_000 };
+/** Milliseconds within which an API server becomes ready, if it ever does. */
+export const longestStartMs = 150_000;
 /** The kernel counts a process's start in hundredths of a second. */
 const clockErrorMs = 30;
 
@@ -33,53 +43,84 @@ export function listedClientsOf({ clients }: World): ListedClients {
 }
 
 /** @throws QuorateError E_HOST_*, E_SSH_* */
-export async function readClientProcess(client: ListedClient, world: World): Promise<ClientProcess> {
+export async function readClientProcess(client: ListedClient, { spec, world }: HostSite): Promise<ClientProcess> {
   const answers: ClientProcess[] = [];
+  const memberUnits = [...new Set(everyone(spec).map(({ unit }) => unit))];
   const host = listedClientsOf(world).hostOf(client);
-  await host.act([{ do: "observe-client", client, answer: (found) => answers.push(found) }]);
+  await host.act([{ do: "observe-client", client, memberUnits, answer: (found) => answers.push(found) }]);
   invariant(answers[0] !== undefined, "a command that has succeeded has answered");
   return answers[0];
 }
 
-/** @param isStrange whether an endpoint is to be asked which etcd it is */
+/** @param memberUrls with these, the host also resolves and asks its endpoints. A wait for the client leaves that out. */
 export async function observeClient(
   client: ListedClient,
   site: HostSite,
-  isStrange: (url: string) => boolean,
+  memberUrls?: readonly string[],
 ): Promise<SeenClient | UnseenClient> {
   try {
-    return await see(client, site, isStrange);
+    return await see(client, site, memberUrls);
   } catch (error) {
     if (!(error instanceof QuorateError)) throw error;
     return { state: "unknown", why: error.message.replace(`${client.name}: `, "") };
   }
 }
 
+/** For a wait. What its host has found earlier about names and endpoints still counts. */
+export async function observeClientAgain(
+  client: ListedClient,
+  site: HostSite,
+  earlier: SeenClient | undefined,
+): Promise<SeenClient | UnseenClient> {
+  const seen = await observeClient(client, site);
+  if (seen.state === "unknown" || earlier === undefined) return seen;
+  const { endpoints = [] } = seen.loaded ?? seen.flags ?? {};
+  const answers = Object.entries(earlier.answers).filter(([url]) => endpoints.includes(url));
+  return { ...seen, answers: Object.fromEntries(answers), addresses: earlier.addresses };
+}
+
 type Files = Readonly<Record<string, ClientFile>>;
+
+/** Bytes, as for the files of a member's unit. */
+const mostTextBytes = 262_144;
+
+async function readText(host: Host, path: string): Promise<string> {
+  let text = "";
+  await host.act([{ do: "read-file", path, firstBytes: mostTextBytes, answer: (found) => (text = found) }]);
+  return text;
+}
+
+async function scriptsOf(client: ListedClient, { unit }: ClientProcess, host: Host): Promise<HostText[]> {
+  if (unit === undefined) return [];
+  const commands = commandsOfRestart(client, { ...unit, scripts: [] });
+  const read = async (word: string): Promise<string | undefined> =>
+    word.startsWith("/") ? readText(host, posix.resolve(word)) : undefined;
+  return [...(await readScripts(commands, read))].map(([path, text]) => ({ path, text }));
+}
 
 async function see(
   client: ListedClient,
-  { spec, world }: HostSite,
-  isStrange: (url: string) => boolean,
+  site: HostSite,
+  memberUrls: readonly string[] | undefined,
 ): Promise<SeenClient> {
+  const { spec, world } = site;
   const host = listedClientsOf(world).hostOf(client);
   const { settings, ca, cert, key } = client.paths;
-  let text = "";
-  const [process] = await Promise.all([
-    readClientProcess(client, world),
-    host.act([{ do: "read-file", path: settings, firstBytes: 65_536, answer: (found) => (text = found) }]),
-  ]);
+  const [process, text] = await Promise.all([readClientProcess(client, site), readText(host, settings)]);
+  const scripts = await scriptsOf(client, process, host);
   const flags = deliveredFlagsIn(client, text);
-  const definition = definitionOfClient(client, process, flags, spec.tls !== undefined);
-  const inUse = definition.loaded ?? definition.flags;
-  const tls = tlsPathsOnHost(process, inUse);
-  const paths = [...new Set([settings, ca, cert, key, ...Object.values(tls)])].filter((path) => path !== undefined);
-  const urls = inUse?.endpoints.filter(isStrange) ?? [];
+  const written = definitionOfClient({ client, process, scripts, delivered: flags, hasTls: spec.tls !== undefined });
+  const tls = tlsPathsOnHost(process, written.loaded ?? written.flags);
+  const { files: unitFiles = [], environmentFiles = [] } = process.unit ?? {};
+  const sources = [...unitFiles, ...environmentFiles, ...scripts].map(({ path }) => posix.resolve(path));
+  const named = [settings, ca, cert, key, ...Object.values(tls), ...sources];
+  const paths = [...new Set(named)].filter((path) => path !== undefined);
   let files: Files = {};
-  let answers: SeenClient["answers"] = {};
-  const actions: HostAction[] = [{ do: "observe-client-files", paths, answer: (found) => (files = found) }];
-  if (urls.length > 0) actions.push({ do: "identify-etcd", urls, tls, answer: (found) => (answers = found) });
-  await host.act(actions);
+  const [, network] = await Promise.all([
+    host.act([{ do: "observe-client-files", paths, answer: (found) => (files = found) }]),
+    memberUrls && askNetwork(host, { written, tls, spec, memberUrls }),
+  ]);
+  const definition = outrankedByProcess(written, process, sources, files);
   const delivered = await tlsIn(files, client.paths, world);
   return {
     ...definition,
@@ -90,16 +131,58 @@ async function see(
     hasFailed: process.hasFailed,
     readiness: readinessOf(client, process),
     pid: process.running?.pid,
+    isStarting: process.state === "started" && !process.hasFailed && (process.running?.ageMs ?? 0) < longestStartMs,
     isStale: isStale(client, process, definition, files),
     manifest: process.pod?.manifest.path,
     hasStackedEtcd: process.pod?.hasStackedEtcd ?? false,
     dependents: process.unit?.dependents ?? [],
+    requirements: process.unit?.requirements ?? [],
     awaitsRestart: process.unit?.awaitsRestart ?? false,
     account: process.unit?.user ?? "root",
     delivered: { ...delivered, settings: text === "" ? undefined : digestOf(text), flags },
     used: await tlsIn(files, tls, world),
-    answers,
+    answers: network?.answers ?? {},
+    addresses: network?.addresses,
   };
+}
+
+interface NetworkQuestion {
+  readonly written: ClientDefinition;
+  readonly tls: ClientTlsPaths;
+  readonly spec: Spec;
+  readonly memberUrls: readonly string[];
+}
+
+async function askNetwork(host: Host, question: NetworkQuestion): Promise<Pick<SeenClient, "answers" | "addresses">> {
+  const { written, tls, spec, memberUrls } = question;
+  const { flags, loaded = flags, overrides } = written;
+  const urls = loaded?.endpoints.filter((url) => hostsIn([url]).length > 0) ?? [];
+  const identified = urls.filter((url) => !memberUrls.includes(url));
+  const everyUrl = [...urls, ...(flags?.endpoints ?? []), ...overrides.flat()];
+  const hosts = [...hostsIn(everyUrl), ...everyone(spec).flatMap(hostsOfMember)];
+  const names = [...new Set(hosts)].filter((name) => !isIpHost(name));
+  let answers: SeenClient["answers"] = {};
+  let addresses: SeenClient["addresses"];
+  const actions: HostAction[] = [{ do: "read-addresses", names, answer: (found) => (addresses = found) }];
+  if (urls.length > 0)
+    actions.push({ do: "ask-endpoints", urls, identified, tls, answer: (found) => (answers = found) });
+  await host.act(actions);
+  return { answers, addresses };
+}
+
+/** A process that is newer than all these files, and has other settings, would get the same ones from a restart. */
+function outrankedByProcess(
+  definition: ClientDefinition,
+  { running }: ClientProcess,
+  sources: readonly string[],
+  files: Files,
+): ClientDefinition {
+  const { flags, loaded, ownSettings } = definition;
+  if (running === undefined || sources.length === 0 || flags === undefined || equal(flags, loaded)) return definition;
+  const isEdited = sources.some((path) => (files[path]?.modifiedAt ?? 0) > running.startedAt - clockErrorMs);
+  return isEdited
+    ? definition
+    : { ...definition, flags: loaded, ownSettings: ownSettings ?? { because: "unexplained" } };
 }
 
 async function tlsIn(files: Files, { ca = "", cert = "", key = "" }: ClientTlsPaths, world: World): Promise<SeenTls> {
@@ -127,12 +210,14 @@ function ownersFiles(
 
 /** An API server reads its own certificate at each handshake. Everything else is read once. */
 function isStale(client: ListedClient, process: ClientProcess, definition: ClientDefinition, files: Files): boolean {
-  const { flags, loaded, linesToAdd } = definition;
+  const { flags, loaded, ownSettings } = definition;
   if (process.running === undefined) return false;
-  if (!equal(flags, loaded) && linesToAdd === undefined) return true;
+  // The owner's own edits are for the owner to load, unless they name quorate's files.
+  const readsOurs = ownSettings === undefined || flags?.cert === client.paths.cert;
+  if (!equal(flags, loaded) && readsOurs) return true;
   const { startedAt } = process.running;
   const { ca, cert } = tlsPathsOnHost(process, loaded);
-  const ofFlannel = [cert, linesToAdd === undefined ? client.paths.settings : undefined];
+  const ofFlannel = [cert, ownSettings === undefined ? client.paths.settings : undefined];
   const readOnce = [ca, ...(isApiServer(client) ? [] : ofFlannel)];
   return readOnce.some((path = "") => (files[path]?.modifiedAt ?? 0) > startedAt + clockErrorMs);
 }

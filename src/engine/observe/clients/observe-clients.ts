@@ -7,6 +7,7 @@ import type { Observation } from "../observation.js";
 import type { ClientsObservation } from "./client-observation.js";
 import { externalEtcdIn, readClusterConfiguration } from "./external-etcd.js";
 import { listedClientsOf, observeClient } from "./observe-client.js";
+import { observeNetworks } from "./flannel-networks.js";
 
 /**
  * Never rejects because of a host.
@@ -26,37 +27,42 @@ export async function observeClients(
   ]);
   const members = [...everyone(spec), ...known, ...places];
   const urls = members.flatMap(({ client, earlierUrls = [] }) => [client.url, ...earlierUrls]);
-  const memberUrls = [...new Set([...urls, ...records.flatMap(({ endpoints }) => endpoints)].flatMap(withBothSchemes))];
+  // An alias means something only on its client's host.
+  const recorded = records.flatMap(({ endpoints, aliases = [] }) =>
+    endpoints.filter((url) => !aliases.some((alias) => alias.url === url)),
+  );
+  const memberUrls = [...new Set([...urls, ...recorded].flatMap(withBothSchemes))];
   const seen = await Promise.all(
     spec.clients.map(async (client) => {
       const before = earlier?.hosts[client.name];
       if (before?.state === "unknown") return [client.name, before] as const;
-      return [client.name, await observeClient(client, site, (url) => !memberUrls.includes(url))] as const;
+      return [client.name, await observeClient(client, site, memberUrls)] as const;
     }),
   );
   const hosts = Object.fromEntries(seen);
   const byName = Object.fromEntries(records.map((record) => [record.name, record]));
-  return { clients: { hosts, memberUrls, records: byName, external: await observeExternal(site, hosts) } };
+  const [external, networks] = await Promise.all([observeExternal(site, hosts), observeNetworks(site, hosts)]);
+  return { clients: { hosts, memberUrls, records: byName, external, networks } };
 }
 
 export const withBothSchemes = (url: string): string[] =>
   ["http:", "https:"].map((scheme) => url.replace(/^\w+:/, scheme));
 
+/** Any ready API server can tell the ConfigMap, so the next one is asked when one fails. */
 export async function observeExternal(
   { spec, world }: HostSite,
   hosts: ClientsObservation["hosts"],
 ): Promise<ClientsObservation["external"]> {
-  const [ready] = Object.entries(hosts).flatMap(([name, seen]) =>
-    seen.state === "started" && seen.server !== undefined && seen.readiness.ready !== "no"
-      ? [{ client: clientNamed(spec, name), server: seen.server }]
-      : [],
-  );
-  if (ready === undefined) return undefined;
-  try {
-    const text = await readClusterConfiguration(listedClientsOf(world).hostOf(ready.client), ready.server);
-    return externalEtcdIn(text) ?? { why: "it names no external etcd" };
-  } catch (error) {
-    if (!(error instanceof QuorateError)) throw error;
-    return { why: error.message };
+  let failure: { readonly why: string } | undefined;
+  for (const [name, seen] of Object.entries(hosts)) {
+    if (seen.state !== "started" || seen.server === undefined || seen.readiness.ready === "no") continue;
+    try {
+      const text = await readClusterConfiguration(listedClientsOf(world).hostOf(clientNamed(spec, name)), seen.server);
+      return externalEtcdIn(text) ?? { why: "it names no external etcd" };
+    } catch (error) {
+      if (!(error instanceof QuorateError)) throw error;
+      failure ??= { why: error.message };
+    }
   }
+  return failure;
 }

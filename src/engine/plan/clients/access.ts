@@ -9,6 +9,7 @@ import { servesBothWays } from "../desired.js";
 import { memberSide, type Side } from "../../../base/tls/side.js";
 import { tlsStateOf } from "../../observe/member-tls.js";
 import { withBothSchemes } from "../../observe/clients/observe-clients.js";
+import { listenUrlsOf } from "../../observe/clients/aliases.js";
 
 export interface ClientAccess {
   /** These are the client URLs of all members. A member that is down keeps its URLs. */
@@ -28,6 +29,8 @@ export interface ClientPort {
   readonly name: string;
   readonly own: MemberFacts;
   readonly urls: readonly string[];
+  /** The URLs at which it listens, by which an alias reaches it. */
+  readonly listens: readonly string[];
   /** It has the settings that decide which certificates the member accepts, and no files. */
   readonly side: Side;
 }
@@ -38,6 +41,7 @@ export function clientPortsOf(spec: Spec, observation: Observation, observed: Fa
   const presentUrls = new Map(
     Object.keys(observed.members).map((name) => [name, observedUrls(spec, observation, name)]),
   );
+  const presentListens = new Map(everyone(spec).map((member) => [member.name, listenUrlsOf(member, observation)]));
   const asking = { "client-cert-auth": String(spec.tls?.anyClient !== true) };
   const ofFile = { ...spec.etcd.settings, ...asking };
   function portOf([name, own]: [string, MemberFacts]): ClientPort {
@@ -46,7 +50,10 @@ export function clientPortsOf(spec: Spec, observation: Observation, observed: Fa
     const desired = spec.members.find((member) => member.name === name);
     const urls = isStarted && desired !== undefined ? [desired.client.url] : (presentUrls.get(name) ?? []);
     const side = memberSide(name, "client", settings ?? asking, {});
-    return { name, own, side, urls: own.config.includes(servesBothWays) ? urls.flatMap(withBothSchemes) : urls };
+    const listens = isStarted && desired !== undefined ? desired.client.listen : (presentListens.get(name) ?? []);
+    const served = (some: readonly string[]): readonly string[] =>
+      own.config.includes(servesBothWays) ? some.flatMap(withBothSchemes) : some;
+    return { name, own, side, urls: served(urls), listens: served(listens) };
   }
   return ({ members }) =>
     Object.entries(members)

@@ -4,38 +4,12 @@ import { isPaused, type ClientFacts } from "../../observe/clients/client-facts.j
 import { tlsParts, type EtcdFlags } from "../../observe/clients/etcd-flags.js";
 import { equal, type Facts } from "../../observe/facts.js";
 import { runningQuorum } from "../../observe/quorum.js";
-import { effectOf } from "../../steps/kinds.js";
 import type { ProposedStage } from "../request.js";
-import {
-  besideBalancers,
-  endpointsForClients,
-  nextUpdate,
-  otherApiServers,
-  type UpdateScope,
-  type UpdateStep,
-} from "./next-update.js";
-import { isServed, reachOf } from "./reach.js";
-import { clientsIn, type ClientScene, type ClientWithFacts } from "./scene.js";
-
-/** Why a client must not get its update now; undefined when it may. */
-export function objectionToUpdate(
-  scene: ClientScene,
-  { client, own }: ClientWithFacts,
-  step: UpdateStep,
-  now: Facts,
-): string | undefined {
-  if (own.state === "absent") return undefined;
-  const pauses = step.kind === "restart-client" && isOnlyReady(scene, { client, own }, now);
-  if (pauses && scene.choices.clients === "update-without-pause") return "it is the only ready API server";
-  const before = reachOf(scene, client, now);
-  const after = reachOf(scene, client, effectOf(step, now));
-  const [, obstacle] = Object.entries(after.obstacles).find(([member]) => !(member in before.obstacles)) ?? [];
-  if (obstacle !== undefined && isServed(before)) return `with the new files, ${obstacle}`;
-  return isServed(before) && !isServed(after) ? "no member serves at its new endpoints yet" : undefined;
-}
-
-export const isOnlyReady = ({ spec }: ClientScene, { client, own }: ClientWithFacts, now: Facts): boolean =>
-  isApiServer(client) && own.isReady && !otherApiServers(spec, client.name, now).some((other) => other.own.isReady);
+import { besideBalancers, endpointsForClients, nextUpdate, type UpdateScope, type UpdateStep } from "./next-update.js";
+import { clientsIn, seenIn, type ClientScene, type ClientWithFacts } from "./scene.js";
+import { interruptionBy, objectionToUpdate } from "./objections.js";
+import { isLoopback } from "../../../cluster-file/address.js";
+import { hostsIn } from "../../observe/clients/aliases.js";
 
 /** The update of a client, unless it would do harm, or no quorum could make the client ready again. */
 export function safeUpdate(
@@ -45,7 +19,8 @@ export function safeUpdate(
   scope: UpdateScope = "everything",
 ): UpdateStep | undefined {
   const step = nextUpdate(scene, listed, now, scope);
-  if (step === undefined || scope === "restored") return step;
+  if (step === undefined) return undefined;
+  if (scope === "restored") return step.kind === "restart-client" && interruptionBy(scene, step) ? undefined : step;
   const needsQuorum = scope === "everything" || step.kind === "restart-client";
   if (needsQuorum && runningQuorum(now).spare < 0) return undefined;
   return objectionToUpdate(scene, listed, step, now) === undefined ? step : undefined;
@@ -89,24 +64,39 @@ export const updateConfigMap =
     const { externalEtcd } = now;
     const nodes = clientsIn(scene.spec, now).filter(({ own }) => own.source === "manifest" && own.state === "started");
     const current = nodes.filter((one) => !one.own.obstacle && nextUpdate(scene, one, now, scope) === undefined);
-    const node = current.find(({ own }) => own.isReady) ?? (scope === "restored" ? current[0] : undefined);
-    const seen = node && scene.seen.hosts[node.client.name];
-    const server = seen?.state === "unknown" ? undefined : seen?.server;
-    if (externalEtcd === undefined || node === undefined || server === undefined) return undefined;
+    const ready = current.filter(({ own }) => own.isReady);
+    const candidates = ready.length === 0 && scope === "restored" ? current : ready;
+    const [first, ...standIns] = candidates.flatMap(({ client }) => {
+      const server = seenIn(scene, client.name)?.server;
+      return server === undefined ? [] : [{ member: client.name, server }];
+    });
+    const node = candidates.find(({ client }) => client.name === first?.member);
+    if (externalEtcd === undefined || first === undefined || node === undefined) return undefined;
     const from = externalEtcd === "unread" ? undefined : externalEtcd;
-    const to = externalFor(scene, node, endpointsForClients(scene, now, scope));
+    const to = externalFor(scene, node, endpointsForClients(scene, now, scope), now);
     if (equal(from, to)) return undefined;
-    const step = { kind: "write-external-etcd", member: node.client.name, server, from, to } as const;
+    const step = { kind: "write-external-etcd", ...first, standIns, from, to } as const;
     return { title: "update kubeadm's configuration", steps: [step] };
   };
 
 /** The ConfigMap keeps its own balancers. If it could not be read, it gets the settings of the node's manifest. */
-function externalFor({ seen }: ClientScene, { own }: ClientWithFacts, members: readonly string[]): EtcdFlags {
+function externalFor(
+  { seen }: ClientScene,
+  { own }: ClientWithFacts,
+  members: readonly string[],
+  now: Facts,
+): EtcdFlags {
   const { external, memberUrls, hosts } = seen;
   const present = external !== undefined && "endpoints" in external ? external : undefined;
   if (present === undefined) return own.flags ?? { endpoints: members };
   const delivered = Object.values(hosts).flatMap((one) => ("delivered" in one && one.delivered.flags?.endpoints) || []);
-  const balancers = present.endpoints.filter((url) => ![...memberUrls, ...delivered].includes(url));
+  const clients = Object.values(now.clients ?? {});
+  const aliases = clients.flatMap(({ uses }) => uses.aliases ?? []).map(({ url }) => url);
+  // Loopback means something else on each node, so it stays only where a node is seen to have a balancer there.
+  const isOfMember = (url: string): boolean =>
+    [...memberUrls, ...delivered, ...aliases].includes(url) ||
+    (hostsIn([url]).some(isLoopback) && !clients.some((client) => client.balancers.includes(url)));
+  const balancers = present.endpoints.filter((url) => !isOfMember(url));
   const [ca, cert, key] = tlsParts.map((part) => own.flags?.[part] ?? present[part]);
   return { endpoints: besideBalancers(members, present.endpoints, balancers), ca, cert, key };
 }

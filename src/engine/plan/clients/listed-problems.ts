@@ -1,8 +1,8 @@
 /** What is wrong with the listed clients, now or after a plan. Plans, `status` and `serve` all ask this. */
 import { refused, type Plan, type Problem } from "../plan.js";
-import { byHand, quorate } from "../../../base/errors/advice.js";
+import { adviceWord, byHand, namesText, quorate } from "../../../base/errors/advice.js";
 import type { ErrorCode } from "../../../base/errors/errors.js";
-import { isApiServer, type ListedClient } from "../../../cluster-file/clients/listed-client.js";
+import { isApiServer } from "../../../cluster-file/clients/listed-client.js";
 import type { Spec } from "../../../cluster-file/spec.js";
 import { adviceFor } from "../../../platforms/of-cluster.js";
 import { isPaused, noCa, noCredentials } from "../../observe/clients/client-facts.js";
@@ -10,13 +10,17 @@ import { kubeadmConfigMap } from "../../observe/clients/external-etcd.js";
 import type { Facts } from "../../observe/facts.js";
 import { partsOf } from "../../steps/update-client.js";
 import type { ClientProblem } from "./client-problems.js";
-import { objectionToUpdate, updateConfigMap, isOnlyReady } from "./client-stages.js";
-import { linesOfUnit, remedyForClient } from "./client-waits.js";
-import { nextUpdate, type UpdateScope } from "./next-update.js";
-import { isServed, reachOf } from "./reach.js";
-import { clientsIn, type ClientScene, type ClientWithFacts } from "./scene.js";
+import { updateConfigMap } from "./client-stages.js";
+import { adviceForClient, adviceForFormerUnits, inWords, type ClientAdvice } from "./client-waits.js";
+import { endpointsForClients, nextUpdate, type UpdateScope } from "./next-update.js";
+import { isServed, leadsTo, reachOf, servingPorts } from "./reach.js";
+import { clientsIn, seenIn, type ClientScene, type ClientWithFacts } from "./scene.js";
 import { effectOf } from "../../steps/kinds.js";
 import type { RestartClient } from "../../steps/restart-client.js";
+import { memberIdsIn } from "../../observe/clients/client-facts-of.js";
+import { requiredFormerMembers, settingsEdits, usesOnlyBalancers } from "./client-edits.js";
+import { prefixProblems } from "./flannel-prefix.js";
+import { isOnlyReady, objectionToUpdate } from "./objections.js";
 
 export const unfitClients = ({ clients = {} }: Facts, severity: Problem["severity"]): ClientProblem[] =>
   Object.entries(clients).flatMap(([client, { obstacle }]) => {
@@ -29,6 +33,8 @@ interface Fault {
   readonly code: ErrorCode;
   /** A clause that follows the client's name. */
   readonly text: string;
+  /** By default, that for bringing the client up to date. */
+  readonly advice?: ClientAdvice;
 }
 
 export function listedProblems(scene: ClientScene, now: Facts, scope: UpdateScope = "everything"): ClientProblem[] {
@@ -37,8 +43,8 @@ export function listedProblems(scene: ClientScene, now: Facts, scope: UpdateScop
     const { name } = listed.client;
     const fault = faultOf(scene, listed, now, scope);
     if (fault === undefined) return [];
-    const advice = adviceFor(scene.spec, remedyForClient(scene, listed, now));
-    return [{ ...warning(fault.code, name, `${name} ${fault.text}`), ...linesOfUnit(scene, name), ...advice }];
+    const advice = inWords(scene, fault.advice ?? adviceForClient(scene, listed, now));
+    return [{ ...advice, ...warning(fault.code, name, `${name} ${fault.text}`) }];
   });
   return [...unfitClients(now, "warn"), ...problems, ...configMapProblems(scene, now, scope)];
 }
@@ -62,31 +68,80 @@ function faultOf(scene: ClientScene, listed: ClientWithFacts, now: Facts, scope:
     return { code: "E_CLIENT_UNSEEN", text: `was not checked: ${seen.why}${cache}` };
   }
   if (isPaused(own)) return { code: "E_CLIENT_CUT_OFF", text: "is still stopped for a restore" };
-  const cut = own.state === "absent" || scope === "restored" ? undefined : cutOf(scene, client, now);
+  const cut = own.state === "absent" || scope === "restored" ? undefined : cutOf(scene, listed, now);
   if (cut !== undefined) return { code: "E_CLIENT_CUT_OFF", text: `cannot open a new connection to etcd: ${cut}` };
+  const unanswered = unansweredFault(scene, listed, now);
+  if (unanswered !== undefined) return unanswered;
   const step = nextUpdate(scene, listed, now, scope);
   if (step !== undefined) {
     const objection = objectionToUpdate(scene, listed, step, now);
     const need = partsOf(step) === "" ? "a restart to load its present files" : `an update of ${partsOf(step)}`;
-    return outdated(`needs ${need}${objection === undefined ? "" : `, but ${objection}`}`);
+    return outdated(`needs ${need}${objection === undefined ? "" : `, but ${objection.text}`}`);
   }
-  // A balancer's address cannot come from that file, so such a unit only has to read the certificates.
-  const isBehindBalancer = own.uses.endpoints.length === 0 && own.flags?.cert === client.paths.cert;
-  if (own.source === "owner" && !isBehindBalancer)
-    return outdated(`does not take its settings from ${client.paths.settings}, and quorate does not edit its unit`);
+  const ofUnit = unitFault(scene, listed, now);
+  if (ofUnit !== undefined) return ofUnit;
   if (scene.spec.tls === undefined || scene.spec.tls.anyClient === true) return undefined;
   const { certificate = noCredentials } = own.uses;
   const isFit = certificate.state === "fit" && certificate.issuer !== noCa;
   return isFit ? undefined : outdated("needs a new certificate, which quorate cannot give it");
 }
 
+function unitFault(scene: ClientScene, listed: ClientWithFacts, now: Facts): Fault | undefined {
+  const { client, own } = listed;
+  const { because } = seenIn(scene, client.name)?.ownSettings ?? {};
+  if (because === "not-loaded") return outdated("has an edited unit, which systemd has not loaded");
+  if (because === "unexplained")
+    return outdated(
+      "runs with other etcd flags than its unit shows, although the unit has not changed since its start",
+    );
+  if (because === "written" && !usesOnlyBalancers(own))
+    return outdated(`does not take its settings from ${client.paths.settings}, and quorate does not edit its unit`);
+  if (settingsEdits(scene, listed).length > 0)
+    return outdated(`does not read the certificates in ${client.paths.directory}, and quorate does not edit its unit`);
+  const former = requiredFormerMembers(own, now).filter((name) => now.members[name]?.listed === "absent");
+  if (former.length === 0) return undefined;
+  const text = `needs the unit of ${namesText(former)}, which is no member any more`;
+  return { ...outdated(text), advice: adviceForFormerUnits(scene, listed, now) };
+}
+
+/** What the client's host has found, which holds only until a step changes something. A cluster that is down has its own report. */
+function unansweredFault(scene: ClientScene, listed: ClientWithFacts, now: Facts): Fault | undefined {
+  const { client, own } = listed;
+  const { flags, loaded = flags, answers = {} } = seenIn(scene, client.name) ?? {};
+  const { endpoints = [] } = loaded ?? {};
+  const isSilent = endpoints.length > 0 && endpoints.every((url) => answers[url]?.state === "silent");
+  if (!isSilent || own.state === "absent" || now !== scene.observed || servingPorts(scene, now).length === 0)
+    return undefined;
+  const text = `has no endpoint that answers from its host: ${endpoints.join(", ")}`;
+  const fault = { code: "E_CLIENT_CUT_OFF", text } as const;
+  if (own.balancers.length > 0) return { ...fault, advice: adviceForSilentBalancers(scene, listed, now) };
+  if (reachOf(scene, client, now).members.length === 0) return fault;
+  const remedy = byHand`the members serve, so check the firewalls and routes between its host and their client port`;
+  return { ...fault, advice: { remedy } };
+}
+
+function adviceForSilentBalancers(scene: ClientScene, listed: ClientWithFacts, now: Facts): ClientAdvice {
+  const { manifest } = seenIn(scene, listed.client.name) ?? {};
+  const members = endpointsForClients(scene, now, "everything").join(",");
+  const bringBack = `bring back what should answer at ${listed.own.balancers.join(", ")}`;
+  if (manifest !== undefined) {
+    const remedy = byHand`${bringBack}; or make this edit, so that it dials the members, and run ${quorate("up")}`;
+    return { remedy, edits: [`in ${adviceWord(manifest)}, set --etcd-servers=${members}`] };
+  }
+  const edits = settingsEdits(scene, listed, true);
+  if (edits.length === 0) return { remedy: byHand`${bringBack}` };
+  const remedy = byHand`${bringBack}; or make these edits, so that it dials the members, run \`systemctl daemon-reload\` there, and run ${quorate("up")}`;
+  return { remedy, edits };
+}
+
 /** A member that is only down is not the client's fault. */
-function cutOf(scene: ClientScene, client: ListedClient, now: Facts): string | undefined {
+function cutOf(scene: ClientScene, { client, own }: ClientWithFacts, now: Facts): string | undefined {
   const reach = reachOf(scene, client, now);
   if (isServed(reach)) return undefined;
-  const { endpoints = [], presumed = [] } = now.clients?.[client.name]?.uses ?? {};
-  const listed = scene.portsAt(now).flatMap(({ urls }) => urls);
-  const isLeft = endpoints.length > 0 && [...endpoints, ...presumed].every((url) => !listed.includes(url));
+  const { uses } = own;
+  const { endpoints, presumed } = uses;
+  const isListed = (url: string): boolean => scene.portsAt(now).some((port) => leadsTo(url, port, uses));
+  const isLeft = endpoints.length > 0 && ![...endpoints, ...presumed].some(isListed);
   return isLeft ? `no member is at ${endpoints.join(", ")}` : Object.values(reach.obstacles)[0];
 }
 
@@ -111,7 +166,10 @@ export function listedProblemsAfter(spec: Spec, scene: ClientScene | undefined, 
   const left = listedProblems(scene, plan.after, plan.goal === "restored" ? "restored" : "everything");
   const isNamed = ({ client, code }: Problem): boolean =>
     code !== "E_CLIENT_UNSEEN" && plan.problems.some((problem) => problem.client === client);
-  return [...pauses(scene, plan), ...unidentified(scene, plan), ...left.filter((problem) => !isNamed(problem))];
+  const ofPrefix =
+    plan.goal === "running" && scene.choices.clients !== "leave" ? prefixProblems(scene, plan.before) : [];
+  const unnamed = left.filter((problem) => !isNamed(problem));
+  return [...pauses(scene, plan), ...unidentified(scene, plan), ...ofPrefix, ...unnamed];
 }
 
 /** An etcd that is down looks like a balancer that is down, so the operator must say whose client the plan changes. */
@@ -120,7 +178,7 @@ function unidentified(scene: ClientScene, { stages, before }: Plan): ClientProbl
   return clientsIn(scene.spec, before).flatMap(({ client: { name }, own }) => {
     const seen = scene.seen.hosts[name];
     if (!changed.includes(name) || seen === undefined || seen.state === "unknown") return [];
-    const isIdentified = own.uses.endpoints.length > 0 || Object.keys(seen.answers).length > 0;
+    const isIdentified = own.uses.endpoints.length > 0 || memberIdsIn(seen).length > 0;
     if (isIdentified || own.balancers.length === 0) return [];
     const message = `${name} may use another etcd: no member of this cluster has answered at ${own.balancers.join(", ")}`;
     const next = "go on only if it is a client of this cluster; otherwise take the host out of `clients`";

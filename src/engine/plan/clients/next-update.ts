@@ -13,6 +13,7 @@ import type { RestartClient } from "../../steps/restart-client.js";
 import type { ClientUpdate, UpdateClient } from "../../steps/update-client.js";
 import { isServed, reachOf, servingPorts } from "./reach.js";
 import { clientsIn, type ClientScene, type ClientWithFacts } from "./scene.js";
+import { consumersFor } from "./flannel-prefix.js";
 
 export type UpdateStep = UpdateClient | RestartClient;
 
@@ -35,23 +36,35 @@ export function nextUpdate(
       ? { member, paths, user: own.files.settings && pair, writesCas: false, editsManifest: false, probes: [] }
       : { member, paths, user: pair, ...settingsUpdate(scene, { client, own }, now, scope, pair !== undefined) };
   if (!needsRestart({ client, own }, update, scope))
-    return pathsWrittenBy(update, "").length === 0 ? undefined : { kind: "update-client", ...update };
-  const mayPause = !isApiServer(client) || scene.choices.downtime === true;
-  const relieved = mayPause ? [] : otherApiServers(scene.spec, member, now).map((other) => other.client.name);
+    return pathsWrittenBy(update, "").length === 0 ? undefined : { kind: "update-client", ...update, probes: [] };
   const putsBack = isServed(reachOf(scene, client, now));
-  const seen = scene.seen.hosts[member];
-  const dependents = seen === undefined || seen.state === "unknown" ? [] : seen.dependents;
-  return { kind: "restart-client", ...update, relieved, putsBack, ...(dependents.length > 0 && { dependents }) };
+  // A restore has stopped the API anyway, and a client that is cut off serves nobody for long.
+  const mayPause = !isApiServer(client) || scene.choices.downtime === true || scope === "restored" || !putsBack;
+  const relieved = mayPause ? [] : otherApiServers(scene.spec, member, now).map((other) => other.client.name);
+  const { interrupts } = own;
+  const dependents = own.dependents.filter((unit) => !interrupts.includes(unit));
+  return {
+    kind: "restart-client",
+    ...update,
+    relieved,
+    putsBack,
+    ...(dependents.length > 0 && { dependents }),
+    ...(interrupts.length > 0 && { interrupts }),
+  };
 }
 
+/** Those that are meant to run. One whose host does not answer is among them. */
 export const otherApiServers = (spec: Spec, name: string, now: Facts): ClientWithFacts[] =>
   clientsIn(spec, now).filter(
-    ({ client, own }) => client.name !== name && isApiServer(client) && own.state === "started",
+    ({ client, own }) => client.name !== name && isApiServer(client) && ["started", "unknown"].includes(own.state),
   );
 
 /** The endpoints of another etcd that an API server dials with the same certificate flags. */
 export const foreignOverrides = ({ seen }: ClientScene, { uses }: ClientFacts): string[] =>
-  uses.overrides.flat().filter((url) => !url.startsWith("http:") && !seen.memberUrls.includes(url));
+  uses.overrides
+    .flat()
+    .filter((url) => !url.startsWith("http:") && !seen.memberUrls.includes(url))
+    .filter((url) => uses.aliases?.some((alias) => alias.url === url) !== true);
 
 /** That etcd is only known to accept the present issuer and user, and to be covered by the present CAs. */
 function allowedByOverrides(scene: ClientScene, listed: ClientWithFacts, now: Facts): Record<"cas" | "pair", boolean> {
@@ -82,7 +95,16 @@ function settingsUpdate(
   const members = endpointsForClients(scene, now, scope);
   const endpoints = inPresentOrder(members, own.files.settings?.endpoints);
   const tls = spec.tls && { ca, cert, key };
-  const text = settingsFileText(client.kind, { spec, endpoints, tls, login: undefined, scope: undefined });
+  const consumers = consumersFor(scene, own, scope === "restored");
+  const { prefix, prefixFollowsFile = false } = own.network ?? {};
+  const changesPrefix = prefixFollowsFile && own.source === "delivered" && prefix !== consumers.flannelPrefix;
+  const text = settingsFileText(client.kind, {
+    spec: { ...spec, consumers },
+    endpoints,
+    tls,
+    login: undefined,
+    scope: undefined,
+  });
   const allowed = allowedByOverrides(scene, { client, own }, now);
   const inManifest: EtcdFlags = {
     ...own.flags,
@@ -100,7 +122,8 @@ function settingsUpdate(
     writesCas: tls !== undefined && allowed.cas && (own.files.cas !== now.trusted || changesUser),
     flags,
     editsManifest: flags !== undefined && own.source === "manifest",
-    probes: flags?.to.endpoints.filter((url) => serving.includes(url) && !own.uses.endpoints.includes(url)) ?? [],
+    ...(changesPrefix && own.state === "started" && { prefix: consumers.flannelPrefix }),
+    probes: to?.endpoints.filter((url) => serving.includes(url) && !own.uses.endpoints.includes(url)) ?? [],
   };
 }
 

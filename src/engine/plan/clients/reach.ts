@@ -12,6 +12,8 @@ import { isLive, isVoter } from "../../observe/quorum.js";
 import { casIn, loadedCas } from "../../observe/trusted-cas.js";
 import type { ClientPort } from "./access.js";
 import type { ClientScene } from "./scene.js";
+import { addressIn } from "../../../cluster-file/any-address.js";
+import { accepts } from "../../observe/clients/aliases.js";
 
 export interface ClientReach {
   /** The running voters at its endpoints. */
@@ -27,6 +29,14 @@ export const isServed = ({ members, obstacles }: ClientReach): boolean => member
 export const servingPorts = (scene: ClientScene, now: Facts): ClientPort[] =>
   scene.portsAt(now).filter(({ own }) => isVoter(own) && isLive(own));
 
+/** Whether a client that dials this URL on its own host arrives at that port. */
+export function leadsTo(url: string, port: ClientPort, { aliases = [] }: ClientUse): boolean {
+  const alias = aliases.find((one) => one.url === url);
+  if (alias === undefined) return port.urls.includes(url);
+  const ofScheme = port.listens.filter((listenUrl) => listenUrl.split(":")[0] === url.split(":")[0]);
+  return alias.member === port.name && ofScheme.some((one) => accepts(one, alias.address, addressIn(url).port));
+}
+
 export function reachOf(scene: ClientScene, client: ListedClient, now: Facts): ClientReach {
   const uses = now.clients?.[client.name]?.uses;
   invariant(uses !== undefined, `there are no facts about ${client.name}`);
@@ -34,8 +44,8 @@ export function reachOf(scene: ClientScene, client: ListedClient, now: Facts): C
   const urls = [...uses.endpoints, ...uses.presumed, ...(isUpdated ? desiredUrls(scene.spec) : [])];
   const ports = servingPorts(scene, now);
   const at = (some: readonly string[]): ClientPort[] =>
-    ports.filter((port) => port.urls.some((url) => some.includes(url)));
-  const denial = denialOf(scene.spec, client, uses, now);
+    ports.filter((port) => some.some((url) => leadsTo(url, port, uses)));
+  const denial = denialOf(scene.spec, client, now);
   const obstacles: Record<string, string> = {};
   for (const port of at(urls.filter((url) => url.startsWith("https:")))) {
     const obstacle = handshakeObstacle(scene, uses, port, now) ?? denial;
@@ -79,9 +89,12 @@ function handshakeObstacle(scene: ClientScene, uses: ClientUse, port: ClientPort
     : `it does not trust the CA of ${name}`;
 }
 
-function denialOf(spec: Spec, { kind }: ListedClient, { certificate }: ClientUse, { auth }: Facts): string | undefined {
+function denialOf(spec: Spec, { kind, name }: ListedClient, { auth, clients }: Facts): string | undefined {
+  const { certificate } = clients?.[name]?.uses ?? {};
   if (auth?.enabled !== "yes" || certificate === undefined) return undefined;
   const { roles = [] } = auth.users[certificate.user] ?? {};
-  if (allows(auth, roles, clientKinds[kind].prefix(spec, undefined))) return undefined;
+  const flannelPrefix = clients?.[name]?.network?.prefix ?? spec.consumers.flannelPrefix;
+  const asUsed = { ...spec, consumers: { ...spec.consumers, flannelPrefix } };
+  if (allows(auth, roles, clientKinds[kind].prefix(asUsed, undefined))) return undefined;
   return `etcd has no user ${JSON.stringify(certificate.user)} with the rights that it needs`;
 }

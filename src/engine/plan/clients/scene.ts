@@ -2,7 +2,7 @@
 import type { ListedClient } from "../../../cluster-file/clients/listed-client.js";
 import type { Spec } from "../../../cluster-file/spec.js";
 import type { ClientFacts } from "../../observe/clients/client-facts.js";
-import type { ClientsObservation } from "../../observe/clients/client-observation.js";
+import type { ClientsObservation, SeenClient } from "../../observe/clients/client-observation.js";
 import type { Facts } from "../../observe/facts.js";
 import type { Observation } from "../../observe/observation.js";
 import { casIn, includesAll } from "../../observe/trusted-cas.js";
@@ -24,6 +24,8 @@ export interface ClientScene {
   readonly spec: Spec;
   readonly observation: Observation;
   readonly seen: ClientsObservation;
+  /** The facts of the observation, before any step. */
+  readonly observed: Facts;
   readonly choices: ClientChoices & Partial<Pick<PlanRequest, "downtime" | "dropOldCa">>;
   /** The members' client ports when the facts are these. */
   readonly portsAt: (facts: Facts) => readonly ClientPort[];
@@ -48,6 +50,7 @@ export function clientSceneOf(sight: Sight, choices: ClientScene["choices"]): Cl
     spec,
     observation,
     seen: observation.clients,
+    observed: facts,
     choices,
     portsAt: clientPortsOf(spec, observation, facts),
     canIssue: ({ signing }) =>
@@ -67,3 +70,9 @@ export const clientsIn = ({ clients = [] }: Spec, now: Facts): ClientWithFacts[]
     const own = now.clients?.[client.name];
     return own === undefined || own.obstacle?.usesOtherEtcd === true ? [] : [{ client, own }];
   });
+
+/** @returns undefined when the client's host has not answered */
+export function seenIn({ seen }: ClientScene, name: string): SeenClient | undefined {
+  const host = seen.hosts[name];
+  return host?.state === "unknown" ? undefined : host;
+}

@@ -1,6 +1,6 @@
 /**
- * No stage leaves a listed client without a serving endpoint or without trust. The client is updated right before such
- * a stage, so it restarts as seldom as possible. If that cannot help, the stage waits.
+ * No stage leaves a listed client without a serving endpoint, without trust, or without a unit that it needs. The client
+ * is updated right before such a stage, so it restarts as seldom as possible. If that cannot help, the stage waits.
  */
 import { namesText } from "../../../base/errors/advice.js";
 import type { ListedClient } from "../../../cluster-file/clients/listed-client.js";
@@ -21,9 +21,11 @@ export interface Stranding extends ClientWithFacts {
 
 interface Loss {
   /** "risk": an update comes first if it can, and otherwise the stage goes on. */
-  readonly of: "endpoints" | "overrides" | "trust" | "risk";
+  readonly of: "endpoints" | "overrides" | "trust" | "unit" | "risk";
   /** A clause. */
   readonly text: string;
+  /** For a loss of a unit: the members whose units these are. */
+  readonly members?: readonly string[];
 }
 
 interface Next {
@@ -42,8 +44,9 @@ export function nextWithoutStranding(
   for (const rule of rules) {
     const stage = rule(request, now);
     if (stage === undefined || stage.steps.length === 0) continue;
+    const needing = needingUnits(stage, scene, now);
     // Under an expired CA, no client can connect anyway.
-    const affected = replacesExpiredCa(request, now) ? [] : strandedBy(stage, scene, now);
+    const affected = needing.length > 0 || replacesExpiredCa(request, now) ? needing : strandedBy(stage, scene, now);
     const updates = affected.flatMap((one) => helpingUpdate(one, scene, now) ?? []);
     if (updates.length > 0) return { stage: stageOfUpdates(updates, now), held };
     const waiting = affected.filter((one) => !isAccepted(one, scene));
@@ -55,6 +58,29 @@ export function nextWithoutStranding(
     if (!stage.steps.every(({ kind }) => kind === "remove-member")) break;
   }
   return { stage: undefined, held };
+}
+
+/** The clients that would lose or be stopped by the unit of a member. */
+function needingUnits(stage: ProposedStage, scene: ClientScene, now: Facts): Stranding[] {
+  function takesUnit({ kind, member }: Step, isBound: boolean): boolean {
+    // Taking out or restarting a member that is down is a repair, and costs the client nothing.
+    if (now.members[member]?.serving !== "yes") return false;
+    if (kind === "remove-member") return now.members[member].membership === "former";
+    return kind === "restart-member" && isBound && scene.choices.downtime !== true;
+  }
+  return clientsIn(scene.spec, now).flatMap(({ client, own }): Stranding[] => {
+    const steps = stage.steps.filter((step) =>
+      own.requires.some(
+        ({ member, isBound }) => member === step.member && takesUnit(step, isBound && own.state === "started"),
+      ),
+    );
+    if (steps.length === 0) return [];
+    const members = steps.map(({ member }) => member);
+    const text = steps.some(({ kind }) => kind === "restart-member")
+      ? `systemd would stop it together with the unit of ${namesText(members)}`
+      : `it needs the unit of ${namesText(members)}, which would be deleted`;
+    return [{ client, own, stage, loss: { of: "unit", text, members } }];
+  });
 }
 
 const changesUsers = ({ steps }: ProposedStage): boolean =>
@@ -92,7 +118,7 @@ function lossBy({ steps }: ProposedStage, scene: ClientScene, client: ListedClie
 }
 
 function helpingUpdate(stranding: Stranding, scene: ClientScene, now: Facts): UpdateStep | undefined {
-  const step = safeUpdate(scene, stranding, now);
+  const step = stranding.loss.of === "unit" ? undefined : safeUpdate(scene, stranding, now);
   if (step === undefined) return undefined;
   const left = lossBy(stranding.stage, scene, stranding.client, effectOf(step, now));
   return left === undefined || (left.of === "risk" && stranding.loss.of !== "risk") ? step : undefined;

@@ -1,13 +1,15 @@
-/** Adds the rules for listed clients to the goals that concern them. */
-import { endRestore } from "../rules/restore-open.js";
+/** The rules, the hazard and the waits by which a goal looks after the listed clients. Without any, they do nothing. */
 import type { ErrorCode } from "../../../base/errors/errors.js";
-import { isPaused } from "../../observe/clients/client-facts.js";
+import type { Facts } from "../../observe/facts.js";
+import { isLive, isVoter } from "../../observe/quorum.js";
 import { isClientStep } from "../../steps/kinds.js";
-import type { GoalKind } from "../goals/goal.js";
-import { firstProposed, type PlanRequest, type Rule } from "../request.js";
-import { membersAt, unlessChecked } from "../restoration.js";
-import { pauseApiServers, resumeApiServers, updateClients, updateConfigMap, type ClientRule } from "./client-stages.js";
-import { waitOfStage, waitsOfCaChange } from "./client-waits.js";
+import type { ClientCare } from "../goals/goal.js";
+import type { HazardCheck } from "../hazards.js";
+import type { Problem } from "../plan.js";
+import type { PlanRequest, Rule } from "../request.js";
+import { membersAt } from "../restoration.js";
+import { pauseApiServers, type ClientRule } from "./client-stages.js";
+import { waitOfStage, waitsOfCaChange, waitsOfRestarts } from "./client-waits.js";
 import { unfitClients } from "./listed-problems.js";
 import type { ClientScene } from "./scene.js";
 import { nextWithoutStranding } from "./stranding.js";
@@ -15,7 +17,7 @@ import { nextWithoutStranding } from "./stranding.js";
 const sceneToChange = ({ clientScene }: PlanRequest): ClientScene | undefined =>
   clientScene?.choices.clients === "leave" ? undefined : clientScene;
 
-const asRule =
+export const forClients =
   (rule: ClientRule): Rule =>
   (request, now) => {
     const scene = sceneToChange(request);
@@ -23,68 +25,68 @@ const asRule =
   };
 
 /** A client that fails must not hold up a repair of etcd. */
-const optionally =
+export const optionally =
   (rule: ClientRule): Rule =>
   (request, now) => {
-    const stage = asRule(rule)(request, now);
+    const stage = forClients(rule)(request, now);
     return (
       stage && { ...stage, steps: stage.steps.filter(isClientStep).map((step) => ({ ...step, isOptional: true })) }
     );
   };
 
-/** These name what is left undone. A stage that waits for a client is the real cause. */
-const followingCodes: readonly ErrorCode[] = ["E_NOT_LEFT", "E_NOT_MOVED", "E_NO_SPARE", "E_CA_WAITS", "E_AUTH_EXTRA"];
-
-function running(goal: GoalKind): GoalKind {
-  const guarded: Rule = (request, now) => {
-    const scene = sceneToChange(request);
-    return scene
-      ? nextWithoutStranding(goal.rules, request, scene, now).stage
-      : firstProposed(goal.rules, request, now);
-  };
-  const ofClients = [updateClients("everything", isPaused), resumeApiServers, updateClients("everything")];
-  return {
-    ...goal,
-    rules: [guarded, ...[...ofClients, updateConfigMap("everything")].map(asRule)],
-    hazards: [...goal.hazards, ({ request, facts }) => (sceneToChange(request) ? unfitClients(facts, "refuse") : [])],
-    unmetGoals(request, after, begun, before) {
-      const usual = goal.unmetGoals?.(request, after, begun, before) ?? [];
-      const scene = sceneToChange(request);
-      if (scene === undefined) return usual;
-      const { held } = nextWithoutStranding(goal.rules, request, scene, after);
-      if (held.length === 0) return [...usual, ...waitsOfCaChange(request, scene, after)];
-      const others = usual.filter(({ code }) => !followingCodes.includes(code));
-      return [...others, ...held.map((stranding) => waitOfStage(stranding, scene, after))];
-    },
-  };
-}
-
 /** As on stacked nodes, all API servers stop, all members are restored, and then all API servers start. */
-function restored(goal: GoalKind): GoalKind {
-  const pause: Rule = (request, now) => {
-    const isUnderWay = ["begun" as const, "replaced" as const].some((at) => membersAt(request, now, at).length > 0);
-    const isDue = isUnderWay && membersAt(request, now, undefined).length === 0;
-    return isDue ? optionally(pauseApiServers)(request, now) : undefined;
-  };
-  const ofClients = [updateClients("restored", isPaused), resumeApiServers, updateClients("restored")];
-  // The restore is recorded as done last, so that its next run finishes what an interruption has left.
-  const comeBack = [...ofClients, updateConfigMap("restored")].map(optionally);
-  const ofMembers = goal.rules.filter((rule) => rule !== endRestore);
-  return { ...goal, rules: [unlessChecked(pause), ...ofMembers, ...comeBack, endRestore] };
-}
-
-const variants: Readonly<Partial<Record<string, (goal: GoalKind) => GoalKind>>> = {
-  running,
-  restored,
-  renewed: (goal) => ({ ...goal, rules: [...goal.rules, asRule(updateClients("certificate"))] }),
-  "restore-undone": (goal) => ({ ...goal, rules: [pauseForUndo, ...goal.rules, optionally(resumeApiServers)] }),
+export const pauseForRestore: Rule = (request, now) => {
+  const isUnderWay = ["begun" as const, "replaced" as const].some((at) => membersAt(request, now, at).length > 0);
+  const isDue = isUnderWay && membersAt(request, now, undefined).length === 0;
+  return isDue ? optionally(pauseApiServers)(request, now) : undefined;
 };
 
 /** An API server that has started on the restored data must not keep it in its cache. */
-const pauseForUndo: Rule = (request, now) =>
+export const pauseForUndo: Rule = (request, now) =>
   membersAt(request, now, "checked").length > 0 ? optionally(pauseApiServers)(request, now) : undefined;
 
-/** Other goals do not even observe the clients' hosts. */
-export const concernsClients = (goal: string): boolean => goal in variants;
+/** An unfit client refuses a change, but not a run that brings a voter back. */
+export const unfitClientHazards: HazardCheck = ({ request, facts }) => {
+  const isRepair = Object.values(facts.members).some((member) => isVoter(member) && !isLive(member));
+  return sceneToChange(request) === undefined || (isRepair && facts.formed !== "no")
+    ? []
+    : unfitClients(facts, "refuse");
+};
 
-export const withListedClients = (goal: GoalKind): GoalKind => variants[goal.goal]?.(goal) ?? goal;
+/** @param ofMembers the goal's rules @returns these, kept from stranding a client, and then the clients' own */
+export function rulesWithClients(
+  request: PlanRequest,
+  ofMembers: readonly Rule[],
+  { guardsStages = false, rules = [] }: ClientCare = {},
+): readonly Rule[] {
+  const scene = sceneToChange(request);
+  if (scene === undefined) return ofMembers;
+  const guarded: Rule = (inPhase, now) => nextWithoutStranding(ofMembers, inPhase, scene, now).stage;
+  return [...(guardsStages ? [guarded] : ofMembers), ...rules];
+}
+
+/** These name what is left undone. A stage that waits for a client is the real cause. */
+const followingCodes: readonly ErrorCode[] = ["E_NOT_LEFT", "E_NOT_MOVED", "E_NO_SPARE", "E_CA_WAITS", "E_AUTH_EXTRA"];
+
+interface PlanEnd {
+  readonly request: PlanRequest;
+  readonly after: Facts;
+  /** What the plan does not reach for the members. */
+  readonly unmet: readonly Problem[];
+}
+
+/** What a plan leaves undone, with the clients that it waits for. */
+export function unmetWithClients(
+  { request, after, unmet }: PlanEnd,
+  ofMembers: readonly Rule[],
+  { guardsStages = false, updates }: ClientCare = {},
+): readonly Problem[] {
+  const scene = sceneToChange(request);
+  if (scene === undefined) return unmet;
+  const held = guardsStages ? nextWithoutStranding(ofMembers, request, scene, after).held : [];
+  const ofCa = guardsStages && held.length === 0 ? waitsOfCaChange(request, scene, after) : [];
+  const waits = [...held.map((stranding) => waitOfStage(stranding, scene, after)), ...ofCa];
+  const restarts = updates === undefined ? [] : waitsOfRestarts(scene, after, updates);
+  const ofOthers = restarts.filter(({ client }) => !waits.some((wait) => wait.client === client));
+  return [...unmet.filter(({ code }) => held.length === 0 || !followingCodes.includes(code)), ...waits, ...ofOthers];
+}

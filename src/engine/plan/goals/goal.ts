@@ -6,6 +6,7 @@ import type { Spec } from "../../../cluster-file/spec.js";
 import type { HazardCheck } from "../hazards.js";
 import type { Plan, Problem } from "../plan.js";
 import type { Rule, PlanRequest } from "../request.js";
+import type { UpdateScope } from "../clients/next-update.js";
 
 export interface GoalKind<N extends string = string, C extends Connection = Spec> {
   readonly goal: N;
@@ -20,6 +21,8 @@ export interface GoalKind<N extends string = string, C extends Connection = Spec
    * @param begun the plan has stages, so that the run ends as a partial success instead of being refused
    */
   unmetGoals?(request: PlanRequest, after: Facts, begun: boolean, before: Facts): Problem[];
+  /** Absent for a goal that does not even observe the hosts of the listed clients. */
+  readonly clients?: ClientCare;
   /** Observed problems that no step of the plan repairs. */
   unmended?(spec: Spec, observation: Observation, plan: Plan): Problem[];
   /**
@@ -40,4 +43,13 @@ export interface GoalKind<N extends string = string, C extends Connection = Spec
   readonly fences?: true;
   /** Nothing of quorate is left on the hosts, so the journal is not copied there at the end. */
   readonly clearsHosts?: true;
+}
+
+export interface ClientCare {
+  /** No stage of the goal's rules may strand a listed client. The client's update comes first, or the stage waits. */
+  readonly guardsStages?: boolean;
+  /** These follow when the goal's rules propose nothing, or wait. */
+  readonly rules?: readonly Rule[];
+  /** What these rules bring up to date. A restart that has to wait makes the run a partial success. */
+  readonly updates?: UpdateScope;
 }

@@ -7,7 +7,6 @@ import { forContainers, forStaticPods, forUnits } from "../in-place/variants.js"
 import { refuse } from "../plan.js";
 import * as everyGoal from "./every-goal.js";
 import type { GoalKind } from "./goal.js";
-import { withListedClients } from "../clients/with-clients.js";
 
 type NameOf<K> = K extends { readonly goal: infer N } ? N : never;
 
@@ -29,7 +28,7 @@ export function goalFor(spec: Spec, goal: Goal): GoalKind {
   const usual = goals[goal];
   const { plans, name } = platformOfCluster(spec);
   const variant = plans && variants[plans](usual);
-  if (variant !== undefined) return spec.clients === undefined ? variant : withListedClients(variant);
+  if (variant !== undefined) return variant;
   if (usual.changesNoHost === true) return usual;
   const message = `quorate does not change members that are run by ${name}`;
   const next = adviceFor(spec, byHand`${quorate("doctor")} prints the steps of a repair`);

@@ -6,6 +6,8 @@ import type { GoalKind } from "./goal.js";
 import type { Rule } from "../request.js";
 import { getsNewKeys, trustSteps } from "../rules/trust.js";
 import { inTurn } from "../rules/replace-certificates.js";
+import { updateClients } from "../clients/client-stages.js";
+import { forClients } from "../clients/with-clients.js";
 
 /** Renews certificates that are due, and nothing else: `quorate certs renew`. */
 const renew: Rule = (request, now) => {
@@ -27,6 +29,7 @@ const renew: Rule = (request, now) => {
 export const renewed: GoalKind<"renewed"> = {
   goal: "renewed",
   rules: [renew, listNext],
+  clients: { rules: [forClients(updateClients("certificate"))], updates: "certificate" },
   hazards: [unitHazards, reachHazards, tlsOffHazards, ownerHazards, trustHazards, listHazards],
   nothingToDo: (cluster, but) =>
     `Nothing to do: no certificate of a member of ${cluster} is due${but}; --force renews them anyway.`,

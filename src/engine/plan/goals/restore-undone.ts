@@ -7,6 +7,8 @@ import { refuse, type Problem } from "../plan.js";
 import { restorationOf } from "../restoration.js";
 import { noteUndoing, returnEverywhere, stopRestored } from "../rules/restore-undo.js";
 import type { GoalKind } from "./goal.js";
+import { resumeApiServers } from "../clients/client-stages.js";
+import { optionally, pauseForUndo } from "../clients/with-clients.js";
 
 /** A restored member that quorate cannot stop would serve clients beside the old cluster. */
 const everyHost: HazardCheck = (context) =>
@@ -36,7 +38,8 @@ const laterWrites: HazardCheck = ({ spec, request, observation, facts }): Proble
 /** The members have the data and the units of before an unfinished restore. */
 export const restoreUndone: GoalKind<"restore-undone"> = {
   goal: "restore-undone",
-  rules: [noteUndoing, stopRestored, returnEverywhere],
+  rules: [pauseForUndo, noteUndoing, stopRestored, returnEverywhere],
+  clients: { rules: [optionally(resumeApiServers)] },
   hazards: [everyHost, sameRestore, laterWrites],
   nothingToDo: (cluster, but) => `Nothing to do: the restore of ${cluster} is undone${but}.`,
   fences: true,

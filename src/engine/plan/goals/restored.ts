@@ -21,8 +21,12 @@ import { installTools, stageEverywhere } from "../rules/restore-stage.js";
 import { tryHosts } from "../rules/restore-trial.js";
 import { listNext } from "../rules/revoke.js";
 import type { GoalKind } from "./goal.js";
+import { isPaused } from "../../observe/clients/client-facts.js";
+import { resumeApiServers, updateClients, updateConfigMap } from "../clients/client-stages.js";
+import { optionally, pauseForRestore } from "../clients/with-clients.js";
 
 const untilChecked = [
+  pauseForRestore,
   installTools,
   tryHosts,
   stageEverywhere,
@@ -36,10 +40,19 @@ const untilChecked = [
   checkFenced,
 ].map(unlessChecked);
 
+const clientsComeBack = [
+  updateClients("restored", isPaused),
+  resumeApiServers,
+  updateClients("restored"),
+  updateConfigMap("restored"),
+].map(optionally);
+
 /** The members of the file are a new cluster with the data of a snapshot. */
 export const restored: GoalKind<"restored"> = {
   goal: "restored",
-  rules: [...untilChecked, noteChecked, correctCertificates, openToClients, checkOpen, endRestore],
+  // The restore is recorded as done last, so that its next run finishes what an interruption has left.
+  rules: [...untilChecked, noteChecked, correctCertificates, openToClients, checkOpen, ...clientsComeBack, endRestore],
+  clients: {},
   hazards: [
     unitHazards,
     everyHostHazards,

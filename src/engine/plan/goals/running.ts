@@ -33,6 +33,9 @@ import { startFirst, startRest } from "../rules/start.js";
 import { unmetGoals } from "../unmet-goals.js";
 import { crashLoopingMembers } from "../crash-looping.js";
 import type { GoalKind } from "./goal.js";
+import { isPaused } from "../../observe/clients/client-facts.js";
+import { resumeApiServers, updateClients, updateConfigMap } from "../clients/client-stages.js";
+import { forClients, unfitClientHazards } from "../clients/with-clients.js";
 
 /** The cluster runs as the file says. */
 export const running: GoalKind<"running"> = {
@@ -96,7 +99,18 @@ export const running: GoalKind<"running"> = {
     writeLimitHazards,
     deniedHazards,
     authHazards,
+    unfitClientHazards,
   ],
+  clients: {
+    guardsStages: true,
+    rules: [
+      updateClients("everything", isPaused),
+      resumeApiServers,
+      updateClients("everything"),
+      updateConfigMap("everything"),
+    ].map(forClients),
+    updates: "everything",
+  },
   unmetGoals,
   unmended: crashLoopingMembers,
   nothingToDo: (cluster, but) => `Nothing to do: ${cluster} is as the file says${but}.`,

@@ -1,11 +1,12 @@
 /** What the steps of a plan would set off, as the members' places tell it. */
 import type { Disturbance } from "../../../adapters/host/host.js";
-import { setOff, type Consequence } from "../../../adapters/host/set-off.js";
+import { setOff, sparingClients, type Consequence } from "../../../adapters/host/set-off.js";
 import { reachableHost, type Observation } from "../../observe/observation.js";
 import { kindOf, type Step } from "../../steps/kinds.js";
 import { goals } from "../goals/goals.js";
 import type { HazardContext } from "../hazards.js";
 import type { Plan, Problem } from "../plan.js";
+import { clientUnitsOf } from "../../../cluster-file/clients/listed-client.js";
 
 export interface Disturbed {
   readonly member: string;
@@ -15,7 +16,7 @@ export interface Disturbed {
 export const startsMember = (step: Step): boolean =>
   step.kind === "start-member" || step.kind === "restart-member" || (step.kind === "return-data" && step.starts);
 
-export function stopHazards({ observation, goal, request }: HazardContext, { stages }: Plan): Problem[] {
+export function stopHazards({ spec, observation, goal, request }: HazardContext, { stages }: Plan): Problem[] {
   const disturbed = stages
     .flatMap(({ steps }) => steps)
     .flatMap((step): Disturbed[] => {
@@ -30,16 +31,21 @@ export function stopHazards({ observation, goal, request }: HazardContext, { sta
     disturbed.some(({ member, disturbance: one }) => member === name && one.kind === "stop" && one.isFinal === true);
   const inWholePlan = ({ member, disturbance }: Disturbed): Disturbed => ({
     member,
-    disturbance: disturbance.kind === "stop" ? { kind: "stop", isFinal: staysStopped(member) } : disturbance,
+    disturbance: disturbance.kind === "stop" ? { ...disturbance, isFinal: staysStopped(member) } : disturbance,
   });
-  return effectProblems(observation, disturbed.map(inWholePlan));
+  return effectProblems(observation, disturbed.map(inWholePlan), clientUnitsOf(spec));
 }
 
 /** An effect that several members or steps share is named once. */
-export function effectProblems(observation: Observation, disturbed: readonly Disturbed[]): Problem[] {
-  const consequences = disturbed.flatMap(({ member, disturbance }) =>
-    setOff(member, disturbance, reachableHost(observation, member)?.stopEffects ?? []),
-  );
+export function effectProblems(
+  observation: Observation,
+  disturbed: readonly Disturbed[],
+  clientUnits: readonly string[] = [],
+): Problem[] {
+  const consequences = disturbed.flatMap(({ member, disturbance }) => {
+    const effects = reachableHost(observation, member)?.stopEffects ?? [];
+    return setOff(member, disturbance, sparingClients(effects, disturbance, clientUnits));
+  });
   return [...new Map(consequences.map((one) => [one.message, one])).values()].map(problemOf);
 }
 

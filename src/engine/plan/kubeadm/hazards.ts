@@ -11,7 +11,7 @@ import { adviceFor } from "../../../platforms/of-cluster.js";
 import { factsAbout } from "../../observe/facts.js";
 import { hasIdsOfSettings, isFounder, mayBeFoundedAnew, replacedData } from "../../observe/founded-anew.js";
 import { reachableHost } from "../../observe/observation.js";
-import { dataInContainerStep, manifestCopies } from "../../observe/static-pod.js";
+import { dataInContainerStep, manifestCopies, moveOneAtATime } from "../../observe/static-pod.js";
 import type { HazardCheck, HazardContext } from "../hazards.js";
 import { dataHazards } from "../hazards/data.js";
 import { removedHazards } from "../hazards/membership.js";
@@ -55,7 +55,7 @@ const copyProblems = (spec: Spec, { member, host, node }: Node): Problem[] =>
 export function secondManifest(member: string, copy: string, spec?: Spec): Problem {
   const message = `${copy} on ${member} describes a pod a second time: kubelet reads every file in that directory, and either may win`;
   const move = command("mv", copy, `/root/${basename(copy)}`);
-  const remedy = byHand`run ${move} there, and the same command again; ${quorate("doctor")} and ${quorate("backup")} work meanwhile`;
+  const remedy = byHand`run ${move} there; ${moveOneAtATime}. Then run the same command again; ${quorate("doctor")} and ${quorate("backup")} work meanwhile`;
   return refuse("E_STATIC_POD", member, message, spec === undefined ? generally(remedy) : adviceFor(spec, remedy));
 }
 

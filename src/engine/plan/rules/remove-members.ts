@@ -45,12 +45,14 @@ export const removeFormerMembers: Rule = (request, now) => {
   return transfer ?? remove(name, member, `remove ${name} from the cluster`);
 };
 
-/** Clean up the hosts of removed members. */
+/** Clean up the hosts of removed members. A unit stays for as long as a listed client needs it. */
 export const retire: Rule = ({ spec, suffix }, now) => {
+  const required = Object.values(now.clients ?? {}).flatMap(({ requires }) => requires.map(({ member }) => member));
   const steps = spec.former
     .filter(({ name }) => {
       const member = now.members[name];
-      return member?.reachable === "yes" && member.listed === "absent" && hasRemains(member);
+      if (member?.reachable !== "yes" || member.listed !== "absent") return false;
+      return hasRemains(required.includes(name) && member.enabled === "no" ? { ...member, unit: "absent" } : member);
     })
     .map((member) => ({
       kind: "retire-member" as const,
@@ -65,6 +67,7 @@ export const retire: Rule = ({ spec, suffix }, now) => {
       state: member.paths.state,
       links: now.members[member.name]?.links,
       dropIns: now.members[member.name]?.setAside,
+      ...(required.includes(member.name) && { keepsUnit: true as const }),
     }));
   return { title: "clean up the hosts of removed members", steps };
 };

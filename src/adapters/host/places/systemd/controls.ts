@@ -36,13 +36,14 @@ export const controls: Controls = {
     file: `${folder}/start.sh`,
     args: [quoteUnit(unit), dependentsFile(context)],
   }),
-  stop({ unit, graceSeconds, isFinal = false }, context) {
+  stop({ unit, graceSeconds, isFinal = false, isBrief = false, clientUnits = [] }, context) {
     // For timeout(1), 0 means no limit.
     const grace = Math.max(0.1, graceSeconds);
+    const ofClients = clientUnits.length === 0 ? [] : [Number(isBrief), ...clientUnits.map(quote)];
     return {
       intent: `stop ${unit}`,
       file: `${folder}/stop.sh`,
-      args: [quoteUnit(unit), grace, dependentsFile(context), Number(isFinal)],
+      args: [quoteUnit(unit), grace, dependentsFile(context), Number(isFinal), ...ofClients],
       timeoutMs: timeoutAfter(grace + dependentsSeconds),
     };
   },

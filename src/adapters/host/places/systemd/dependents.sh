@@ -13,13 +13,29 @@ names_dependents() {
   esac
 }
 
-# print_dependents UNIT
-# Prints those that run, one per line, also through other units.
-print_dependents() (
+# print_property PROPERTIES UNIT
+# Prints the units in these properties, one per line.
+print_property() {
+  systemctl show --property="$1" --value -- "$2" | tr ' ' '\n' | grep . || :
+}
+
+# only_running
+# Copies those of the units in its input that run.
+only_running() {
+  while IFS= read -r candidate; do
+    case $(systemctl show --property=ActiveState --value -- "$candidate") in
+      active | activating | reloading) printf '%s\n' "$candidate" ;;
+    esac
+  done
+}
+
+# print_every_dependent UNIT
+# Prints them one per line, also through other units, and whether they run or not.
+print_every_dependent() (
   set -f
   seen=" $1 "
   while [ $# -gt 0 ]; do
-    dependents=$(systemctl show --property="$dependent_properties" --value -- "$1")
+    dependents=$(print_property "$dependent_properties" "$1")
     shift
     for dependent in $dependents; do
       case $seen in
@@ -27,9 +43,28 @@ print_dependents() (
       esac
       seen="$seen$dependent "
       set -- "$@" "$dependent"
-      case $(systemctl show --property=ActiveState --value -- "$dependent") in
-        active | activating | reloading) printf '%s\n' "$dependent" ;;
-      esac
+      printf '%s\n' "$dependent"
     done
   done
 )
+
+# print_dependents UNIT
+# Prints those that run.
+print_dependents() {
+  print_every_dependent "$1" | only_running
+}
+
+# print_bound UNIT
+# Prints those that systemd stops even when it is told to ignore requirements. A unit may be printed twice.
+print_bound() {
+  print_property BoundBy "$1" | only_running | while IFS= read -r bound; do
+    printf '%s\n' "$bound"
+    print_dependents "$bound"
+  done
+}
+
+# print_direct_dependents UNIT
+# Prints those that run, and depend on the unit without another one in between.
+print_direct_dependents() {
+  print_property "$dependent_properties" "$1" | only_running
+}

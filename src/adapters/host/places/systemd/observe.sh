@@ -6,7 +6,7 @@
 #   REQUESTED_LINES  lines of the log to print in any state; 0 for none
 #   STREAMS          1 to print the lines of the log that are about Raft streams
 #   SETTINGS         1 to print the settings that systemd has loaded for the unit
-# Output: the sections unit, dependents, process, log, streams, start-*, drop-in* and held; nothing without systemd
+# Output: the sections unit, *dependents, process, log, streams, start-*, drop-in* and held; nothing without systemd
 # Exit codes: none; the next part follows
 
 . ../../observe/scripts/lib/describe-process.sh
@@ -42,6 +42,13 @@ if [ -d /run/systemd/system ]; then
   if names_dependents "$unit_state"; then
     section dependents
     print_dependents "$unit" 2>/dev/null
+    section bound-dependents
+    print_bound "$unit" 2>/dev/null
+    section direct-dependents
+    print_direct_dependents "$unit" 2>/dev/null | while IFS= read -r direct; do
+      printf '%s\n' "$direct"
+      print_bound "$direct" 2>/dev/null
+    done
   fi
 
   main_pid=

@@ -31,11 +31,18 @@ export const factsIn = (sections: Sections, question: HostQuestion): SupervisorF
 });
 
 function stopEffectsIn(sections: Sections): StopEffect[] {
-  const units = sections.lines("dependents").slice(0, 1_000);
-  const effects: StopEffect[] = units.length === 0 ? [] : [{ kind: "dependents", units }];
+  const effects = dependentsIn(sections);
   const limit = secondsIn(fieldsOf(sections.lines("unit"), "=")["WatchdogUSec"] ?? "");
   // A service reports at half of the limit, so that much may have passed when a fault begins.
   return limit > 0 ? [...effects, { kind: "watchdog", by: "systemd", seconds: limit / 2 }] : effects;
+}
+
+function dependentsIn(sections: Sections): StopEffect[] {
+  const units = sections.lines("dependents").slice(0, 1_000);
+  if (units.length === 0) return [];
+  const bound = units.filter((unit) => sections.lines("bound-dependents").includes(unit));
+  const distant = units.filter((unit) => !sections.lines("direct-dependents").includes(unit));
+  return [{ kind: "dependents", units, ...(bound.length > 0 && { bound }), ...(distant.length > 0 && { distant }) }];
 }
 
 const secondsPer: Readonly<Record<string, number>> = { ms: 0.001, s: 1, min: 60, h: 3_600, d: 86_400, w: 604_800 };

@@ -1,12 +1,28 @@
 #!/bin/sh
-# Stops a unit, after the units that depend on it.
+# Stops a unit, after the units that depend on it. If a listed client is among these, it stops as few of them as it can.
 #
-# Arguments: UNIT GRACE_SECONDS DEPENDENTS_FILE IS_FINAL
+# Arguments: UNIT GRACE_SECONDS DEPENDENTS_FILE IS_FINAL [IS_BRIEF CLIENT_UNIT...]
+#   IS_BRIEF  1 if the unit is started again at once, so that no other unit has to stop
 # Output: none
 # Exit codes: 0 also when the unit does not exist; 1 failure
 
 . ../../scripts/lib/fail.sh
 . ./unit-process.sh
 
-stop_dependents "$1" "$3" "$4"
-stop_unit "$1" "$2"
+unit=$1
+grace_seconds=$2
+dependents_file=$3
+is_final=$4
+is_brief=${5-0}
+shift "$(($# < 5 ? $# : 5))"
+
+if [ $# -gt 0 ] && [ "$is_final" = 0 ] && running=$(print_dependents "$unit") &&
+  printf '%s\n' "$running" | grep -qxF -e "$(printf '%s.service\n' "$@")"; then
+  # systemd still stops those with BindsTo=.
+  note_dependents "$dependents_file" "$running"
+  [ "$is_brief" = 1 ] || stop_direct_dependents "$unit"
+  stop_unit "$unit" "$grace_seconds" ignore-requirements
+else
+  stop_dependents "$unit" "$dependents_file" "$is_final"
+  stop_unit "$unit" "$grace_seconds"
+fi

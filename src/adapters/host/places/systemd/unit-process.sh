@@ -4,30 +4,45 @@
 . ./dependents.sh
 . ./missing-unit.sh
 
+# note_dependents DEPENDENTS_FILE UNITS
+# The file names them for start.sh.
+note_dependents() {
+  mkdir -p -- "${1%/*}" || fail "${1%/*} cannot be created"
+  printf '%s\n' "$2" >>"$1" || fail "$1 cannot be written"
+  sync -- "$1"
+}
+
 # stop_dependents UNIT DEPENDENTS_FILE IS_FINAL
-# They stop before the unit and with their own timeouts, so that the grace time is etcd's alone. The file names them for
-# start.sh. With IS_FINAL 1 it is removed instead: the next start may be months away, and must not start them.
+# They stop before the unit and with their own timeouts, so that the grace time is etcd's alone. With IS_FINAL 1 the file
+# is removed: the next start may be months away, and must not start them.
 stop_dependents() {
   running=$(print_dependents "$1")
   if [ "$3" = 1 ]; then
     rm -f -- "$2" || fail "$2 cannot be removed"
   elif [ -n "$running" ]; then
-    mkdir -p -- "${2%/*}" || fail "${2%/*} cannot be created"
-    printf '%s\n' "$running" >>"$2" || fail "$2 cannot be written"
-    sync -- "$2"
+    note_dependents "$2" "$running"
   fi
   [ -n "$running" ] || return 0
   printf '%s\n' "$running" | tr '\n' '\000' | xargs -0 systemctl stop -- ||
     fail "the units that depend on $1 did not stop"
 }
 
-# stop_unit UNIT GRACE_SECONDS
+# stop_direct_dependents UNIT
+# Stops the units whose own restart would start this one again, and leaves those running that depend on them.
+stop_direct_dependents() {
+  direct=$(print_direct_dependents "$1")
+  [ -n "$direct" ] || return 0
+  printf '%s\n' "$direct" | tr '\n' '\000' | xargs -0 systemctl stop --job-mode=ignore-requirements -- ||
+    fail "the units that depend on $1 did not stop"
+}
+
+# stop_unit UNIT GRACE_SECONDS [JOB_MODE]
 # SIGTERM, and SIGKILL after the grace time, whatever the unit's own timeout is. A unit that has failed or waits for its
 # next automatic restart is stopped too, and is then reported as stopped, not as failed.
 stop_unit() {
-  if ! message=$(timeout "$2" systemctl stop "$1" 2>&1) && ! unit_is_missing "$1"; then
+  if ! message=$(timeout "$2" systemctl stop ${3:+"--job-mode=$3"} "$1" 2>&1) && ! unit_is_missing "$1"; then
     systemctl kill --signal=KILL "$1" 2>/dev/null
-    systemctl stop "$1" || fail "$message"
+    systemctl stop ${3:+"--job-mode=$3"} "$1" || fail "$message"
   fi
   systemctl reset-failed "$1" 2>/dev/null || :
 }

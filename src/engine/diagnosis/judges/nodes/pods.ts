@@ -7,6 +7,7 @@ import type { Judge } from "../../finding.js";
 import { isServing } from "../ending/runs.js";
 import { absence, installedOf, isLed, judgeBySight, lacksData, namesIn } from "../of-observed.js";
 import { isReset, nodesIn, ofNode, removalOf, stoppedPods, type OnNode } from "./nodes.js";
+import { moveOneAtATime } from "../../../observe/static-pod.js";
 
 /** Someone else has moved it, so quorate does not know where it is. */
 const manifestMissing = judgeBySight({
@@ -142,7 +143,7 @@ const secondManifest = judgeBySight({
         members: [name],
         what: `${copy} on ${name} describes a pod a second time, and kubelet may run either`,
         evidence: [],
-        remedies: [byHand`run ${command("mv", copy, "/root/")} there`],
+        remedies: [byHand`run ${command("mv", copy, "/root/")} there; ${moveOneAtATime}`],
       })),
     ),
 });

@@ -1,0 +1,71 @@
+/** What the unit of a client would start now, by the same reading of units and scripts as for members. Pure. */
+import { posix } from "node:path";
+import type { ClientUnit, HostText } from "../../../adapters/host/host.js";
+import {
+  serviceSection,
+  specifiersOf,
+  startedBy,
+  type ServiceSection,
+} from "../../../adapters/host/places/systemd/unit-file.js";
+import { programOf, type ListedClient } from "../../../cluster-file/clients/listed-client.js";
+import type { Command } from "../flags.js";
+import { isKnown } from "../shell/state.js";
+import { traceStart } from "../shell/trace.js";
+import { withoutSpecifiers } from "../unit-command.js";
+import { flagNamesOf, valuesOfFlag } from "./etcd-flags.js";
+
+/** Every text that decides what a unit starts. */
+export interface UnitTexts extends Pick<ClientUnit, "files" | "environmentFiles"> {
+  readonly scripts: readonly HostText[];
+}
+
+const hooks = ["ExecStartPre", "ExecStartPost", "ExecStop", "ExecStopPost"];
+
+function sectionOf({ unit = "" }: ListedClient, { files, environmentFiles }: UnitTexts): ServiceSection {
+  const texts = files.map(({ text }) => text);
+  // systemd has expanded the patterns and specifiers in these paths.
+  return { ...serviceSection(texts, specifiersOf(unit)), EnvironmentFile: environmentFiles.map(({ path }) => path) };
+}
+
+function commandsOf(client: ListedClient, texts: UnitTexts, directives: readonly string[]): Command[] {
+  const section = sectionOf(client, texts);
+  const textOf = (wanted: string): string | undefined =>
+    texts.environmentFiles.find(({ path }) => path === wanted)?.text;
+  const lines = directives.flatMap((directive) => section[directive] ?? []);
+  return lines.map((line) => withoutSpecifiers(startedBy({ ...section, ExecStart: [line] }, textOf)));
+}
+
+/** The commands that a restart of the unit runs. They lead to the scripts that are to be read. */
+export const commandsOfRestart = (client: ListedClient, texts: UnitTexts): Command[] =>
+  commandsOf(client, texts, ["ExecStart", ...hooks]);
+
+function behindScripts(start: Command, { scripts }: UnitTexts): readonly Command[] {
+  return traceStart(start, { scripts: new Map(scripts.map(({ path, text }) => [path, text])) }).commands;
+}
+
+/** The command that runs the client. What only a run can show is `unknown` in it. */
+export function nextStartOf(client: ListedClient, texts: UnitTexts): Command {
+  const start = commandsOf(client, texts, ["ExecStart"]).at(-1) ?? { arguments: [], environment: {} };
+  const commands = behindScripts(start, texts);
+  const { endpoints } = flagNamesOf(client.kind);
+  return (
+    commands.findLast(({ arguments: [program = ""] }) => posix.basename(program) === programOf(client)) ??
+    commands.findLast(({ arguments: words }) => valuesOfFlag(words, endpoints).length > 0) ??
+    commands.at(-1) ??
+    start
+  );
+}
+
+const interruptions: ReadonlySet<string> = new Set(["restart", "try-restart", "reload-or-restart", "stop", "kill"]);
+
+/** The units that the unit's own commands stop or restart, as `ExecStartPost=systemctl restart docker` does. */
+export function unitsInterruptedBy(client: ListedClient, texts: UnitTexts): string[] {
+  const commands = commandsOfRestart(client, texts).flatMap((command) => behindScripts(command, texts));
+  const names = commands.flatMap(({ arguments: [program = "", ...rest] }) => {
+    const [first = "", ...others] = rest.filter((word) => !word.startsWith("-"));
+    if (posix.basename(program) === "systemctl") return interruptions.has(first) ? others : [];
+    return posix.basename(program) === "service" && interruptions.has(others[0] ?? "") ? [first] : [];
+  });
+  const units = names.filter(isKnown).map((name) => (name.includes(".") ? name : `${name}.service`));
+  return [...new Set(units)].sort();
+}

@@ -1,0 +1,48 @@
+/** A delivery changes only the connection. flannel keeps its prefix, unless the cluster file names another. */
+import { byHand, quorate } from "../../../base/errors/advice.js";
+import type { ConsumersSpec } from "../../../cluster-file/spec.js";
+import { adviceFor } from "../../../platforms/of-cluster.js";
+import type { ClientFacts } from "../../observe/clients/client-facts.js";
+import type { Facts } from "../../observe/facts.js";
+import type { ClientProblem } from "./client-problems.js";
+import { clientsIn, type ClientScene } from "./scene.js";
+
+/** flanneld waits for ever at a prefix without a network. One that uses the v2 API has no key of v3 at either prefix. */
+function mayLeave({ spec, seen: { networks = {} } }: ClientScene, inUse: string): boolean {
+  return networks[spec.consumers.flannelPrefix] === true || networks[inUse] === false;
+}
+
+/** The values for a client's file of settings. @param isRestore the data that will serve has not been read */
+export function consumersFor(scene: ClientScene, { network }: ClientFacts, isRestore = false): ConsumersSpec {
+  const { consumers } = scene.spec;
+  const { prefix = consumers.flannelPrefix, clusterCidr = consumers.clusterCidr } = network ?? {};
+  const changesPrefix = consumers.isPrefixNamed === true && !isRestore && mayLeave(scene, prefix);
+  return {
+    ...consumers,
+    flannelPrefix: changesPrefix ? consumers.flannelPrefix : prefix,
+    clusterCidr: consumers.isClusterCidrNamed === true ? consumers.clusterCidr : clusterCidr,
+  };
+}
+
+/** Names each flannel whose prefix differs from that of the cluster file, and says what becomes of it. */
+export function prefixProblems(scene: ClientScene, before: Facts): ClientProblem[] {
+  const { flannelPrefix: named, isPrefixNamed } = scene.spec.consumers;
+  return clientsIn(scene.spec, before).flatMap(({ client: { name }, own: { network } }): ClientProblem[] => {
+    if (isPrefixNamed !== true || network?.prefix === undefined || network.prefix === named) return [];
+    const common = { code: "E_CLIENT_OUTDATED", member: undefined, client: name, severity: "warn" } as const;
+    const keeps = `${name} keeps the prefix ${network.prefix}, although \`consumers.flannel-prefix\` is ${named}`;
+    const otherwise = `write ${network.prefix} into the cluster file`;
+    if (!network.prefixFollowsFile) {
+      const next = `${otherwise}, or delete --etcd-prefix from the command that starts flanneld`;
+      return [{ ...common, message: `${keeps}: its own settings name the prefix`, next, limits: true }];
+    }
+    if (mayLeave(scene, network.prefix)) {
+      const message = `${name} changes from the prefix ${network.prefix} to ${named}, which \`consumers.flannel-prefix\` names`;
+      return [{ ...common, message, next: `its node may get another subnet; to avoid that, ${otherwise}` }];
+    }
+    const why = scene.seen.networks === undefined ? "etcd has not told whether it has the" : "etcd has no";
+    const write = quorate("export", "flannel", "--write-network");
+    const advice = adviceFor(scene.spec, byHand`${otherwise}; or run ${write}, and then ${quorate("up")}`);
+    return [{ ...common, message: `${keeps}: ${why} key ${named}/config`, ...advice, limits: true }];
+  });
+}
