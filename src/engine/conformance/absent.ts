@@ -79,10 +79,15 @@ function unexpectedDeviation({ name, peerUrl, endpoint }: Evidence["unexpectedMe
 }
 
 /** What is left on hosts of former members. Ignores unreachable hosts: the plan warns of them (E_FORMER_AWAY) until the operator gives them up. */
-export function formerDeviations(spec: Spec, observation: Observation, required: readonly string[] = []): Deviation[] {
+export function formerDeviations(
+  spec: Spec,
+  observation: Observation,
+  { held = [], required = [] }: Pick<Expectation, "held" | "required"> = {},
+): Deviation[] {
   const clusterIds = new Set(servingIn(observation.etcd).map(({ status }) => status.clusterId));
   return spec.former.flatMap((member): Deviation[] => {
     const host = observation.hosts[member.name];
+    if (held.includes(member.peer.url)) return [];
     if (host?.reach !== "reachable" || isInUse(spec, observation, member, host)) return [];
     const { data, service } = host;
     if (data.kind === "member" && !clusterIds.has(data.clusterId)) return [];

@@ -83,7 +83,7 @@ export const judges: Readonly<Record<Goal, readonly Check[]>> = {
     alarms,
     ({ spec, version }, { observation }) => configurationDeviations(spec, version, observation),
     ({ spec }, { observation }) => userDeviations(spec, observation),
-    ({ spec, required }, { observation }) => formerDeviations(spec, observation, required),
+    (expected, { observation }) => formerDeviations(expected.spec, observation, expected),
   ],
   stopped: [processDeviations],
   absent: [processDeviations, remainderDeviations],
