@@ -2,13 +2,14 @@
 import type { Facts } from "../../src/engine/observe/facts.js";
 import type { Plan, Stage } from "../../src/engine/plan/plan.js";
 import type { PlanRequest } from "../../src/engine/plan/request.js";
-import type { Step } from "../../src/engine/steps/kinds.js";
+import { isClientStep, type Step } from "../../src/engine/steps/kinds.js";
 import { minorOf, perform, quorate, possibleStatesOf, type Members } from "./etcd-model.js";
 import { judgeLeaders } from "./leaders.js";
 import { judgeEnd } from "./outcome.js";
 import { isUpkeep, judgeOrder } from "./promises.js";
 import { sumOf, type Sum } from "./sum.js";
 import { walk } from "./walk.js";
+import { ClientModel } from "./client-model.js";
 
 export interface Verdict {
   readonly violations: readonly string[];
@@ -28,17 +29,23 @@ export function judge(request: PlanRequest, plan: Plan): Verdict {
         violations.add(`${step.kind}: its guard refuses it with ${refusal}`);
   for (const state of possibleStatesOf(plan.before, request.spec)) {
     const watch = new Watch(request, state, violations, noSpare);
+    const clients = plan.before.clients && new ClientModel(request, plan.before);
     let members = state;
     for (const { stage, path } of stages) {
+      const served = clients?.served(members) ?? [];
       for (const what of severalDisturbed(stage, members)) violations.add(what);
       watch.look(allDown(stage, members), stage.steps[0], true);
       for (const { step, now } of path) {
+        for (const what of clients?.follow(step, members) ?? []) violations.add(`${step.kind}: ${what}`);
+        if (isClientStep(step)) continue;
         for (const what of wrongOrder(request, step, now, members)) violations.add(what);
         const done = perform(step, members, request.spec);
         for (const objection of done.objections) violations.add(`${step.kind}: ${objection}`);
         for (const { members: then, midStep } of done.moments) watch.look(then, step, midStep);
         members = done.moments.at(-1)?.members ?? members;
       }
+      const isStranded = served.some((name) => clients?.served(members).includes(name) === false);
+      if (isStranded && !request.downtime) violations.add("a client loses its last member");
     }
     moments += watch.moments;
   }
@@ -53,6 +60,7 @@ const temporary = new Set(["promote-member E_NOT_CAUGHT_UP", "mark-member E_NOT_
 
 const disturbing = new Set<Step["kind"]>([
   "restart-member",
+  "restart-client",
   "update-member",
   "remove-member",
   "add-member",

@@ -11,7 +11,8 @@ import { some } from "./sample.js";
 import { addTally, formatTally } from "./say.js";
 import { printSeven } from "./seven.js";
 import { carefulPlanner, casesOf } from "./upkeep.js";
-import { worldsOf } from "./worlds.js";
+import { worldsOf, type World } from "./worlds.js";
+import { withEveryLayout } from "./client-worlds.js";
 
 const { values } = parseArgs({
   options: {
@@ -24,6 +25,7 @@ const { values } = parseArgs({
     every: { type: "string", default: "1" },
     seed: { type: "string", default: "0" },
     orders: { type: "boolean", default: false },
+    clients: { type: "boolean", default: false },
     jobs: { type: "string", default: "2" },
     record: { type: "string" },
     part: { type: "string" },
@@ -61,11 +63,14 @@ function countOf(worlds: Iterable<unknown>): number {
 /** Runs one part. Each part has its own process, so that the planner's cache has no entries of other parts. */
 function workOn({ change: name, size, orders }: Part): void {
   const tally = newTally();
-  const planner = isUpkeep(goal) ? carefulPlanner() : cachingPlanner();
+  // The cache knows only the members' facts.
+  const planner = isUpkeep(goal) ? carefulPlanner() : values.clients ? undefined : cachingPlanner();
+  const variants = (world: World): Iterable<World> =>
+    isUpkeep(goal) ? casesOf(world, goal) : values.clients ? withEveryLayout(world) : [world];
   for (const change of chosen)
     if (change.name === name)
       for (const world of some(change, size, every, seed, orders))
-        for (const one of isUpkeep(goal) ? casesOf(world, goal) : [world]) prove(one, tally, planner);
+        for (const one of variants(world)) prove(one, tally, planner);
   tally.cpu = cpu();
   process.send?.(tally);
 }
@@ -74,7 +79,14 @@ async function askAll(): Promise<void> {
   const begin = performance.now();
   const record = openRecord(values.record);
   const parts = sizes.flatMap((size) =>
-    chosen.map(({ name: change }): Part => ({ goal, change, size, every, seed, orders: values.orders })),
+    chosen.map(({ name: change }): Part => ({
+      goal: values.clients ? "clients" : goal,
+      change,
+      size,
+      every,
+      seed,
+      orders: values.orders,
+    })),
   );
   const open = parts.filter((part) => record.tallyOf(part) === undefined);
   if (open.length < parts.length)

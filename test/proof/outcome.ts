@@ -17,8 +17,11 @@ export function judgeEnd(request: PlanRequest, plan: Plan): string[] {
   if (isUpkeep(request.goal)) return judgePromise(request, request.goal, plan);
   const short = shortOf(request, plan);
   const own = plan.problems.filter(({ severity }) => severity !== "warn");
+  const ofMembers = own.find(({ client }) => client === undefined);
   if (short === undefined)
-    return own.length === 0 ? [] : [`reports a problem although it reaches the desired state: ${own[0]?.code}`];
+    return ofMembers === undefined
+      ? []
+      : [`reports a problem although it reaches the desired state: ${ofMembers.code}`];
   const reasons = own.length > 0 ? own : judges(request, plan.before);
   return reasons.length > 0 ? [] : [`does not reach its goal and gives no reason: ${short}`];
 }

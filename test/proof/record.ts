@@ -7,7 +7,8 @@ import type { Goal } from "../../src/engine/plan/plan.js";
 import type { Tally } from "./proof.js";
 
 export interface Part {
-  readonly goal: Goal;
+  /** "clients" is the goal "running" with listed clients. */
+  readonly goal: Goal | "clients";
   readonly change: string;
   readonly size: number;
   readonly every: number;

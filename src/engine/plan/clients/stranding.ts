@@ -44,9 +44,10 @@ export function nextWithoutStranding(
   for (const rule of rules) {
     const stage = rule(request, now);
     if (stage === undefined || stage.steps.length === 0) continue;
-    const needing = needingUnits(stage, scene, now);
+    const judged = purposeOf(stage, rule, request, now);
+    const needing = needingUnits(judged, scene, now);
     // Under an expired CA, no client can connect anyway.
-    const affected = needing.length > 0 || replacesExpiredCa(request, now) ? needing : strandedBy(stage, scene, now);
+    const affected = needing.length > 0 || replacesExpiredCa(request, now) ? needing : strandedBy(judged, scene, now);
     const updates = affected.flatMap((one) => helpingUpdate(one, scene, now) ?? []);
     if (updates.length > 0) return { stage: stageOfUpdates(updates, now), held };
     const waiting = affected.filter((one) => !isAccepted(one, scene));
@@ -55,9 +56,16 @@ export function nextWithoutStranding(
     if (harmless.length > 0) return { stage: { ...stage, steps: harmless }, held };
     held.push(...waiting);
     // Later rules build on the earlier ones, except that a member can join before another is removed.
-    if (!stage.steps.every(({ kind }) => kind === "remove-member")) break;
+    if (!judged.steps.every(({ kind }) => kind === "remove-member")) break;
   }
   return { stage: undefined, held };
+}
+
+/** Leadership is transferred for the stage that follows, so it waits with that one, and comes after the client's update. */
+function purposeOf(stage: ProposedStage, rule: Rule, request: PlanRequest, now: Facts): ProposedStage {
+  const [only, ...others] = stage.steps;
+  if (only?.kind !== "move-leader" || others.length > 0) return stage;
+  return rule(request, effectOf(only, now)) ?? stage;
 }
 
 /** The clients that would lose or be stopped by the unit of a member. */
