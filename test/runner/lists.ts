@@ -145,6 +145,7 @@ export const slowUnitFiles: readonly string[] = [
   "scenarios/bad-luck",
   "scenarios/changes",
   "scenarios/clients/changes",
+  "scenarios/clients/layouts",
   "scenarios/clients/obstacles",
   "scenarios/during-a-roll",
   "scenarios/faults",
