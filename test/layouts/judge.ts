@@ -118,6 +118,20 @@ export class Judge {
     ]);
   }
 
+  /** A client that its owner has put behind a balancer still dials that. */
+  async balancers(): Promise<void> {
+    for (const client of this.site.clients) {
+      const balancer = this.site.balancerOf(client);
+      if (balancer === undefined) continue;
+      const settings =
+        client.program === "flanneld"
+          ? (await this.#flannelLog()).match(/CLI flags config: .*/g)?.at(-1)
+          : await client.host.must("cat /proc/$(pidof kube-apiserver)/cmdline");
+      if (settings?.includes(balancer) !== true)
+        throw new Complaint(`${client.name} has lost its balancer ${balancer}`);
+    }
+  }
+
   #bystanderStarts(): Promise<Starts> {
     const { node, apiServers, layout } = this.site;
     const unit = (host: LabHost, name: string) => [`${name}.service on ${host.name}`, startOf(host, name)] as const;

@@ -83,6 +83,7 @@ async function play(scene: Scene, { layout, operations }: LayoutCase): Promise<v
   await during("at the end", async () => {
     await judge.objects();
     await judge.ownersFiles();
+    await judge.balancers();
   });
   await during("after systemctl restart", () => judge.survivesRestart());
 }

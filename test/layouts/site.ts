@@ -117,6 +117,11 @@ export class Site {
     }[kind];
   }
 
+  /** @returns nothing for a client that dials members */
+  balancerOf({ layout, host }: Client): string | undefined {
+    return layout.endpoints.endsWith("balancer") ? this.#endpoints(layout.endpoints, host)[0] : undefined;
+  }
+
   async boot(): Promise<void> {
     const engines = ["docker.service", "docker.socket", "containerd.service"];
     for (const host of this.lab.hosts) {
