@@ -4,6 +4,7 @@ import { count } from "../base/errors/count.js";
 import { namesText, adviceWord } from "../base/errors/advice.js";
 import type {
   CertificateState,
+  ClientRestart,
   FileRenewal,
   HostCertificate,
   HostCertificates,
@@ -47,9 +48,10 @@ function byHost<Row extends { readonly host: string }>(
 function certificateLines(rows: readonly HostCertificate[], layout: TextLayout, wide = false): string[] {
   const { style, width } = layout;
   const pathWidth = Math.max(...rows.map(({ path }) => path.length));
-  return byHost(rows, layout, ({ path, uses, state, daysLeft, notAfter, subject, sans, usages, key }) => {
+  return byHost(rows, layout, ({ path, uses, state, daysLeft, notAfter, subject, sans, usages, key, copyOf }) => {
     const end = daysLeft < 0 ? `expired ${dateOf(notAfter)}` : `${count(daysLeft, "day")} (${dateOf(notAfter)})`;
-    const text = `${uses.length === 0 ? "" : `${uses.join(", ")}: `}${end}${stateTexts[state]}`;
+    const role = copyOf === undefined ? uses.join(", ") : "copy";
+    const text = `${role === "" ? "" : `${role}: `}${end}${stateTexts[state]}`;
     const marked = state === "due" ? style.yellow(text) : style.red(text);
     const shown = state === "valid" ? text : marked;
     const fits = pathWidth + text.length + 4 <= width;
@@ -61,23 +63,49 @@ function certificateLines(rows: readonly HostCertificate[], layout: TextLayout, 
   });
 }
 
-function remarkLines(others: readonly HostCertificate[], warnings: readonly string[], layout: TextLayout): string[] {
-  const heading =
-    "Other certificates in these directories end soon, or have ended. Renew them with the tool that made them:";
+const headings = {
+  copies: "These files are copies of certificates in use, and are renewed with them:",
+  leaves:
+    "The members' CA has also signed these. They may belong to people who have left, so they are renewed only on " +
+    "request. Add --also PATH to `certs renew` for each that is still needed:",
+  foreign: "Other certificates in these directories end soon, or have ended. Renew them with the tool that made them:",
+};
+
+function remarkLines(
+  { others, otherLeaves }: Pick<HostCertificates, "others" | "otherLeaves">,
+  warnings: readonly string[],
+  layout: TextLayout,
+): string[] {
+  const section = (heading: string, rows: readonly HostCertificate[]): string[] =>
+    rows.length === 0 ? [] : ["", ...fitted([heading], layout.width), ...certificateLines(rows, layout)];
+  const isLeaf = (row: HostCertificate): boolean =>
+    otherLeaves.some(({ host, path }) => host === row.host && path === row.path);
   const marked = warnings.map((warning) => `! ${warning}`);
   return [
-    ...(others.length === 0 ? [] : ["", ...fitted([heading], layout.width), ...certificateLines(others, layout)]),
+    ...section(
+      headings.copies,
+      otherLeaves.filter(({ copyOf }) => copyOf !== undefined),
+    ),
+    ...section(
+      headings.leaves,
+      otherLeaves.filter(({ copyOf }) => copyOf === undefined),
+    ),
+    ...section(
+      headings.foreign,
+      others.filter((row) => !isLeaf(row)),
+    ),
     ...(marked.length === 0 ? [] : ["", ...fitted(marked, layout.width)]),
   ];
 }
 
 /** The command has a line of its own, so that it can be copied. */
 function renewalHint(
-  { certificates, keeper }: HostCertificates,
+  { certificates, otherLeaves, keeper }: HostCertificates,
   invocation: Invocation,
   { width }: TextLayout,
 ): string[] {
-  const due = certificates.filter(
+  const copies = otherLeaves.filter(({ copyOf }) => copyOf !== undefined);
+  const due = [...certificates, ...copies].filter(
     ({ uses, state }) => !uses.includes("ca") && (state === "due" || state === "expired"),
   );
   if (due.length === 0) return [];
@@ -94,19 +122,25 @@ export function hostCertificateLines(
   wide: boolean,
   invocation: Invocation,
 ): string[] {
-  const { certificates, others, unknown } = found;
+  const { certificates, unknown } = found;
   const lines = certificateLines(certificates, layout, wide);
   return [
     ...(lines.length > 0 ? lines : ["No certificate in use was found."]),
     ...renewalHint(found, invocation, layout),
-    ...remarkLines(others, unknown, layout),
+    ...remarkLines(found, unknown, layout),
   ];
 }
 
-function planLines({ renewals, starts, caKeys, others, left }: RenewalPlan, layout: TextLayout): string[] {
-  const files = byHost(renewals, layout, ({ path, uses, oldNotAfter, notAfter, lifetime }) => [
-    `${path} (${uses.join(", ")})`,
-    `  ends ${dateOf(notAfter)} instead of ${dateOf(oldNotAfter)} (${lifetimeTexts[lifetime]})`,
+function reasonOf({ uses, copyOf }: FileRenewal): string {
+  if (copyOf !== undefined) return "copy";
+  return uses.length === 0 ? "as requested" : uses.join(", ");
+}
+
+function planLines(plan: RenewalPlan, layout: TextLayout): string[] {
+  const { renewals, starts, awaited, caKeys, left } = plan;
+  const files = byHost(renewals, layout, (file) => [
+    `${file.path} (${reasonOf(file)})`,
+    `  ends ${dateOf(file.notAfter)} instead of ${dateOf(file.oldNotAfter)} (${lifetimeTexts[file.lifetime]})`,
   ]);
   const idle = left.length === 0 ? "No certificate is to be renewed." : "quorate renews no certificate.";
   const signing = [
@@ -114,10 +148,12 @@ function planLines({ renewals, starts, caKeys, others, left }: RenewalPlan, layo
     "Keys, names, usages, owners and modes stay. No running process is restarted.",
     "Each old file is kept as FILE.before-quorate-FINGERPRINT.",
   ];
+  const waiting = `Wait until kubelet starts ${namesText(awaited)} again, which can take five minutes.`;
   return [
     ...(files.length > 0 ? [...files, "", ...fitted(signing, layout.width)] : [idle]),
     ...(starts.length > 0 ? fitted([`Start ${namesText(starts)}, where etcd is down.`], layout.width) : []),
-    ...remarkLines(others, left, layout),
+    ...(awaited.length > 0 ? fitted([waiting], layout.width) : []),
+    ...remarkLines(plan, left, layout),
     ...(files.length + starts.length > 0 ? [""] : []),
   ];
 }
@@ -133,4 +169,23 @@ export function renewalLines(event: RenewalEvent, layout: TextLayout): string[] 
     case "connection-checked":
       return fitted([`${event.passed ? "" : "! "}${event.of}: ${event.text}`], layout.width);
   }
+}
+
+/** For the end of a run. Each command has a line of its own, so that it can be copied. */
+export function restartLines(restarts: readonly ClientRestart[], { width }: TextLayout): string[] {
+  const groups = new Map<string, ClientRestart[]>();
+  for (const restart of restarts) {
+    const key = JSON.stringify({ ...restart, host: undefined });
+    groups.set(key, [...(groups.get(key) ?? []), restart]);
+  }
+  return [...groups.values()].flatMap((group) =>
+    group.slice(0, 1).flatMap(({ program, command, mayBeDone }) => {
+      const hosts = namesText(group.map(({ host }) => host));
+      const why = `${program} reads its certificate only at its start.`;
+      const when = mayBeDone ? "Unless you have restarted it since the last renewal" : "After the renewal";
+      if (command === undefined) return ["", ...fitted([`${why} ${when}, restart it on ${hosts}.`], width)];
+      const sentence = `${why} ${when}, run this on ${hosts}. Unlike a plain restart, it leaves Docker and its containers running:`;
+      return ["", ...fitted([sentence], width), `  ${command}`];
+    }),
+  );
 }

@@ -4,8 +4,8 @@ import { z } from "zod";
 const text = z.string();
 const texts = z.array(text);
 const format = z.literal(1);
-const uses = z.array(z.enum(["server", "peer", "client", "peer-client", "api-server", "ca"]));
-const file = { host: text, path: text, uses };
+const uses = z.array(z.enum(["server", "peer", "client", "peer-client", "healthcheck", "api-server", "flannel", "ca"]));
+const file = { host: text, path: text, uses, copyOf: text.optional() };
 
 const certificates = z.array(
   z.strictObject({
@@ -36,15 +36,19 @@ const renewal = z.strictObject({
 const plan = z.strictObject({
   renewals: z.array(renewal),
   starts: texts,
+  awaited: texts,
+  restarts: z.array(z.strictObject({ host: text, program: text, command: text.optional(), mayBeDone: z.boolean() })),
   caKeys: texts,
   left: texts,
   others: certificates,
+  otherLeaves: certificates,
 });
 
 export const hostCertificates = z.strictObject({
   format,
   certificates,
   others: certificates,
+  otherLeaves: certificates,
   unknown: texts,
   keeper: z.string().optional(),
 });

@@ -213,7 +213,8 @@ test("the list advises kubeadm's own command on its nodes", async () => {
   const { world } = foreignWorld(kubeadmPod({ ca: "", cert: "", key: "" }));
   const [address] = addresses;
   const found = await findMember(world.host(address), targetOf(address), undefined);
-  const listing = listingOf([{ ...(await surveyOf(directory)), found }], later);
+  const clients = [{ use: "api-server" }] as const;
+  const listing = listingOf([{ ...(await surveyOf(directory)), found, clients }], later);
   const text = hostCertificateLines(listing, { style: plain, width: 80 }, false, { words: ["--ssh", "a"] }).join("\n");
   expect(text).toContain("`kubeadm certs renew all`");
   expect(text).not.toContain("quorate certs renew");

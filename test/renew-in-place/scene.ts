@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { onTestFinished } from "vitest";
 import type { Host, PemFile } from "../../src/adapters/host/host.js";
 import { findCaKeys, type KeySources } from "../../src/use-cases/renew-in-place/ca-keys.js";
-import { decideRenewal } from "../../src/use-cases/renew-in-place/decide.js";
+import { decideRenewal, type RenewalChoice } from "../../src/use-cases/renew-in-place/decide.js";
 import { leavesOn } from "../../src/use-cases/renew-in-place/leaves.js";
 import { replaceCertificates } from "../../src/use-cases/renew-in-place/replace.js";
 import type { FileRenewal } from "../../src/use-cases/renew-in-place/report.js";
@@ -39,7 +39,7 @@ export async function surveyOf(directory: string, peer = { leaf: "etcd.pem", ca:
   return {
     name: directory,
     found: undefined,
-    apiServers: [],
+    clients: [],
     leaves: [
       { use: "server", path: at("etcd.pem") },
       { use: "peer", path: at(peer.leaf) },
@@ -51,10 +51,16 @@ export async function surveyOf(directory: string, peer = { leaf: "etcd.pem", ca:
   };
 }
 
-export async function renew(hosts: readonly HostSurvey[], sources: Partial<KeySources> = {}): Promise<FileRenewal[]> {
+export async function renew(
+  hosts: readonly HostSurvey[],
+  sources: Partial<KeySources> = {},
+  choice: RenewalChoice = {},
+): Promise<FileRenewal[]> {
   const usual: KeySources = { hosts, files: [], passphrase: undefined, read: (_, path) => readFile(path) };
   const keys = await findCaKeys(leavesOn(hosts, later), { ...usual, ...sources });
   const renewed: FileRenewal[] = [];
-  await replaceCertificates(decideRenewal(hosts, {}, later).renewals, keys, localHost, (file) => renewed.push(file));
+  await replaceCertificates(decideRenewal(hosts, choice, later).renewals, keys, localHost, (file) =>
+    renewed.push(file),
+  );
   return renewed;
 }

@@ -4,7 +4,7 @@ import { wordsOf } from "../connection/from-flags.js";
 import { certificatesOnHosts } from "../../library/certificates/on-hosts/list.js";
 import type { CertificateHostsOptions } from "../../library/certificates/on-hosts/named-hosts.js";
 import { renewCertificatesOnHosts } from "../../library/certificates/on-hosts/renew.js";
-import { hostCertificateLines, renewalLines } from "../../render/host-certificates-text.js";
+import { hostCertificateLines, renewalLines, restartLines } from "../../render/host-certificates-text.js";
 import type { HostCertificate } from "../../use-cases/renew-in-place/report.js";
 import { demandConsent } from "../ask.js";
 import { userLoginOf } from "../connection/user.js";
@@ -38,7 +38,7 @@ export async function renewOnHosts(
   flags: RenewFlags,
 ): Promise<number> {
   const { cwd, env } = session.terminal;
-  const { outcome } = await renewCertificatesOnHosts({
+  const { outcome, plan } = await renewCertificatesOnHosts({
     ...hostsOf(session, flags),
     cwd,
     env,
@@ -46,6 +46,7 @@ export async function renewOnHosts(
     command: session.command,
     userLogin: await userLoginOf(session, session.access, passwordVariables(env)),
     caKeys: flags.caKey,
+    also: flags.also,
     force: flags.force,
     dryRun: flags.dryRun,
     signal: leavingSignal,
@@ -56,6 +57,7 @@ export async function renewOnHosts(
     },
   });
   session.event({ type: "renewal-ended", outcome });
+  session.print(...restartLines(plan.restarts, session.layout));
   if (outcome === "planned") session.print("Nothing was changed.");
   return outcome === "degraded" ? exit.degraded : exit.done;
 }

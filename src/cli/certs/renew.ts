@@ -12,6 +12,7 @@ import { contextOf } from "../world.js";
 export interface RenewFlags extends SecretOptions, ChangeOptions {
   readonly force?: boolean;
   readonly caKey?: readonly string[];
+  readonly also?: readonly string[];
   readonly dryRun?: boolean;
 }
 
@@ -22,6 +23,10 @@ export async function run(session: Session, named: readonly string[], options: R
   if (options.caKey !== undefined)
     throw new QuorateError("E_USAGE", "--ca-key is for the hosts of --ssh", {
       next: "name the hosts with --ssh, or the key under `tls.ca` in the cluster file",
+    });
+  if (options.also !== undefined)
+    throw new QuorateError("E_USAGE", "--also is for the hosts of --ssh", {
+      next: "name the hosts with --ssh, or leave out --also",
     });
   if (options.dryRun === true)
     throw new QuorateError("E_USAGE", "--dry-run is for the hosts of --ssh", {

@@ -65,6 +65,7 @@ const renew: Subcommand = {
       .argument("[member...]", "default: all")
       .option("--force", "renew certificates that are not due too")
       .option("--ca-key <path>", "with --ssh: a CA's key on this machine; repeatable", collect)
+      .option("--also <path>", "with --ssh: another certificate of the CA, as PATH or HOST:PATH; repeatable", collect)
       .option("--dry-run", "with --ssh: only show the plan")
       .option("-y, --yes", "do not ask");
     declareHosts(command);

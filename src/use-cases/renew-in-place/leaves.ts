@@ -1,13 +1,13 @@
-/** The certificates that are in use, each with its CA and its state. Pure. */
+/** The certificates that are in use, and those beside them, each with its CA and its state. Pure. */
 import type { X509Certificate } from "node:crypto";
 import type { PemFile } from "../../adapters/host/host.js";
 import { chainTo } from "../../adapters/pki/chain.js";
 import { readableCertificates } from "../../adapters/pki/leaf-certificate.js";
 import { validityOf } from "../../adapters/pki/pem.js";
-import { shareLeft } from "../../adapters/pki/validity.js";
+import { issuedAt, shareLeft } from "../../adapters/pki/validity.js";
 import { isListed } from "../../base/tls/can-dial.js";
 import type { Port } from "../../base/tls/side.js";
-import type { CertificateState, LeafUse } from "./report.js";
+import type { CertificateState, ClientUse, LeafUse } from "./report.js";
 import type { HostSurvey } from "./survey.js";
 import { isIssuedBy } from "../../base/tls/issuer.js";
 
@@ -15,6 +15,7 @@ import { isIssuedBy } from "../../base/tls/issuer.js";
 export interface Leaf {
   readonly host: HostSurvey;
   readonly file: PemFile;
+  /** Empty for one that only lies beside those in use. */
   readonly uses: readonly LeafUse[];
   readonly certificate: X509Certificate;
   /** From its issuer up to a trusted CA; empty when there is no such chain. */
@@ -24,6 +25,8 @@ export interface Leaf {
 
 /** In the name of a file that was kept, before the fingerprint of its certificate. */
 export const keptMark = ".before-quorate-";
+
+export const dayMs = 86_400_000;
 
 const dueBelow = 1 / 3;
 
@@ -38,20 +41,35 @@ export const endOf = (certificate: X509Certificate): number => validityOf(certif
 
 export const placeOf = ({ host, file }: Leaf): string => `${host.name}:${file.real}`;
 
-export function leavesOn(hosts: readonly HostSurvey[], now: number): Leaf[] {
+export const isOfClient = (use: LeafUse): use is ClientUse => use === "api-server" || use === "flannel";
+
+/** Those that are in use. */
+export const leavesOn = (hosts: readonly HostSurvey[], now: number): Leaf[] =>
+  leavesIn(hosts, (host) => host.leaves.flatMap(({ path }) => fileAt(host, path) ?? []), now);
+
+/** The first certificate of each other file that was read, except for the files that a renewal has kept. */
+export function unusedLeavesOn(hosts: readonly HostSurvey[], now: number): Leaf[] {
+  function unusedFiles(host: HostSurvey): PemFile[] {
+    const used = [...host.leaves, ...(host.selfMade ?? [])].map(({ path }) => fileAt(host, path)?.real);
+    return host.files.filter(({ real }) => !used.includes(real) && !real.includes(keptMark));
+  }
+  return leavesIn(hosts, unusedFiles, now);
+}
+
+function leavesIn(hosts: readonly HostSurvey[], filesOn: (host: HostSurvey) => PemFile[], now: number): Leaf[] {
+  const ofUnused = casFor("server", hosts);
   const revoked = hosts.flatMap(({ crls }) => crls.flatMap(({ serials = [] }) => serials));
-  return hosts.flatMap((host) => {
-    const files = host.leaves.flatMap(({ path }) => fileAt(host, path) ?? []);
-    return distinctFiles(files).flatMap((file): Leaf[] => {
+  return hosts.flatMap((host) =>
+    distinctFiles(filesOn(host)).flatMap((file): Leaf[] => {
       const [certificate, ...between] = certificatesOf(file);
       if (certificate === undefined) return [];
       const named = host.leaves.filter(({ path }) => fileAt(host, path)?.real === file.real);
       const uses = [...new Set(named.map(({ use }) => use))];
-      const cas = uses.flatMap((use) => casFor(use, hosts));
+      const cas = uses.length === 0 ? ofUnused : uses.flatMap((use) => casFor(use, hosts));
       const issuers = issuersOf(certificate, between, cas);
       return [{ host, file, uses, certificate, issuers, state: stateOf(certificate, issuers, revoked, now) }];
-    });
-  });
+    }),
+  );
 }
 
 export const distinctFiles = (files: readonly PemFile[]): PemFile[] => [
@@ -104,3 +122,24 @@ export function stateByDates(certificate: X509Certificate, now: number): Certifi
 /** The certificates that earlier renewals have replaced in its file. */
 export const predecessorsOf = ({ host, file }: Leaf): X509Certificate[] =>
   host.files.filter(({ real }) => real.startsWith(file.real + keptMark)).flatMap((one) => certificatesOf(one)[0] ?? []);
+
+const contentOf = ({ subject, issuer, subjectAltName, keyUsage, publicKey }: X509Certificate): string =>
+  JSON.stringify([subject, issuer, subjectAltName, keyUsage, publicKey.export({ type: "spki", format: "pem" })]);
+
+export const areSame = (one: Leaf, other: Leaf): boolean => one.certificate.raw.equals(other.certificate.raw);
+
+/** Whether an earlier renewal has made `later` of the certificate that `earlier` still has. */
+export const succeeds = (later: Leaf, { certificate }: Leaf): boolean =>
+  later.certificate.subject === certificate.subject &&
+  contentOf(later.certificate) === contentOf(certificate) &&
+  predecessorsOf(later).some(({ raw }) => raw.equals(certificate.raw));
+
+/** @returns the one of `originals` that has the certificate of this leaf, or had it before a renewal */
+export const originalOf = (leaf: Leaf, originals: readonly Leaf[]): Leaf | undefined =>
+  originals.find((one) => areSame(one, leaf)) ?? originals.find((one) => succeeds(one, leaf));
+
+/** When quorate has renewed its file, if that was within a day. Milliseconds since the epoch. */
+export function recentRenewalOf(leaf: Leaf, now: number): number | undefined {
+  const renewedAt = issuedAt(validityOf(leaf.certificate));
+  return now - renewedAt < dayMs && predecessorsOf(leaf).length > 0 ? renewedAt : undefined;
+}

@@ -2,7 +2,18 @@
 import type { X509Certificate } from "node:crypto";
 import type { PemFile } from "../../adapters/host/host.js";
 import { factsOf } from "../../adapters/pki/inspect.js";
-import { certificatesOf, distinctFiles, fileAt, keptMark, leavesOn, stateByDates, type Leaf } from "./leaves.js";
+import { programs } from "./clients.js";
+import {
+  certificatesOf,
+  distinctFiles,
+  fileAt,
+  leavesOn,
+  originalOf,
+  placeOf,
+  stateByDates,
+  unusedLeavesOn,
+  type Leaf,
+} from "./leaves.js";
 import type { HostCertificate, HostCertificates } from "./report.js";
 import { selfMadeOn } from "./self-made.js";
 import type { HostSurvey } from "./survey.js";
@@ -15,55 +26,66 @@ const soonDays = 120;
 
 export function listingOf(hosts: readonly HostSurvey[], now: number): HostCertificates {
   const leaves = leavesOn(hosts, now);
-  const rows = hosts.flatMap((host) => rowsOn(host, leaves, now));
+  const certificates = hosts.flatMap((host) => rowsInUse(host, leaves, now));
+  const isInUse = ({ host, file }: Leaf): boolean =>
+    certificates.some((row) => row.host === host.name && row.path === file.real);
+  const unused = unusedLeavesOn(hosts, now).filter((leaf) => !isInUse(leaf));
+  function unusedRow(leaf: Leaf): HostCertificate {
+    const original = originalOf(leaf, leaves);
+    const row = rowOf(leaf.host, leaf.file, leaf.certificate, now);
+    return original === undefined ? row : { ...row, copyOf: placeOf(original) };
+  }
+  const ofMembersCa = unused.filter(({ state }) => state !== "other-ca" && state !== "is-ca");
   const endsSoon = ({ state, daysLeft }: HostCertificate): boolean =>
     state === "expired" || (state === "due" && daysLeft < soonDays);
   const [refusal] = hosts.flatMap((host) => refusalByKeeper(host) ?? []);
   return {
-    certificates: rows.filter(({ uses }) => uses.length > 0),
-    others: rows.filter((row) => row.uses.length === 0 && endsSoon(row)),
+    certificates,
+    others: unused.map(unusedRow).filter(endsSoon),
+    otherLeaves: ofMembersCa.map((leaf) => ({ ...unusedRow(leaf), state: leaf.state })),
     unknown: hosts.flatMap(unknownOn),
     ...(refusal !== undefined && { keeper: `${refusal.message}: ${refusal.next}` }),
   };
 }
 
-function rowsOn(host: HostSurvey, all: readonly Leaf[], now: number): HostCertificate[] {
-  const rowOf = (file: PemFile, certificate: X509Certificate, uses: HostCertificate["uses"]): HostCertificate => ({
-    host: host.name,
-    path: file.real,
+const rowOf = (host: HostSurvey, file: PemFile, certificate: X509Certificate, now: number): HostCertificate => ({
+  host: host.name,
+  path: file.real,
+  uses: [],
+  state: stateByDates(certificate, now),
+  ...factsOf(certificate, now),
+});
+
+function rowsInUse(host: HostSurvey, all: readonly Leaf[], now: number): HostCertificate[] {
+  const row = (file: PemFile, certificate: X509Certificate, uses: HostCertificate["uses"]): HostCertificate => ({
+    ...rowOf(host, file, certificate, now),
     uses,
-    state: stateByDates(certificate, now),
-    ...factsOf(certificate, now),
   });
   const leaves = all.filter((leaf) => leaf.host === host);
-  const caPaths = [...Object.values(host.trusted), ...host.apiServers.map(({ ca }) => ca)];
+  const caPaths = [...Object.values(host.trusted), ...host.clients.map(({ ca }) => ca)];
   const caFiles = distinctFiles(caPaths.flatMap((path) => fileAt(host, path) ?? []));
-  const used = [
-    ...leaves.map(({ file, certificate, uses, state }) => ({ ...rowOf(file, certificate, uses), state })),
-    ...selfMadeOn(host).map(({ file, certificate, use }) => rowOf(file, certificate, [use])),
-    ...caFiles.flatMap((file) => certificatesOf(file).map((ca) => rowOf(file, ca, ["ca"]))),
+  return [
+    ...leaves.map(({ file, certificate, uses, state }) => ({ ...row(file, certificate, uses), state })),
+    ...selfMadeOn(host).map(({ file, certificate, use }) => row(file, certificate, [use])),
+    ...caFiles.flatMap((file) => certificatesOf(file).map((ca) => row(file, ca, ["ca"]))),
   ];
-  const others = distinctFiles(host.files).flatMap((file) => {
-    const [first] = certificatesOf(file);
-    const isOther = !file.real.includes(keptMark) && !used.some(({ path }) => path === file.real);
-    return first !== undefined && isOther ? [rowOf(file, first, [])] : [];
-  });
-  return [...used, ...others];
 }
 
 function unknownOn(host: HostSurvey): string[] {
-  const { name, found, apiServers, leaves, selfMade = [], trusted, crls } = host;
+  const { name, found, clients, leaves, selfMade = [], trusted, crls } = host;
   const paths = new Set([...[...leaves, ...selfMade].map(({ path }) => path), ...Object.values(trusted)]);
   const unread = [...paths].filter((path) => path !== undefined && certificatesOf(fileAt(host, path)).length === 0);
   const sentences = unread.map((path) => `${name}:${path} is missing, or has no readable certificate.`);
   for (const { path, serials } of crls)
     if (serials === undefined) sentences.push(`The CRL ${name}:${path} cannot be read.`);
-  if (found === undefined && apiServers.length === 0)
-    sentences.push(`Neither etcd nor kube-apiserver was found on ${name}.`);
+  if (found === undefined && clients.length === 0)
+    sentences.push(`Neither etcd nor kube-apiserver was found on ${name}, and no flanneld with a certificate.`);
   const lacksFlags = found && (found.member.lacksFlags === true || Object.keys(found.member.flags).length === 0);
   if (lacksFlags === true) sentences.push(`The settings of etcd on ${name} cannot all be read while it is down.`);
-  if (apiServers.length > 0 && apiServers.every(({ cert }) => cert === undefined))
-    sentences.push(`The settings of kube-apiserver on ${name} show no --etcd-certfile on that host.`);
+  for (const use of new Set(clients.map((client) => client.use))) {
+    if (clients.every((client) => client.use !== use || client.cert === undefined))
+      sentences.push(`The settings of ${programs[use]} on ${name} show no --etcd-certfile on that host.`);
+  }
   return sentences;
 }
 

@@ -9,9 +9,10 @@ import type { FoundTrust } from "../../cluster-file/workload.js";
 import type { Ports } from "../../world/open-ports.js";
 import { boundUrls, dialable, listenerFlags, urlText, type Listener } from "../../engine/observe/settings/urls.js";
 import { settingsOf } from "../../engine/observe/settings/values.js";
+import { programs } from "./clients.js";
 import { memberNameOn } from "./decide.js";
 import { certificatesOf, endOf, fileAt, type Leaf } from "./leaves.js";
-import type { ConnectionCheck } from "./report.js";
+import type { ClientUse, ConnectionCheck } from "./report.js";
 import type { HostSurvey } from "./survey.js";
 import { isLoopback } from "../../cluster-file/address.js";
 import { urlsFromOwnHost } from "../../engine/observe/settings/routes.js";
@@ -79,15 +80,15 @@ export async function checkMember(proof: MemberProof, now: number): Promise<Conn
   return { of, passed: true, text: "healthy, and new connections get its certificates" };
 }
 
-/** Only the API server has its key, so the rule of new connections judges its file. Pure. */
-export function checkApiServer(leaf: Leaf, hosts: readonly HostSurvey[], now: number): ConnectionCheck {
-  const of = `kube-apiserver on ${leaf.host.name}`;
+/** Only the client has its key, so the rule of new connections judges its file. Pure. */
+export function checkClient(use: ClientUse, leaf: Leaf, hosts: readonly HostSurvey[], now: number): ConnectionCheck {
+  const of = `${programs[use]} on ${leaf.host.name}`;
   const [obstacle] = hosts.flatMap((host) => {
     if (host.found === undefined) return [];
     const cas = certificatesOf(fileAt(host, host.trusted.client));
     const settings = settingsOf(host.found.member.flags);
     const dial = {
-      dialler: clientSide("kube-apiserver", { certificate: leafIn(leaf.file.certificates, cas, now) }),
+      dialler: clientSide(programs[use], { certificate: leafIn(leaf.file.certificates, cas, now) }),
       listener: memberSide(memberNameOn(host), "client", settings, { trustedCas: fingerprintsOf(cas) }),
       host: undefined,
     };

@@ -1,21 +1,27 @@
 /** What prevents a renewal in place as a whole. Pure. */
+import { posix } from "node:path";
 import { commonNameOf } from "../../adapters/pki/pem.js";
 import { backDatedMilliseconds } from "../../adapters/pki/validity.js";
 import { byHand, quorate } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { kubeadmCertificates } from "../discovery/pods.js";
 import { hasOwnUnit } from "../found/on-machine.js";
-import { endOf, placeOf, type Leaf } from "./leaves.js";
+import { endOf, fileAt, placeOf, type Leaf } from "./leaves.js";
 import type { HostSurvey } from "./survey.js";
 
 /** Where something else renews the certificates. */
-export function refusalByKeeper({ name, found }: HostSurvey): QuorateError | undefined {
+export function refusalByKeeper(host: HostSurvey): QuorateError | undefined {
+  const { name, found } = host;
   if (found === undefined) return undefined;
   const { member } = found;
-  if (kubeadmCertificates(member) !== undefined)
+  const ofKubeadm = kubeadmCertificates(member);
+  if (ofKubeadm !== undefined) {
+    // kubeadm never upgrades a host that has only etcd, and renews nothing where the CA's key is missing.
+    if (!hasControlPlane(host, ofKubeadm)) return undefined;
     return new QuorateError("E_KUBEADM", `kubeadm keeps the certificates of etcd on ${name}`, {
       next: "run `kubeadm certs renew all` on each such node, and restart the pods of its control plane",
     });
+  }
   if (member.supervisor.kind === "static-pod")
     return new QuorateError("E_ADOPT_KEEPER", `etcd on ${name} runs in a pod, whose owner keeps its certificates`, {
       next: "renew them with the tool that has set the pod up",
@@ -26,6 +32,11 @@ export function refusalByKeeper({ name, found }: HostSurvey): QuorateError | und
     });
   return undefined;
 }
+
+/** The API server's own certificate shows it also while its manifest is moved away. */
+const hasControlPlane = (host: HostSurvey, etcdCertificates: string): boolean =>
+  host.clients.some(({ use }) => use === "api-server") ||
+  fileAt(host, posix.join(etcdCertificates, "../apiserver.crt")) !== undefined;
 
 /** @throws QuorateError E_KUBEADM, E_ADOPT_KEEPER, E_NEEDS_HOSTS */
 export function demandNoKeeper(host: HostSurvey): void {

@@ -13,11 +13,15 @@ export async function replaceCertificates(
   onRenewed: (file: FileRenewal) => void,
 ): Promise<void> {
   const signed = new Map<string, string>();
-  for (const renewal of renewals) {
-    const { leaf, validity, successor } = renewal;
-    const { fingerprint256 } = leaf.certificate;
+  // After a kill, the next run recognizes a copy by the old file that is kept beside its original.
+  const originalsFirst = renewals.toSorted(
+    (a, b) => Number(a.original !== undefined) - Number(b.original !== undefined),
+  );
+  for (const renewal of originalsFirst) {
+    const { leaf, original = leaf, validity, successor } = renewal;
+    const { fingerprint256 } = original.certificate;
     const known = successor?.toString() ?? signed.get(fingerprint256);
-    const certificate = known ?? (await signAgain(leaf.certificate, validity, demandKey(keys, leaf).key));
+    const certificate = known ?? (await signAgain(original.certificate, validity, demandKey(keys, original).key));
     signed.set(fingerprint256, certificate);
     const file = fileRenewalOf(renewal);
     const { host, path, kept } = file;

@@ -12,10 +12,10 @@ export function certificateCommand(action: CertificateAction): Command {
         script: shellScript("host/certificates/read-pem-files.sh", action.paths.map(quotePath)),
         answer: (text) => action.answer(pemFilesIn(text)),
       };
-    case "find-api-server-files":
+    case "find-client-files":
       return {
-        intent: "look for kube-apiserver",
-        script: shellScript("host/certificates/find-api-server-files.sh", []),
+        intent: `look for ${action.program}`,
+        script: shellScript("host/certificates/find-client-files.sh", [quote(action.program)]),
         answer: (text) => action.answer([...new Set(text.split("\n").filter((line) => line.startsWith("/")))]),
       };
     case "replace-certificate": {

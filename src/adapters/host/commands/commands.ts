@@ -202,7 +202,7 @@ function commandFor(
     case "replace-config-map":
       return clientCommand(action);
     case "read-pem-files":
-    case "find-api-server-files":
+    case "find-client-files":
     case "replace-certificate":
       return certificateCommand(action);
     case "append":

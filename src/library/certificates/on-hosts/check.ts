@@ -1,9 +1,9 @@
 /** Reads the hosts again after a renewal, and waits until new connections show its result. */
 import { byHand, namesText, quorate, onlyIf, otherwise } from "../../../base/errors/advice.js";
 import { QuorateError } from "../../../base/errors/errors.js";
-import { leavesOn, placeOf, type Leaf } from "../../../use-cases/renew-in-place/leaves.js";
+import { isOfClient, leavesOn, placeOf, type Leaf } from "../../../use-cases/renew-in-place/leaves.js";
 import { probeFor } from "../../../use-cases/renew-in-place/probes.js";
-import { checkApiServer, checkMember, listenersOn } from "../../../use-cases/renew-in-place/prove.js";
+import { checkClient, checkMember, listenersOn } from "../../../use-cases/renew-in-place/prove.js";
 import type { ConnectionCheck } from "../../../use-cases/renew-in-place/report.js";
 import type { HostSurvey } from "../../../use-cases/renew-in-place/survey.js";
 import { openPorts } from "../../../world/open-ports.js";
@@ -12,6 +12,8 @@ import { demandNotAborted, type RenewalRun } from "./run.js";
 
 /** Time for a unit's pause between two starts, and for an election with kubespray's timeout. */
 const patienceMs = 45_000;
+/** kubelet waits so long before it starts a pod again that has kept failing its probes. */
+const longestBackOffMs = 300_000;
 const pauseMs = 500;
 
 /** @throws QuorateError E_NOT_SERVING */
@@ -20,11 +22,19 @@ export async function checkRenewal(run: RenewalRun): Promise<ConnectionCheck[]> 
   const surveys = await run.hosts.surveyAgain();
   const leaves = leavesOn(surveys, clock.now());
   const renewed = leaves.filter((one) => renewals.some(({ leaf }) => placeOf(leaf) === placeOf(one)));
-  const awaited = [...starts, ...renewals.map(({ leaf }) => leaf.host).filter(isMeantToRun)];
+  const affected = renewals.filter(({ leaf }) => leaf.uses.length > 0).map(({ leaf }) => leaf.host);
+  const awaited = [...starts, ...affected.filter(isMeantToRun)];
   const isAwaited = ({ name }: HostSurvey): boolean => awaited.some((host) => host.name === name);
-  const ofMembers = await Promise.all(surveys.filter(isAwaited).map((host) => awaitMember(host, leaves, run)));
-  const ofApiServers = renewed.filter(({ uses }) => uses.includes("api-server"));
-  const checks = [...ofMembers, ...ofApiServers.map((leaf) => checkApiServer(leaf, surveys, clock.now()))];
+  // The members that run may need such a pod for their quorum.
+  const hasPodDown = [...affected, ...surveys].some(({ awaitsKubelet }) => awaitsKubelet === true);
+  const deadline = clock.now() + patienceMs + (hasPodDown ? longestBackOffMs : 0);
+  const ofMembers = await Promise.all(
+    surveys.filter(isAwaited).map((host) => awaitMember(host, leaves, run, deadline)),
+  );
+  const ofClients = renewed.flatMap((leaf) =>
+    leaf.uses.filter(isOfClient).map((use) => checkClient(use, leaf, surveys, clock.now())),
+  );
+  const checks = [...ofMembers, ...ofClients];
   for (const check of checks) run.options.onEvent?.({ type: "connection-checked", ...check });
   const failed = checks.filter(({ passed }) => !passed);
   if (failed.length === 0) return checks;
@@ -39,10 +49,15 @@ export async function checkRenewal(run: RenewalRun): Promise<ConnectionCheck[]> 
 }
 
 /** A member that crash-loops has a process only now and then. */
-const isMeantToRun = ({ found }: HostSurvey): boolean =>
-  found?.member.process !== undefined || found?.observed.service.state === "starting";
+const isMeantToRun = ({ found, awaitsKubelet }: HostSurvey): boolean =>
+  awaitsKubelet === true || found?.member.process !== undefined || found?.observed.service.state === "starting";
 
-async function awaitMember(host: HostSurvey, leaves: readonly Leaf[], run: RenewalRun): Promise<ConnectionCheck> {
+async function awaitMember(
+  host: HostSurvey,
+  leaves: readonly Leaf[],
+  run: RenewalRun,
+  deadline: number,
+): Promise<ConnectionCheck> {
   const known = { leaves, keys: run.keys, now: clock.now() };
   const probes = { client: await probeFor(host, "client", known), peer: await probeFor(host, "peer", known) };
   const urls = Object.values(listenersOn(host)).filter((url) => url !== undefined);
@@ -50,7 +65,7 @@ async function awaitMember(host: HostSurvey, leaves: readonly Leaf[], run: Renew
   try {
     for (;;) {
       const check = await checkMember({ host, leaves, probes, ports }, clock.now());
-      if (check.passed || clock.now() > known.now + patienceMs) return check;
+      if (check.passed || clock.now() > deadline) return check;
       await clock.sleep(pauseMs);
       demandNotAborted(run);
     }

@@ -1,10 +1,12 @@
-/** The hosts that were named for ssh, each with a member, an API server or both. */
+/** The hosts that were named for ssh, each with a member, clients or both. */
 import type { Host } from "../../../adapters/host/host.js";
 import { invariant, QuorateError } from "../../../base/errors/errors.js";
 import type { HostsRequest } from "../../../cluster-file/machines.js";
 import type { HostSpec } from "../../../cluster-file/spec.js";
 import { hostName, machineAt, targetsOf, type Target } from "../../../use-cases/discovery/target.js";
 import { whyOf } from "../../../use-cases/doctor/hosts/why.js";
+import type { RenewalChoice } from "../../../use-cases/renew-in-place/decide.js";
+import { namedPathsOn } from "../../../use-cases/renew-in-place/named-files.js";
 import { surveyHost, type HostSurvey } from "../../../use-cases/renew-in-place/survey.js";
 import { withCallersAccess } from "../../../world/access.js";
 import { openBareHost } from "../../../world/open-hosts.js";
@@ -13,6 +15,8 @@ import { ifDead } from "../../found/on-hosts.js";
 import { unnamedMembers } from "../../../use-cases/renew-in-place/listing.js";
 
 export interface CertificateHostsOptions extends HostsRequest, Pick<ClusterOptions, "sudoPassword"> {}
+
+type SurveyOptions = CertificateHostsOptions & Pick<RenewalChoice, "also">;
 
 export interface NamedHosts {
   /** Those that have answered. */
@@ -26,7 +30,7 @@ export interface NamedHosts {
 }
 
 /** @throws QuorateError E_USAGE, E_ADOPT_*, E_NOT_ROOT, E_SSH_*; a dead host's error only if no member is found */
-export function onNamedHosts<T>(options: CertificateHostsOptions, work: (hosts: NamedHosts) => Promise<T>): Promise<T> {
+export function onNamedHosts<T>(options: SurveyOptions, work: (hosts: NamedHosts) => Promise<T>): Promise<T> {
   return withCallersAccess(async () => {
     const opened = new Map<string, Host>();
     try {
@@ -37,7 +41,7 @@ export function onNamedHosts<T>(options: CertificateHostsOptions, work: (hosts: 
   });
 }
 
-async function surveyAll(options: CertificateHostsOptions, opened: Map<string, Host>): Promise<NamedHosts> {
+async function surveyAll(options: SurveyOptions, opened: Map<string, Host>): Promise<NamedHosts> {
   const targets = new Map(targetsOf(options.ssh).map((target) => [hostName(target), target]));
   if (targets.size === 0) throw new QuorateError("E_USAGE", "no host is named");
   function targetNamed(name: string): Target {
@@ -52,8 +56,13 @@ async function surveyAll(options: CertificateHostsOptions, opened: Map<string, H
     opened.set(key, one);
     return one;
   }
-  const survey = (name: string): Promise<HostSurvey> =>
-    surveyHost(host(name), targetNamed(name), options.unit?.replace(/\.service$/, ""));
+  const survey = async (name: string): Promise<HostSurvey> =>
+    surveyHost(
+      host(name),
+      targetNamed(name),
+      options.unit?.replace(/\.service$/, ""),
+      namedPathsOn(name, options.also),
+    );
   const names = [...targets.keys()];
   const results = await Promise.all(names.map(async (name) => ({ name, result: await survey(name).catch(ifDead) })));
   const surveys = results.flatMap(({ result }) => (result instanceof QuorateError ? [] : [result]));

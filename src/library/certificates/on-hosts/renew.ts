@@ -4,11 +4,11 @@ import type { Host } from "../../../adapters/host/host.js";
 import { holderOf, takeLock } from "../../../engine/apply/lock.js";
 import { repairsState } from "../../../use-cases/found/on-machine.js";
 import { demandKey, findCaKeys, type CaKeys } from "../../../use-cases/renew-in-place/ca-keys.js";
-import { decideRenewal, fileRenewalOf, memberNameOn } from "../../../use-cases/renew-in-place/decide.js";
+import { decideRenewal, fileRenewalOf, memberNameOn, type Decision } from "../../../use-cases/renew-in-place/decide.js";
 import { leavesOn } from "../../../use-cases/renew-in-place/leaves.js";
 import { listingOf } from "../../../use-cases/renew-in-place/listing.js";
 import { replaceCertificates } from "../../../use-cases/renew-in-place/replace.js";
-import type { RenewalPlan, RenewalResult } from "../../../use-cases/renew-in-place/report.js";
+import type { HostCertificate, RenewalPlan, RenewalResult } from "../../../use-cases/renew-in-place/report.js";
 import { readBytesOn } from "../../../use-cases/renew-in-place/survey.js";
 import { obtainConsent } from "../../consent.js";
 import { checkRenewal } from "./check.js";
@@ -27,7 +27,7 @@ export function renewCertificatesOnHosts(given: RenewOnHostsOptions): Promise<Re
     const now = Date.now();
     const decision = decideRenewal(hosts.surveys, options, now);
     const hasWork = decision.renewals.length + decision.starts.length > 0;
-    const keys: CaKeys = hasWork ? await readKeys(hosts, options, now) : new Map();
+    const keys: CaKeys = hasWork ? await readKeys(hosts, decision, options, now) : new Map();
     const run = { options, command: options.command ?? "library: renewCertificatesOnHosts", hosts, decision, keys };
     const plan = planOf(run, now);
     options.onEvent?.({ type: "renewal-planned", plan });
@@ -42,22 +42,35 @@ export function renewCertificatesOnHosts(given: RenewOnHostsOptions): Promise<Re
   });
 }
 
-const readKeys = (hosts: NamedHosts, options: RenewOnHostsOptions, now: number): Promise<CaKeys> =>
-  findCaKeys(leavesOn(hosts.surveys, now), {
+const readKeys = (
+  hosts: NamedHosts,
+  { renewals }: Decision,
+  options: RenewOnHostsOptions,
+  now: number,
+): Promise<CaKeys> =>
+  findCaKeys([...leavesOn(hosts.surveys, now), ...renewals.map(({ leaf }) => leaf)], {
     hosts: hosts.surveys,
     files: (options.caKeys ?? []).map((path) => resolve(options.cwd ?? ".", path)),
     passphrase: options.passphrase,
     read: (name, path) => readBytesOn(hosts.host(name), path),
   });
 
-function planOf({ hosts, decision, keys }: RenewalRun, now: number): RenewalPlan {
-  const { unknown, others } = listingOf(hosts.surveys, now);
+function planOf({ hosts, decision, keys, options }: RenewalRun, now: number): RenewalPlan {
+  const { unknown, others, otherLeaves } = listingOf(hosts.surveys, now);
+  const renewals = decision.renewals.map(fileRenewalOf);
+  const stays = (row: HostCertificate): boolean =>
+    !renewals.some(({ host, path }) => host === row.host && path === row.path);
+  const isWanted = ({ state }: HostCertificate): boolean =>
+    options.force === true || state === "due" || state === "expired";
   return {
-    renewals: decision.renewals.map(fileRenewalOf),
+    renewals,
     starts: decision.starts.map(memberNameOn),
+    awaited: decision.awaited.map(memberNameOn),
+    restarts: decision.restarts,
     caKeys: [...new Set(decision.renewals.map(({ leaf }) => demandKey(keys, leaf).place))],
     left: [...hosts.unreachable, ...unknown, ...decision.left],
-    others,
+    others: others.filter(stays),
+    otherLeaves: otherLeaves.filter((row) => stays(row) && isWanted(row)),
   };
 }
 
