@@ -112,8 +112,8 @@ export type JobEvent =
   | { readonly type: "signing-key-created"; readonly path: string }
   /** No backup was taken, and the job is about to reject. `done` has what it has removed and copied all the same. */
   | { readonly type: "backup-failed"; readonly done: Round }
-  /** isNew: false when an earlier rotation is continued. */
-  | { readonly type: "next-ca"; readonly isNew: boolean }
+  /** isNew: false when an earlier rotation is continued. fileChanges: the edits of the cluster file, in sentences. */
+  | { readonly type: "next-ca"; readonly isNew: boolean; readonly fileChanges?: readonly string[] }
   /** migrate: the plan, which may have obstacles, each thing that was done, and the reason of a long wait. */
   | { readonly type: "migration-planned"; readonly plan: MigrationPlan }
   | { readonly type: "migration-step"; readonly step: MigrationStep }

@@ -34,6 +34,18 @@ ExecStart=/root/kube-apiserver $ETCD_ARGS --etcd-cafile=${ssl}/ca.pem \\
 KillSignal=SIGKILL
 `;
 
+/** A script stands in for flanneld, and `sleep` for Docker. The units depend on each other as the tutorial's do. */
+const flannelUnits = {
+  flanneld: `[Service]
+EnvironmentFile=/etc/flanneld.env
+ExecStart=/root/flanneld -etcd-cafile=${ssl}/ca.pem -etcd-certfile=\${CERT}
+[Install]
+RequiredBy=docker.service
+`,
+  docker: "[Service]\nExecStart=/bin/sleep infinity\n",
+};
+const flannelLeaf = "/etc/flanneld/ssl/flanneld.pem";
+
 let lab: Lab;
 let operator: Operator;
 let members: readonly LabHost[];
@@ -58,6 +70,7 @@ async function expectExit(code: number, ...args: readonly string[]): Promise<str
   const ended = await operator.quorate(args, args[0] === "certs" ? { env: { COLUMNS: "80" } } : {});
   expect(ended.code, said(ended)).toBe(code);
   if (args.includes("--json")) demandDescribed(args, ended.stdout);
+  console.log(ended.stdout + ended.stderr); // SHOW
   return ended.stdout + ended.stderr;
 }
 
@@ -81,6 +94,14 @@ async function startApiServer(): Promise<void> {
   await writeFile(join(master.root, "etc/systemd/system/kube-apiserver.service"), apiServerUnit);
   await master.must("systemctl daemon-reload && systemctl start kube-apiserver");
   await expect.poll(isApiServerReady, { ...patience, timeout: lifetimeMs }).toBe(true);
+}
+
+async function startFlannel(): Promise<void> {
+  for (const [name, text] of Object.entries(flannelUnits))
+    await writeFile(join(master.root, `etc/systemd/system/${name}.service`), text);
+  await writeFile(join(master.root, "root/flanneld"), "#!/bin/sh\nwhile sleep 1; do :; done\n", { mode: 0o755 });
+  await master.must(`install -D ${ssl}/flanneld.pem ${flannelLeaf} && echo CERT=${flannelLeaf} >/etc/flanneld.env
+    systemctl daemon-reload && systemctl enable flanneld && systemctl start docker`);
 }
 
 beforeAll(async () => {
@@ -108,10 +129,12 @@ test("the tutorial's cluster is down after its certificates have expired and it 
   // Otherwise systemd restarts a member without a quorum after 90 s, which would hide a restart by quorate.
   await onMembers("sed -i '/^Type=/a TimeoutStartSec=600' /etc/systemd/system/etcd.service; systemctl daemon-reload");
   await startApiServer();
+  await startFlannel();
   await sleep(Math.max(0, end.getTime() + 1_000 - Date.now()));
   await onMembers("systemctl kill -s KILL etcd; systemctl stop etcd; systemctl start --no-block etcd");
   await expect.poll(isApiServerReady, patience).toBe(false);
-  expect(await expectExit(1, "certs", ...ofAll)).toMatch(/kubernetes\.pem\s+api-server: expired[^]*flanneld\.pem/);
+  const listed = /kubernetes\.pem\s+api-server: expired[^]*flanneld\.pem\s+flannel: expired[^]*flanneld\.pem\s+copy/;
+  expect(await expectExit(1, "certs", ...ofAll)).toMatch(listed);
 });
 
 test("doctor advises the renewal, and neither --fix nor a dry run changes a file", async () => {
@@ -133,6 +156,18 @@ test("after one command the tutorial's last loop passes, and the API server serv
   expect([await onMembers(identity), await processes()]).toEqual(before);
   await onMembers(`openssl x509 -in ${leaf} -checkend ${364 * 86_400} && cmp ${leaf}.before-quorate-* /root/first.pem`);
   await expectExit(0, "certs", ...ofAll, "--json");
+});
+
+test("flanneld's certificate and its copy are renewed, and the printed restart leaves Docker running", async () => {
+  await master.must(`openssl x509 -in ${flannelLeaf} -checkend 86400 && cmp ${flannelLeaf} ${ssl}/flanneld.pem`);
+  const [command = "false"] = /systemctl .*/.exec(await expectExit(0, "certs", "renew", ...ofAll)) ?? [];
+  const [flannel, docker] = [await master.must(pidOf("flanneld")), await master.must(pidOf("docker"))];
+  await master.must(command);
+  await master.must("systemctl is-active flanneld && systemctl is-active docker");
+  expect(await master.must(pidOf("flanneld"))).not.toBe(flannel);
+  expect(await master.must(pidOf("docker"))).toBe(docker);
+  await master.must("systemctl stop flanneld");
+  expect(await expectExit(0, "certs", ...ofAll)).toMatch(/flanneld\.pem\s+flannel: \d+ days/);
 });
 
 test("an API server that does not run is found by its unit, or by its manifest", async () => {

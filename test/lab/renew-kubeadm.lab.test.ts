@@ -106,11 +106,11 @@ beforeAll(async () => {
       await host.must(`sh /usr/local/bin/kubelet-setup.sh ${imageRepository}/etcd:${version}-0`, { timeout: 400_000 });
     }),
   );
-  await expect.poll(healthyMembers, patience).toBe(3);
 }, 1_800_000);
 afterAll(() => lab?.destroy());
 
 test("after its certificates have expired, one command makes three members healthy", async () => {
+  await expect.poll(healthyMembers, patience).toBe(3);
   await distributeCertificates("1s");
   // Open connections would hide the expiry.
   await Promise.all(lab.hosts.map((host) => host.must("kill -KILL $(pgrep -x etcd)")));

@@ -1,7 +1,7 @@
 /** Running members whose certificates have expired, and supplied ones that the operator replaces. */
 import { X509Certificate } from "node:crypto";
 import { execFileSync, spawn } from "node:child_process";
-import { appendFileSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { appendFileSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { readSpecFile } from "../../src/cluster-file/load.js";
@@ -90,6 +90,16 @@ test.each([
   );
   expect(await etcdctl("get", "kept", "--print-value-only")).toBe("yes");
   expect(await run(0, "up", "--yes")).not.toContain("restart");
+});
+
+test("a supplied CA that has expired is replaced on request", async () => {
+  const { operator, spec, run, etcdctl } = await expiredCa();
+  const [file, pki] = [join(operator.folder, "cluster.yaml"), pkiFolder(await spec())];
+  for (const name of ["ca.pem", "ca-key.pem"]) renameSync(join(pki, name), join(operator.folder, name));
+  writeFileSync(file, readFileSync(file, "utf8").replace("tls: { ", "tls: { ca: { cert: ca.pem, key: ca-key.pem }, "));
+  expect(await run(1, "up", "--yes")).toMatch(/E_CERT_EXPIRED.*--replace-supplied/);
+  await run(0, "certs", "rotate-ca", "--replace-supplied", "--yes");
+  expect(await etcdctl("get", "kept", "--print-value-only")).toBe("yes");
 });
 
 test("`certs renew` gets a cluster with expired certificates back without a restart", async () => {

@@ -1,8 +1,9 @@
 /** CA rotation: the desired CA, the CAs that sign and are trusted until it is complete, and clients of former CAs. */
-import { join } from "node:path";
+import { existsSync } from "node:fs";
+import { dirname, join, relative, resolve } from "node:path";
 import { byHand, quorate } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
-import type { Spec, TlsSpec } from "../../cluster-file/spec.js";
+import type { Spec, SuppliedPair, TlsSpec } from "../../cluster-file/spec.js";
 import { textNow } from "../../base/files/if-there.js";
 import type { TrustAnchors } from "./authority.js";
 import type { AuthorityOptions, Ca } from "./ca.js";
@@ -14,6 +15,7 @@ import { readTlsFile } from "./key-file.js";
 import { ownCa, ownCaCount } from "./own-ca.js";
 import { certificatesIn, fingerprintOf, joinPem, rootsIn, validityOf } from "./pem.js";
 import { revokedSerials } from "./revocation-record.js";
+import { suppliedCa } from "./supplied.js";
 import { certificatesOnly } from "./supplied-pem.js";
 
 /**
@@ -26,6 +28,16 @@ interface CaRecord {
   readonly signing: readonly string[];
   /** All trusted CA certificates, in PEM. */
   readonly trusted: string;
+  /** Only until the rotation is complete. */
+  readonly handover?: Handover | undefined;
+}
+
+/** The change from a supplied CA to an own one, during which the cluster file no longer names the supplied CA. */
+interface Handover {
+  /** The number of the own CA. */
+  readonly successor: number;
+  /** The files of the supplied CA, which signs until the members trust its successor. Relative to the cluster file. */
+  readonly former?: SuppliedPair | undefined;
 }
 
 export interface Succession {
@@ -44,6 +56,8 @@ export interface Succession {
   /** Write `cas.json` if nothing else in the records would show the CA after the operator has replaced its file. */
   remember(): Promise<void>;
   isRecorded(): boolean;
+  /** Record that an own CA is to follow the supplied one. Idempotent. @returns the number of that CA */
+  handOver(): Promise<number>;
   adopt(): Promise<void>;
   forget(): Promise<void>;
 }
@@ -80,6 +94,7 @@ export function succession({ desired, ...context }: Omit<TrustContext, "cas"> & 
       // Members accept no certificate of an expired CA, so its successor signs at once.
       signing: signers.every((root) => root in expired) ? rootsOf(pem) : signers,
       trusted: rootsOf(all).length === rootsOf(pem).length ? pem : all,
+      handover: noted?.handover,
     };
   }
 
@@ -106,9 +121,28 @@ export function succession({ desired, ...context }: Omit<TrustContext, "cas"> & 
       const former = ownCa(spec, tls, folder, options, index);
       if (isSigning(former)) return trusting(former);
     }
+    const supplied = formerSupplied(now);
+    if (supplied !== undefined && isSigning(supplied)) return trusting(supplied);
     const { file } = desired;
     const trusted = bundle(now.signing);
     return { file, trusted: () => trusted, canSign: () => false, signer: () => Promise.reject(formerKeyAbsent(file)) };
+  }
+
+  function formerSupplied({ handover }: CaRecord): Ca | undefined {
+    if (handover?.former === undefined) return undefined;
+    const cert = resolve(dirname(spec.file), handover.former.cert);
+    const key = resolve(dirname(spec.file), handover.former.key);
+    return existsSync(key) ? suppliedCa({ cert, key }, options) : undefined;
+  }
+
+  async function handOver(): Promise<number> {
+    const { ca } = tls;
+    const near = (path: string): string => relative(dirname(spec.file), path);
+    const former = ca.kind === "given" && ca.key !== undefined ? { cert: near(ca.cert), key: near(ca.key) } : undefined;
+    // An own CA from before the supplied one is never used again: its key may have leaked.
+    const successor = record()?.handover?.successor ?? ownCaCount(folder) + 1;
+    await change((now) => ({ ...now, handover: { successor, former } }));
+    return successor;
   }
 
   function bundle(trustedCas: readonly string[]): string {
@@ -175,8 +209,9 @@ export function succession({ desired, ...context }: Omit<TrustContext, "cas"> & 
       await (hasSecond ? change((known) => known) : remember());
     },
     remember,
+    handOver,
     adopt: () => change((now) => ({ ...now, signing: rootsOf(desired.trusted()) })),
-    forget: () => change((now) => ({ ...now, trusted: desired.trusted() ?? now.trusted })),
+    forget: () => change((now) => ({ ...now, trusted: desired.trusted() ?? now.trusted, handover: undefined })),
   };
 }
 

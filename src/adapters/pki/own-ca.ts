@@ -24,7 +24,7 @@ export function ownCaCount(folder: string): number {
   return count;
 }
 
-const caFiles = (index: number): { file: string; key: string } =>
+export const caFiles = (index: number): { file: string; key: string } =>
   index === 1 ? { file: "ca.pem", key: "ca-key.pem" } : { file: `ca-${index}.pem`, key: `ca-${index}-key.pem` };
 
 /**

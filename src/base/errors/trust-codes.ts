@@ -47,8 +47,10 @@ export const trustCodes = define({
     next: "correct `tls` in the file",
   },
   E_CA_GIVEN: {
-    title: "the CA was supplied by you, so quorate does not create another",
-    ...step(byHand`name the new CA's files under \`tls.ca\`, and run ${quorate("up")}`),
+    title: "the CA was supplied by you, so quorate replaces it only on request",
+    ...step(
+      byHand`run ${quorate("certs", "rotate-ca", "--replace-supplied")}, or name the new CA's files under \`tls.ca\` and run ${quorate("up")}`,
+    ),
   },
   E_CA_NONE: { title: "the cluster has no CA yet", ...step(byHand`run ${quorate("up")} first`) },
   E_CA_UNKNOWN: {

@@ -83,10 +83,14 @@ const rotateCa: Subcommand = {
   summary: "trust a new CA, issue new certificates, drop the old CA",
   declare(command) {
     command
+      .option("--replace-supplied", "also replace a CA that the cluster file supplies, and edit that file")
       .option("--drop-old-ca", "drop the old CA although clients are known to have certificates of it")
       .option("-y, --yes", "do not ask");
     declareSecrets(command, { ca: "make" });
-    examples(command, [["quorate certs rotate-ca", "also when the CA has expired"]]);
+    examples(command, [
+      ["quorate certs rotate-ca", "also when the CA has expired"],
+      ["quorate certs rotate-ca --replace-supplied", "as for an adopted cluster"],
+    ]);
   },
   run: loading(() => import("../certs/rotate-ca.js")),
 };

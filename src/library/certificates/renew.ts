@@ -41,6 +41,6 @@ async function refusal(context: Context, spec: Spec, { dryRun }: RenewOptions): 
   const rereads = dryRun !== true;
   if (rereads) await context.inWorld({ rereadLogin: true }, async () => undefined);
   const done = rereads ? "; quorate has only read its copy of healthcheck-client from the nodes again" : "";
-  const advice = adviceFor(spec, { kind: "by-platform", topic: "certificates" });
+  const advice = adviceFor(spec, { kind: "renew-certificates", members: [] });
   return new QuorateError("E_KUBEADM", `${keptText(spec, "certificates")}${done}`, advice);
 }

@@ -4,7 +4,7 @@ import type { Remedy } from "../../base/errors/remedy.js";
 import { byVerbs } from "../own/platform.js";
 import type { Platform } from "../platform.js";
 import type { Site } from "../site.js";
-import { line } from "../words.js";
+import { line, say } from "../words.js";
 import { nodeCertificates } from "./certificate-files.js";
 import { ways } from "./ways.js";
 import { byHandOnNodes, etcdctlInPod, isNode } from "./without-file.js";
@@ -24,6 +24,9 @@ export const kubeadm: Platform = {
   etcdctl: etcdctlInPod,
 };
 
+/** Of such hosts, only the first has the CA's key, without which kubeadm renews nothing. */
+const onEtcdHosts = say`; if the hosts run only etcd, use ${line("quorate", "certs", "renew", "--ssh", { blank: "HOST" })} instead, with --ssh for each`;
+
 function translate(remedy: Remedy, site: Site): readonly Remedy[] | undefined {
   switch (remedy.kind) {
     case "set-flags":
@@ -40,7 +43,7 @@ function translate(remedy: Remedy, site: Site): readonly Remedy[] | undefined {
       if (site.access !== "cluster-file" && ["nodes", "unstarted member"].includes(remedy.topic)) return undefined;
       return remedy.change === undefined ? [ways[remedy.topic]] : inManifests(remedy.change);
     case "renew-certificates":
-      return [ways.certificates];
+      return [{ kind: "by-hand", words: [...ways.certificates.words, ...onEtcdHosts.words] }];
     case "replace-ca":
       return [ways.CA];
     // `kubeadm certs renew` would keep the names of the old certificate.

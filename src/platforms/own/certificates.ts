@@ -23,7 +23,7 @@ function bothWays(remedy: OfCertificates, { isRestoring }: Site): readonly [Reme
   if (remedy.kind === "replace-ca")
     return [
       byHand`run ${quorate("certs", "rotate-ca")}`,
-      byHand`get a new CA from its issuer, name it under \`tls.ca\`, and run ${quorate("up")}`,
+      byHand`get a new CA from its issuer, name it under \`tls.ca\`, and run ${quorate("up")}; or let quorate create one with ${quorate("certs", "rotate-ca", "--replace-supplied")}`,
     ];
   if (remedy.kind === "renew-certificates")
     return [

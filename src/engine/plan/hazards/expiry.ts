@@ -61,7 +61,9 @@ function isValidOnHosts({ spec, observation }: HazardContext, end: string): bool
 function howToReplace({ spec }: HazardContext, needsNewCa: boolean): Remedy {
   if (spec.tls?.ca.kind !== "given")
     return byHand`run ${quorate("certs", "rotate-ca")}, which restarts all members with a new CA`;
-  return needsNewCa ? byHand`name a new CA under \`tls.ca\`, and run ${quorate("up")}` : byHand`run ${quorate("up")}`;
+  return needsNewCa
+    ? byHand`name a new CA under \`tls.ca\`, and run ${quorate("up")}; or let quorate create one with ${quorate("certs", "rotate-ca", "--replace-supplied")}`
+    : byHand`run ${quorate("up")}`;
 }
 
 /** While some member serves, a goal can do its work, or finds its own reason not to. */
@@ -75,9 +77,7 @@ function expiredLeaves({ spec, observation }: HazardContext): Problem[] {
   if (first === undefined) return [];
   const message = `the certificates of ${expired.map(({ name }) => name).join(", ")} have expired, those of ${first.name} on ${first.notAfter}`;
   if (platformKeeps(spec, "certificates"))
-    return [
-      refuse("E_CERT_EXPIRED", undefined, message, adviceFor(spec, { kind: "by-platform", topic: "certificates" })),
-    ];
+    return [refuse("E_CERT_EXPIRED", undefined, message, adviceFor(spec, { kind: "renew-certificates", members: [] }))];
   const renew = byHand`run ${quorate("certs", "renew")}, and then this command again`;
   const missing = spec.tls?.supplied === undefined ? "put the CA's key in place" : "replace the supplied files";
   const remedies = first.renewable === false ? [byHand`${missing}`, joined("; ", renew)] : [renew];
