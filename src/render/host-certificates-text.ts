@@ -67,7 +67,8 @@ const headings = {
   copies: "These files are copies of certificates in use, and are renewed with them:",
   leaves:
     "The members' CA has also signed these. They may belong to people who have left, so they are renewed only on " +
-    "request. Add --also PATH to `certs renew` for each that is still needed:",
+    "request. Add --also PATH to `certs renew` for each that is still needed. If an API server or " +
+    "flanneld on another host uses one, name that host with --ssh instead:",
   foreign: "Other certificates in these directories end soon, or have ended. Renew them with the tool that made them:",
 };
 
@@ -184,7 +185,7 @@ export function restartLines(restarts: readonly ClientRestart[], { width }: Text
       const why = `${program} reads its certificate only at its start.`;
       const when = mayBeDone ? "Unless you have restarted it since the last renewal" : "After the renewal";
       if (command === undefined) return ["", ...fitted([`${why} ${when}, restart it on ${hosts}.`], width)];
-      const sentence = `${why} ${when}, run this on ${hosts}. Unlike a plain restart, it leaves Docker and its containers running:`;
+      const sentence = `${why} ${when}, run this on ${hosts}. Unlike a plain restart, it does not restart the units that require it, such as Docker:`;
       return ["", ...fitted([sentence], width), `  ${command}`];
     }),
   );

@@ -3,6 +3,7 @@ import { beforeAll, describe, expect, test } from "vitest";
 import { acceptance } from "../../src/use-cases/adopt/adopt.js";
 import type { EtcdStart, HostObservation, ServiceFact } from "../../src/adapters/host/host.js";
 import { acceptedIn, markerText, readMarker, type AdoptedMarker } from "../../src/engine/observe/member-marker.js";
+import { reachableHost } from "../../src/engine/observe/observation.js";
 import { desiredOf } from "../../src/engine/plan/desired.js";
 import { digestOf } from "../../src/base/files/digest.js";
 import { hopsBetween } from "../../src/base/versions/hops.js";
@@ -182,6 +183,23 @@ describe("an adopted cluster", () => {
     );
     const restarts = plan.stages.flatMap(({ steps }) => steps.filter(({ kind }) => kind === "restart-member"));
     expect(restarts.map(({ member }) => member).sort()).toEqual(["a", "b", "c"]);
+  });
+
+  test("loses a CA that an undone rotation has left in quorate's unused files, without a restart", () => {
+    const { observation, ...rest } = adoptedSurvey((_, name) => ({
+      stats: reachableHost(formed.observation, name)?.stats,
+    }));
+    const trust = Object.fromEntries(
+      Object.entries(formed.observation.trust).map(([name, check]) => [
+        name,
+        { ...check, trustedCas: [...(check.trustedCas ?? []), "undone"] },
+      ]),
+    );
+    expect(stepsOf(planOf({ ...rest, observation: { ...observation, trust } }))).toEqual([
+      "trust-cas a",
+      "trust-cas b",
+      "trust-cas c",
+    ]);
   });
 
   test("is not said to lose the keys of a removed member, unless quorate has installed them", () => {

@@ -1,4 +1,5 @@
 /** quorate makes the successor of the CA of the tutorial's cluster, as its first change after the adoption. */
+import { once } from "node:events";
 import { readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -15,9 +16,16 @@ const read = (name: string): Promise<string> => readFile(join(operator.folder, n
 
 async function expectExit(code: number, ...args: readonly string[]): Promise<string> {
   const ended = await operator.quorate(args, { env: { COLUMNS: "80" }, timeout: 600_000 });
-  console.log(ended.stdout + ended.stderr); // SHOW
   expect(ended.code, said(ended)).toBe(code);
   return ended.stdout + ended.stderr;
+}
+
+/** `undo` takes this line out again, since no run has recorded it before. */
+async function nameRelease(): Promise<void> {
+  await writeFile(
+    operator.file,
+    `${await read("cluster.yaml")}release: { sources: [given], from: ${operator.etcd} }\n`,
+  );
 }
 
 async function healthyFor(ca: string, name: string): Promise<number> {
@@ -45,14 +53,23 @@ beforeAll(async () => {
   );
   await buildByTutorial(lab, () => files, "3.5.30");
   await expectExit(0, "adopt", "10.64.3.7", "--ssh-user", "root", ...trust, "--ca-key", "ca-key.pem", "--yes");
-  await writeFile(
-    operator.file,
-    `${await read("cluster.yaml")}release: { sources: [given], from: ${operator.etcd} }\n`,
-  );
 }, 600_000);
 afterAll(() => lab?.destroy());
 
+test("a change that was killed before the first restart is undone", async () => {
+  await nameRelease();
+  const rotate = ["certs", "rotate-ca", "--replace-supplied", "--yes"];
+  const child = operator.start(rotate);
+  let printed = "";
+  child.stdout?.on("data", (chunk: Buffer) => /^2 restart/m.test((printed += String(chunk))) && child.kill("SIGKILL"));
+  expect(await once(child, "exit")).toEqual([null, "SIGKILL"]);
+  await expectExit(0, "undo", "--yes");
+  expect(await healthyFor("ca.pem", "etcd")).toBe(3);
+  await nothingToDo(operator);
+}, 900_000);
+
 test("the advised command changes to a new CA, waits for a client, and leaves the old CA's files", async () => {
+  await nameRelease();
   const before = await oldFiles();
   await expectExit(0, "certs", "issue", "app", "--out", "first");
   expect(await expectExit(1, "certs", "rotate-ca", "--yes")).toMatch(/certs\s+rotate-ca\s+--replace-supplied/);
@@ -63,7 +80,6 @@ test("the advised command changes to a new CA, waits for a client, and leaves th
   expect([await healthyFor("second/ca.pem", "second/app"), await healthyFor("second/ca.pem", "etcd")]).toEqual([3, 0]);
   expect(await oldFiles()).toEqual(before);
   await nothingToDo(operator);
-  console.log(await read("cluster.yaml")); // SHOW
 }, 900_000);
 
 test("undo returns to the supplied CA", async () => {

@@ -70,7 +70,6 @@ async function expectExit(code: number, ...args: readonly string[]): Promise<str
   const ended = await operator.quorate(args, args[0] === "certs" ? { env: { COLUMNS: "80" } } : {});
   expect(ended.code, said(ended)).toBe(code);
   if (args.includes("--json")) demandDescribed(args, ended.stdout);
-  console.log(ended.stdout + ended.stderr); // SHOW
   return ended.stdout + ended.stderr;
 }
 

@@ -80,7 +80,6 @@ async function expectExit(code: number, ...args: readonly string[]): Promise<str
   const ended = await operator.quorate(args, { env: { COLUMNS: "80" }, timeout: 600_000 });
   expect(ended.code, said(ended)).toBe(code);
   if (args.includes("--json")) demandDescribed(args, ended.stdout);
-  console.log(ended.stdout + ended.stderr); // SHOW
   return ended.stdout + ended.stderr;
 }
 

@@ -3,6 +3,7 @@ import { X509Certificate } from "node:crypto";
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { stringify } from "yaml";
 import { issueClient } from "../../src/adapters/pki/issue-client.js";
 import { isRotating, makeSuccessor } from "../../src/adapters/pki/next-ca.js";
 import { openAuthority } from "../../src/adapters/pki/open-authority.js";
@@ -89,11 +90,13 @@ describe("the edit of the cluster file", () => {
     const pair = "{ cert: etcd.pem, key: etcd-key.pem }";
     const tls = `tls:\n  ca: ${ca}\n  certificates: ${pair}\n  client: ${pair}\n  # for the balancer\n  sans:\n    - etcd.example\n`;
     const { text, changes } = edited(`${start}paths: { ca-copy: /etc/kubernetes/ssl/ca.pem, data: /srv/etcd }\n${tls}`);
-    expect(text).toBe(`${start}paths: { data: /srv/etcd }\ntls:\n  # for the balancer\n  sans:\n    - etcd.example\n`);
+    const rest = `tls:\n  # for the balancer\n  sans:\n    - etcd.example\n  ${stringify({ peers: "any" })}`;
+    expect(text).toBe(`${start}paths: { data: /srv/etcd }\n${rest}`);
     expect(changes.map((one) => one.split("`")[1])).toEqual([
       "tls.ca",
       "tls.certificates",
       "tls.client",
+      "tls.peers",
       "paths.ca-copy",
     ]);
   });

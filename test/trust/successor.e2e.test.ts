@@ -5,7 +5,7 @@ import { said } from "../cli/quorate.js";
 import { HandedCluster } from "../export/handed-cluster.js";
 import { opensslCa } from "../pki/openssl.js";
 
-const rotate = ["certs", "rotate-ca", "--replace-supplied", "--yes"];
+const rotate = ["certs", "rotate-ca", "--replace-supplied", "--accept-downtime", "--yes"];
 
 async function withSuppliedCa(more = ""): Promise<HandedCluster> {
   const cluster = new HandedCluster();

@@ -1,5 +1,5 @@
 /** `quorate certs rotate-ca`. */
-import { rotateCa } from "../../library/certificates/rotate-ca.js";
+import { rotateCa, type RotateCaOptions } from "../../library/certificates/rotate-ca.js";
 import type { JobEvent } from "../../library/events.js";
 import { fitted, hanging } from "../../render/wrap.js";
 import { followChange } from "../follow-change.js";
@@ -12,7 +12,7 @@ import { printTrustProblems } from "./trust-problems.js";
 export async function run(
   session: Session,
   _args: readonly string[],
-  options: SecretOptions & ChangeOptions & { readonly dropOldCa?: boolean; readonly replaceSupplied?: boolean },
+  options: SecretOptions & ChangeOptions & Pick<RotateCaOptions, "dropOldCa" | "replaceSupplied" | "acceptDowntime">,
 ): Promise<number> {
   const context = contextOf(session, options);
   const { name } = await context.readSpec();
@@ -28,6 +28,9 @@ export async function run(
     session.print(...fitted([heading], width), ...changes, ...fitted([closing], width), "");
   }
   const following = followChange(session, context, { ...options, onEvent });
-  const { dropOldCa, replaceSupplied } = options;
-  return printTrustProblems(session, await rotateCa(context, { ...following, dropOldCa, replaceSupplied }));
+  const { dropOldCa, replaceSupplied, acceptDowntime } = options;
+  return printTrustProblems(
+    session,
+    await rotateCa(context, { ...following, dropOldCa, replaceSupplied, acceptDowntime }),
+  );
 }

@@ -84,6 +84,7 @@ const rotateCa: Subcommand = {
   declare(command) {
     command
       .option("--replace-supplied", "also replace a CA that the cluster file supplies, and edit that file")
+      .option("--accept-downtime", "restart members although the cluster is unavailable meanwhile (one or two members)")
       .option("--drop-old-ca", "drop the old CA although clients are known to have certificates of it")
       .option("-y, --yes", "do not ask");
     declareSecrets(command, { ca: "make" });

@@ -13,7 +13,7 @@ import { obtainConsent } from "../consent.js";
 import type { Context } from "../context.js";
 import { demandRealRun, type TrustOptions } from "./trust-options.js";
 
-export interface RotateCaOptions extends TrustOptions, Pick<Allowances, "dropOldCa"> {
+export interface RotateCaOptions extends TrustOptions, Pick<Allowances, "dropOldCa" | "acceptDowntime"> {
   /** Also replace a CA that the cluster file supplies. That file is edited, and the CA's own files stay as they are. */
   readonly replaceSupplied?: boolean | undefined;
 }
@@ -50,7 +50,7 @@ export async function rotateCa(context: Context, options: RotateCaOptions = {}):
   const next = await (replacesSupplied ? afterSuppliedCa : afterPresentCa)(context, spec, options);
   // Only a world that is opened now takes the new CA as the desired one.
   return context.inWorld({ spec: next.spec, check: true }, (desired, world) => {
-    const planning = { dropOldCa: options.dropOldCa };
+    const planning = { dropOldCa: options.dropOldCa, downtime: options.acceptDowntime };
     return makeChange(context, { ...next, spec: desired, world, planning, question: applyQuestion(spec) }, options);
   });
 }

@@ -1,6 +1,7 @@
 /** The text of a cluster file whose supplied CA is replaced by one that quorate has created. Pure. */
 import { dirname, relative } from "node:path";
 import { isMap, isScalar, parseDocument, visit } from "yaml";
+import { allowedPeerName } from "../../adapters/pki/names.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { withLineFeeds } from "../../base/files/user-text.js";
 import type { Spec, SuppliedPair } from "../../cluster-file/spec.js";
@@ -36,6 +37,11 @@ export function withoutSuppliedCa(text: string, spec: Spec, successor: SuppliedP
     changes.push("`tls.ca` names the new CA in quorate's records. `tls.peer-ca` stays.");
   }
   for (const [field, reason] of Object.entries(reasons)) if (tls.delete(field)) changes.push(reason);
+  if (spec.tls?.supplied !== undefined && spec.tls.anyPeer !== true && allowedPeerName(spec) === undefined) {
+    // The first member with a new certificate must still accept the others, whose certificates have other names.
+    tls.set("peers", "any");
+    changes.push("`tls.peers` is set to `any`, as the members run now. Remove it after the change.");
+  }
   // Kubernetes may use that copy, and would then accept every client of etcd.
   const copies = new Set(spec.members.flatMap(({ paths }) => paths.caCopy ?? []));
   visit(document, {

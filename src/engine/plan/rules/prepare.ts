@@ -10,7 +10,7 @@ import type { Rule, PlanRequest } from "../request.js";
 import { desiredNext } from "../goal-version.js";
 import { isBehind } from "./roll.js";
 import { sharedFileSteps } from "./shared-files.js";
-import { trustSteps } from "./trust.js";
+import { caSteps, trustSteps } from "./trust.js";
 
 /**
  * New files are installed on all hosts in parallel, since they do not affect a running member. The unit of a member
@@ -28,7 +28,9 @@ function prepareMember(request: PlanRequest, now: Facts, member: MemberSpec, fac
   const { spec } = request;
   const desired = desiredNext(request, now, member);
   const { version } = desired;
-  if (isAsAdopted(facts, desired) && !joinsAnew(facts) && !isBehind(request, now, member)) return [];
+  if (isAsAdopted(facts, desired) && !joinsAnew(facts) && !isBehind(request, now, member))
+    // A rotation that was undone before its restart has left the other CA in a set that it does not use yet.
+    return facts.trustedCas === undefined ? [] : caSteps(spec, member, facts);
   const steps: Step[] = [];
   if (facts.user !== "yes" || desired.directories.some((directory) => isAmiss(directory, member, facts))) {
     const { user, group } = spec.service;
