@@ -73,7 +73,8 @@ test("the advised command changes to a new CA, waits for a client, and leaves th
   const before = await oldFiles();
   await expectExit(0, "certs", "issue", "app", "--out", "first");
   expect(await expectExit(1, "certs", "rotate-ca", "--yes")).toMatch(/certs\s+rotate-ca\s+--replace-supplied/);
-  expect(await expectExit(3, "certs", "rotate-ca", "--replace-supplied", "--yes")).toContain("E_CA_WAITS");
+  const waiting = await expectExit(3, "certs", "rotate-ca", "--replace-supplied", "--yes");
+  expect(waiting).toMatch(/E_CLIENTS_REFUSED[^]*http:..127\.0\.0\.1:2379[^]*E_CA_WAITS/);
   expect(await healthyFor("ca.pem", "first/app")).toBe(3);
   await expectExit(0, "certs", "issue", "app", "--out", "second");
   await expectExit(0, "certs", "rotate-ca", "--replace-supplied", "--yes");

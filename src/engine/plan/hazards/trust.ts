@@ -6,10 +6,12 @@ import { adviceFor } from "../../../platforms/of-cluster.js";
 import { reachableHost } from "../../observe/observation.js";
 import { wasFound } from "../../../cluster-file/target.js";
 import type { CertificateCheck } from "../../../adapters/pki/authority.js";
-import { factsAbout } from "../../observe/facts.js";
+import { factsAbout, type Facts } from "../../observe/facts.js";
 import { isBehind } from "../rules/roll.js";
 import type { HazardCheck, HazardContext } from "../hazards.js";
 import { type Problem, refuse } from "../plan.js";
+import type { PlanRequest } from "../request.js";
+import { inPhase, phaseOf } from "../trust-phase.js";
 import { compareVersions } from "../../../base/versions/versions.js";
 import { settingOf } from "../../observe/member-start.js";
 
@@ -112,11 +114,16 @@ export const trustHazards: HazardCheck = ({ spec, observation, facts, recordedCl
       : [];
   });
 
+/** A new CA restarts a member also when all its settings stay. */
+const isToRestart = (request: PlanRequest, facts: Facts, member: MemberSpec): boolean =>
+  isBehind(request, facts, member) ||
+  (phaseOf(request, facts) === "spread" && isBehind(inPhase(request, facts), facts, member));
+
 /** Clients that a member serves and will refuse after its restart, as far as its unit shows it. */
 export const clientHazards: HazardCheck = ({ spec, request, observation, facts }) =>
   spec.members.flatMap((member): Problem[] => {
     const setting = (flag: string): string => settingOf(member, reachableHost(observation, member.name), flag) ?? "";
-    if (spec.tls === undefined || setting("cert-file") === "" || !isBehind(request, facts, member)) return [];
+    if (spec.tls === undefined || setting("cert-file") === "" || !isToRestart(request, facts, member)) return [];
     const asks = setting("trusted-ca-file") !== "" || setting("client-cert-auth") === "true";
     const urls = factsAbout(facts, member).adopted === undefined ? "" : setting("listen-client-urls");
     const refused = [
