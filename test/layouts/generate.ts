@@ -42,6 +42,7 @@ export function drawnCase(seed: number): LayoutCase {
     docker,
     hasContainer: dice.pick([true, false, false]) && docker !== "independent",
     edits: dice.pick(["early", "late"] as const),
+    listedBy: dice.pick(["name", "address"] as const),
   };
   return { id: String(seed), layout, operations: [operations[(seed - 1) % operations.length]!] };
 }
@@ -58,6 +59,7 @@ const plainClient: ClientLayout = {
 
 export const plainLayout: Layout = {
   hosts: "stacked",
+  listedBy: "name",
   apiServers: 1,
   apiServer: plainClient,
   controller: "Wants",

@@ -43,6 +43,8 @@ export interface ClientLayout {
 export interface Layout {
   /** `stacked` clients run on members' hosts. */
   readonly hosts: "stacked" | "apart";
+  /** How `clients` names a host. The members are always named by their addresses. */
+  readonly listedBy: "name" | "address";
   readonly apiServers: 1 | 2;
   readonly apiServer: ClientLayout;
   /** The dependency of kube-controller-manager.service on the API server. */
@@ -71,7 +73,7 @@ const describeClient = ({ form, endpoints, separator, onEtcd, restart, type, use
 
 export const describeCase = ({ layout, operations: own }: LayoutCase): string =>
   [
-    `${own.join("+")}, ${layout.hosts}, ${layout.edits} edits`,
+    `${own.join("+")}, ${layout.hosts}, by ${layout.listedBy}, ${layout.edits} edits`,
     `${layout.apiServers} API: ${describeClient(layout.apiServer)} controller:${layout.controller}`,
     `flannel: ${describeClient(layout.flannel)} ${layout.prefix} docker:${layout.docker}${layout.hasContainer ? " container" : ""}`,
   ].join(" | ");

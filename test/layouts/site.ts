@@ -56,14 +56,14 @@ export class Site {
     const hosts = apiServerHosts(layout).map((name) => lab.host(name));
     this.node = hosts[0]!;
     const apiServers = hosts.map((host): Client => ({
-      name: `kube-apiserver on ${host.name}`,
+      name: `kube-apiserver on ${host[layout.listedBy]}`,
       program: "kube-apiserver",
       host,
       layout: layout.apiServer,
       definition: apiServerDefinition(layout, this.#endpoints(layout.apiServer.endpoints, host), host.address),
     }));
     const flannel: Client = {
-      name: `flannel on ${this.node.name}`,
+      name: `flannel on ${this.node[layout.listedBy]}`,
       program: "flanneld",
       host: this.node,
       layout: layout.flannel,
@@ -143,7 +143,7 @@ export class Site {
 
   writeClusterFile(listed: readonly Client[] = this.clients): void {
     const hostsOf = (wanted: Program): string[] =>
-      listed.filter(({ program }) => program === wanted).map(({ host }) => host.name);
+      listed.filter(({ program }) => program === wanted).map(({ host }) => host[this.layout.listedBy]);
     const kinds = { "kube-apiserver": hostsOf("kube-apiserver"), flannel: hostsOf("flanneld") };
     const entries = Object.entries(kinds).flatMap(([kind, hosts]) => (hosts.length > 0 ? [[kind, { hosts }]] : []));
     const uses = (kind: Endpoints): boolean => this.clients.some(({ layout }) => layout.endpoints === kind);
