@@ -5,7 +5,9 @@ import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
 import { ShellHost } from "../../src/adapters/host/shell-host.js";
 import { startScratchEtcd } from "../../src/data/backup/scratch-etcd.js";
 import { runUntil } from "../../src/data/backup/throw-away.js";
+import { checkRestored } from "../../src/engine/steps/check-restored.js";
 import { checkSurvivor } from "../../src/engine/steps/check-survivor.js";
+import { returnData } from "../../src/engine/steps/return-data.js";
 import { open, QuorateError } from "../../src/index.js";
 import type { JobEvent } from "../../src/library/events.js";
 import { harm } from "../truth/catalogue/harms.js";
@@ -98,4 +100,32 @@ test("a dead cluster whose restored data does not start gets its old data back",
   expect([statSync(databaseOf("etcd-0")).ino, undoneOn("etcd-1").length]).toEqual([old, 1]);
   await (await opened()).restore();
   expect([await valueOf("key"), vi.mocked(startScratchEtcd).mock.calls.length]).toEqual(["saved", 0]);
+});
+
+test("a restore whose way back fails does not say that its data is in place", async () => {
+  await loseQuorum();
+  vi.spyOn(returnData, "run").mockRejectedValue(new QuorateError("E_HOST_COMMAND", "the disk is read-only"));
+  const restoring = (await opened()).restore({ onEvent: spoilingStaged(all) });
+  await expect(restoring).rejects.toMatchObject({
+    message: expect.stringContaining("The way back to the old data has failed too"),
+    next: expect.not.stringContaining("the data is restored"),
+  });
+  vi.restoreAllMocks();
+  await (await opened()).undoRestore();
+  await (await opened()).restore();
+});
+
+test("after a late failure, the advised command finishes a restore and keeps a client's write", async () => {
+  vi.spyOn(checkRestored, "run").mockImplementation(async () => {
+    await cluster.etcdctlAt("etcd-0", "put", "later", "yes");
+    throw new QuorateError("E_HOST_LOST", "the connection was lost");
+  });
+  await expect((await opened()).restore({ anew: true })).rejects.toMatchObject({
+    next: expect.stringMatching(/^the data is restored.* run `quorate restore --continue/),
+  });
+  expect((await cluster.must("restore", "--continue", "--yes")).stdout).toContain(
+    "nothing more: the restored data is in place",
+  );
+  expect((await cluster.must("restore", "--continue", "--yes")).stdout).toContain("Nothing to do");
+  expect(await valueOf("later")).toBe("yes");
 });

@@ -91,7 +91,8 @@ const listWatchOf = (run: AnyRun): ListWatch | undefined =>
 
 export type Ending = Pick<Report, "outcome" | "failure">;
 
-export type StagesResult = Pick<Report, "outcome" | "failure" | "stagesDone" | "undone">;
+export type StagesResult = Pick<Report, "outcome" | "failure" | "stagesDone" | "undone"> &
+  Pick<WayBack, "isPartlyUndone">;
 
 /**
  * @returns the result, which includes failures of steps
@@ -165,7 +166,7 @@ export async function apply(options: AnyRun): Promise<Report> {
         { lock, signal, observation, formed, planUndo: options.planUndo },
       );
     const result = await (options.around?.(stages, run, emit) ?? stages());
-    stage = result.undone === true ? undefined : result.stagesDone;
+    stage = result.undone === true || result.isPartlyUndone === true ? undefined : result.stagesDone;
     const rest = restNow();
     // The final check and the health after it must not rest on connections from before the change.
     if (hasClusterFile(spec)) world.cluster.dialAnew?.();
@@ -257,9 +258,9 @@ async function runStages(plan: Plan, stageContext: StageContext, silence: Silenc
   } catch (error) {
     if (!(error instanceof QuorateError)) throw error;
     await emitRest(unconfirmed, new Map(), stageContext);
-    const { error: last, undone } = await putBack(plan, stagesDone, error, stageContext, run);
+    const { error: last, ...wayBack } = await putBack(plan, stagesDone, error, stageContext, run);
     last.putInWords((remedies) => adviceFor(stageContext.spec, ...remedies));
-    return { outcome: "failed", failure: failureOf(last), stagesDone, ...(undone && { undone }) };
+    return { outcome: "failed", failure: failureOf(last), stagesDone, ...wayBack };
   }
 }
 

@@ -38,6 +38,8 @@ export interface WayBack {
   /** The run's error, with what was done about it. */
   readonly error: QuorateError;
   readonly undone?: true;
+  /** The way back has failed, so some members may have the old data, and some the new. */
+  readonly isPartlyUndone?: true;
 }
 
 const failedChecks: readonly ErrorCode[] = ["E_RESTORE_CHECK", "E_RECOVERY_CHECK"];
@@ -48,6 +50,7 @@ const pauseMs = 250;
 export async function goBack(run: FailedRun, error: QuorateError, context: HostStageContext): Promise<WayBack> {
   const stagings = run.steps.filter((step) => step.kind === "send-data" || step.kind === "copy-data");
   const members = stagings.map(({ member }) => member);
+  let hasTurnedBack = false;
   try {
     await Promise.all(members.map((name) => context.watcher.look(name, "host")));
     if (members.some((name) => context.watcher.host(name)?.reach !== "reachable")) return { error };
@@ -59,13 +62,17 @@ export async function goBack(run: FailedRun, error: QuorateError, context: HostS
       if (!(await stopUnlessWritten(members, context)))
         return { error: withOutcome(error, "The new data stays, since clients may have written to it") };
     }
+    hasTurnedBack = true;
     await old.putBack();
     await untilServing(run.plan, context);
     const data = old.mayHaveServed ? "The old data is back, with the new beside it" : "No data was changed";
     return { error: withOutcome(error, `${data}, and what ran on it was started again`), undone: true };
   } catch (failure) {
     if (!(failure instanceof QuorateError)) throw failure;
-    return { error: withOutcome(error, `The way back to the old data has failed too: ${failure.message}`) };
+    return {
+      error: withOutcome(error, `The way back to the old data has failed too: ${failure.message}`),
+      ...(hasTurnedBack && { isPartlyUndone: true }),
+    };
   }
 }
 
