@@ -153,6 +153,10 @@ test(
     const before = await pidsOf("flanneld", ...all);
     expect(await renew(3)).toContain("its unit has a command that stops or restarts docker.service");
     expect(await pidsOf("flanneld", ...all)).toEqual(before);
+    const serial = () => node.must("openssl x509 -noout -serial -in /etc/flannel/etcd/flannel.pem");
+    const former = await serial();
+    await expectExit(operator, 0, "up", "--yes", "--accept-downtime");
+    expect(await serial()).not.toBe(former);
   },
   long,
 );

@@ -133,6 +133,7 @@ export const slowUnitFiles: readonly string[] = [
   "pki/killed",
   "pki/own-ca",
   "pki/supplied",
+  "proof/clients",
   "proof/proof",
   "proof/upkeep",
   "properties/small-worlds",

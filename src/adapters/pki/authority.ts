@@ -76,6 +76,8 @@ export interface ClientIssuer {
   describe(pem: string): Promise<ClientLeaf | undefined>;
   /** The stored certificate and key of that program while they are fit, otherwise new ones. Both are PEM. */
   pairFor(client: ListedClient): Promise<{ readonly cert: string; readonly key: Secret }>;
+  /** In a forced renewal, issues each program's new certificate now, so that a host which misses the run gets it later. */
+  renewKept?(): Promise<void>;
 }
 
 export interface ClientLeaf extends LeafCertificate {

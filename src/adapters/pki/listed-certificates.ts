@@ -1,7 +1,7 @@
 /** Reads and issues the certificates of the clients that the cluster file lists. */
 import type { LeafCertificate } from "../../base/tls/certificate.js";
 import { certificateNameOf } from "../../cluster-file/clients/every-kind.js";
-import type { ListedClient, ListedKind } from "../../cluster-file/clients/listed-client.js";
+import { listedKinds, type ListedClient, type ListedKind } from "../../cluster-file/clients/listed-client.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import type { Authority, ClientIssuer, ClientLeaf } from "./authority.js";
 import { nowOf, type AuthorityOptions } from "./ca.js";
@@ -13,21 +13,35 @@ import { revokedSerials } from "./revocation-record.js";
 import { Secret } from "./secret.js";
 import { issuedClients } from "./issued-clients.js";
 
+interface IssuedLeaf {
+  readonly kind: ListedKind;
+  readonly isCurrent: boolean;
+  readonly serial: string | undefined;
+  readonly user: string;
+}
+
 export function openClientIssuer(spec: Spec, authority: Authority, options: AuthorityOptions): ClientIssuer {
   const issuing = new Map<ListedKind, Promise<unknown>>();
   const delivered = new Set<string>();
   // A forced renewal of some members is not meant for the clients.
   const isForced = spec.members.every(({ name }) => options.renew?.members.includes(name) === true);
 
-  /** A host that was down during a renewal has a certificate which the program's other hosts have left behind. */
-  async function isSuperseded({ serial, commonName }: LeafCertificate): Promise<boolean> {
-    const names = spec.clients?.map(({ kind }) => certificateNameOf(kind)) ?? [];
-    const issued = (await issuedClients(spec)).flatMap(({ name, cert, isCurrent }) => {
-      const leaf = names.includes(name) ? leafIn(cert, [], nowOf(options)) : undefined;
-      return leaf?.commonName === commonName ? [{ name, isCurrent, serial: leaf.serial }] : [];
-    });
-    const own = issued.find((one) => one.serial === serial);
-    return own?.isCurrent === false && issued.some(({ name, isCurrent }) => name === own.name && isCurrent);
+  /** The certificates that quorate has issued for the listed programs. */
+  async function issuedLeaves(): Promise<IssuedLeaf[]> {
+    const issued = await issuedClients(spec);
+    return listedKinds.flatMap((kind) =>
+      issued.flatMap(({ name, cert, isCurrent }) => {
+        const leaf = name === certificateNameOf(kind) ? leafIn(cert, [], nowOf(options)) : undefined;
+        return leaf === undefined ? [] : [{ kind, isCurrent, serial: leaf.serial, user: leaf.commonName }];
+      }),
+    );
+  }
+
+  /** A host that has missed a renewal has an older certificate than the one that is kept for its program. */
+  async function isSuperseded({ serial }: LeafCertificate): Promise<boolean> {
+    const issued = await issuedLeaves();
+    const own = issued.find((one) => one.serial === serial && !one.isCurrent);
+    return issued.some(({ kind, user, isCurrent }) => isCurrent && kind === own?.kind && user === own.user);
   }
 
   async function stateOf(leaf: LeafCertificate): Promise<ClientLeaf["state"]> {
@@ -49,17 +63,25 @@ export function openClientIssuer(spec: Spec, authority: Authority, options: Auth
     return { cert, key: new Secret(key) };
   }
 
+  function pairFor(client: ListedClient): ReturnType<ClientIssuer["pairFor"]> {
+    // The hosts of one program share a certificate, so they must not each issue one.
+    const earlier = issuing.get(client.kind);
+    const pair = Promise.allSettled([earlier]).then(() => issue(client, earlier === undefined));
+    issuing.set(client.kind, pair);
+    return pair;
+  }
+
   return {
     async describe(pem) {
       const leaf = leafIn(pem, readableCertificates(await authority.trusted()), nowOf(options));
       return leaf && { ...leaf, state: await stateOf(leaf) };
     },
-    pairFor(client) {
-      // The hosts of one program share a certificate, so they must not each issue one.
-      const earlier = issuing.get(client.kind);
-      const pair = Promise.allSettled([earlier]).then(() => issue(client, earlier === undefined));
-      issuing.set(client.kind, pair);
-      return pair;
+    pairFor,
+    async renewKept() {
+      for (const { kind, user, isCurrent } of isForced ? await issuedLeaves() : []) {
+        const client = spec.clients?.find((one) => one.kind === kind);
+        if (isCurrent && client !== undefined) await pairFor({ ...client, user });
+      }
     },
   };
 }

@@ -100,7 +100,7 @@ export const trustCodes = define({
   },
   E_CLIENT_UNSEEN: { title: "a listed client could not be checked", next: "bring its host back" },
   E_CLIENT_WAITS: {
-    title: "a change waits, since it would cut off a listed client",
+    title: "a change waits, since it would harm a listed client",
     next: "update that client, and run the same command again",
   },
   E_CLIENT_ROUTE: {

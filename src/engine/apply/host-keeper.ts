@@ -53,6 +53,7 @@ export function hostKeeper(run: HostRun): Keeper {
       await recordMemberList(world, observation);
       await recordUnexpectedMembers(world, spec, observation);
       await recordClients(world, clientFactsOf(spec, observation), "at-start");
+      if (plan.goal === "renewed") await world.clients?.renewKept?.();
       if (fulfilsFile === true) {
         if (spec.etcd.version === undefined) await world.ledger.recordVersion(plan.version);
         await recordKnownMembers(world, spec, plan);

@@ -13,6 +13,7 @@ import { QuorumWatch, type Waiting } from "./quorum-watch.js";
 import { Connecting, stalledMsAfter } from "./wait-for-connections.js";
 import { changedSources, type Watcher } from "./watcher.js";
 import { reachableHost } from "../observe/observation.js";
+import { clientFailure, isPastHope, unknownReadiness } from "./client-outcome.js";
 
 /** Milliseconds between two checks over the network: 2 per cent of the time waited so far, within 5 and 1,000. */
 const networkPause = (waited: number): number => Math.min(1_000, Math.max(5, waited / 50));
@@ -141,26 +142,6 @@ export async function waitForEffect(
       await world.clock.sleep(isClientStep(step) ? clientPause : networkPause(now - started));
     }
   }
-}
-
-/** The step for the ConfigMap does not depend on the host that it names, since other nodes can stand in. */
-function isPastHope(step: Step, watcher: Watcher): boolean {
-  if (kindOf(step).startsClient === true && watcher.clientStarts.hasGivenUp(step.member)) return true;
-  return step.kind !== "write-external-etcd" && watcher.client(step.member) === undefined;
-}
-
-function clientFailure(step: Step, watcher: Watcher): QuorateError {
-  const seen = watcher.observation().clients?.hosts[step.member];
-  const ofStart = kindOf(step).startsClient === true ? watcher.clientStarts.cause(step.member) : undefined;
-  const cause = seen?.state === "unknown" ? seen.why : (ofStart ?? "its host does not show the change");
-  return new QuorateError("E_CLIENT_FAILED", `${step.member} did not take the change: ${cause}`);
-}
-
-function unknownReadiness(step: Step, watcher: Watcher): string | undefined {
-  const readiness = kindOf(step).startsClient === true ? watcher.client(step.member)?.readiness : undefined;
-  return readiness?.ready === "unknown"
-    ? `it keeps running, but its readiness is unknown: ${readiness.why}`
-    : undefined;
 }
 
 /** Why a member that runs with a new unit rejects quorate. A CRL makes it close the connection without an alert. */

@@ -5,7 +5,6 @@ import type {
   ClientProcess,
   ClientTlsPaths,
   Host,
-  HostAction,
   HostText,
 } from "../../../adapters/host/host.js";
 import { QuorateError, invariant } from "../../../base/errors/errors.js";
@@ -24,11 +23,10 @@ import {
   type ClientObstacle,
 } from "./client-settings.js";
 import { posix } from "node:path";
-import { isIpHost } from "../../../cluster-file/any-address.js";
-import { everyone, type Spec } from "../../../cluster-file/spec.js";
+import { everyone } from "../../../cluster-file/spec.js";
 import { readScripts } from "../start-script.js";
-import { hostsIn, hostsOfMember } from "./aliases.js";
 import { commandsOfRestart } from "./unit-start.js";
+import { askNetwork } from "./client-network.js";
 
 /** Milliseconds for which a process must have run. An API server without etcd exits after 20 s. */
 const provenAfterMs = { silentApiServer: 25_000, unit: 3_000 };
@@ -144,30 +142,6 @@ async function see(
     answers: network?.answers ?? {},
     addresses: network?.addresses,
   };
-}
-
-interface NetworkQuestion {
-  readonly written: ClientDefinition;
-  readonly tls: ClientTlsPaths;
-  readonly spec: Spec;
-  readonly memberUrls: readonly string[];
-}
-
-async function askNetwork(host: Host, question: NetworkQuestion): Promise<Pick<SeenClient, "answers" | "addresses">> {
-  const { written, tls, spec, memberUrls } = question;
-  const { flags, loaded = flags, overrides } = written;
-  const urls = loaded?.endpoints.filter((url) => hostsIn([url]).length > 0) ?? [];
-  const identified = urls.filter((url) => !memberUrls.includes(url));
-  const everyUrl = [...urls, ...(flags?.endpoints ?? []), ...overrides.flat()];
-  const hosts = [...hostsIn(everyUrl), ...everyone(spec).flatMap(hostsOfMember)];
-  const names = [...new Set(hosts)].filter((name) => !isIpHost(name));
-  let answers: SeenClient["answers"] = {};
-  let addresses: SeenClient["addresses"];
-  const actions: HostAction[] = [{ do: "read-addresses", names, answer: (found) => (addresses = found) }];
-  if (urls.length > 0)
-    actions.push({ do: "ask-endpoints", urls, identified, tls, answer: (found) => (answers = found) });
-  await host.act(actions);
-  return { answers, addresses };
 }
 
 /** A process that is newer than all these files, and has other settings, would get the same ones from a restart. */

@@ -22,6 +22,7 @@ import {
   usesOnlyBalancers,
 } from "./client-edits.js";
 import { objectionToUpdate } from "./objections.js";
+import type { ErrorCode } from "../../../base/errors/errors.js";
 
 const up = quorate("up");
 
@@ -29,6 +30,14 @@ const up = quorate("up");
 export interface ClientAdvice {
   readonly remedy: Remedy;
   readonly edits?: readonly string[];
+}
+
+export interface ListedFault {
+  readonly code: ErrorCode;
+  /** A clause that follows the client's name. */
+  readonly text: string;
+  /** By default, that for bringing the client up to date. */
+  readonly advice?: ClientAdvice;
 }
 
 const afterEdits = ({ host }: ListedClient): Remedy =>

@@ -1,6 +1,6 @@
 /** What is wrong with the listed clients, now or after a plan. Plans, `status` and `serve` all ask this. */
 import { refused, type Plan, type Problem } from "../plan.js";
-import { adviceWord, byHand, namesText, quorate } from "../../../base/errors/advice.js";
+import { byHand, namesText, quorate } from "../../../base/errors/advice.js";
 import type { ErrorCode } from "../../../base/errors/errors.js";
 import { isApiServer } from "../../../cluster-file/clients/listed-client.js";
 import type { Spec } from "../../../cluster-file/spec.js";
@@ -11,9 +11,9 @@ import type { Facts } from "../../observe/facts.js";
 import { partsOf } from "../../steps/update-client.js";
 import type { ClientProblem } from "./client-problems.js";
 import { updateConfigMap } from "./client-stages.js";
-import { adviceForClient, adviceForFormerUnits, inWords, type ClientAdvice } from "./client-waits.js";
-import { endpointsForClients, nextUpdate, type UpdateScope } from "./next-update.js";
-import { isServed, leadsTo, reachOf, servingPorts } from "./reach.js";
+import { adviceForClient, adviceForFormerUnits, inWords, type ListedFault } from "./client-waits.js";
+import { nextUpdate, type UpdateScope } from "./next-update.js";
+import { isServed, leadsTo, reachOf } from "./reach.js";
 import { clientsIn, seenIn, type ClientScene, type ClientWithFacts } from "./scene.js";
 import { effectOf } from "../../steps/kinds.js";
 import type { RestartClient } from "../../steps/restart-client.js";
@@ -21,6 +21,7 @@ import { memberIdsIn } from "../../observe/clients/client-facts-of.js";
 import { requiredFormerMembers, settingsEdits, usesOnlyBalancers } from "./client-edits.js";
 import { prefixProblems } from "./flannel-prefix.js";
 import { isOnlyReady, objectionToUpdate } from "./objections.js";
+import { unansweredFault } from "./unanswered.js";
 
 export const unfitClients = ({ clients = {} }: Facts, severity: Problem["severity"]): ClientProblem[] =>
   Object.entries(clients).flatMap(([client, { obstacle }]) => {
@@ -28,14 +29,6 @@ export const unfitClients = ({ clients = {} }: Facts, severity: Problem["severit
     const message = `${client} ${obstacle.text}`;
     return [{ code: "E_CLIENT_UNFIT", member: undefined, client, message, severity, next: obstacle.next }];
   });
-
-interface Fault {
-  readonly code: ErrorCode;
-  /** A clause that follows the client's name. */
-  readonly text: string;
-  /** By default, that for bringing the client up to date. */
-  readonly advice?: ClientAdvice;
-}
 
 export function listedProblems(scene: ClientScene, now: Facts, scope: UpdateScope = "everything"): ClientProblem[] {
   const fit = clientsIn(scene.spec, now).filter(({ own }) => own.obstacle === undefined);
@@ -58,9 +51,9 @@ const warning = (code: ErrorCode, client: string, message: string): ClientProble
   limits: true,
 });
 
-const outdated = (text: string): Fault => ({ code: "E_CLIENT_OUTDATED", text });
+const outdated = (text: string): ListedFault => ({ code: "E_CLIENT_OUTDATED", text });
 
-function faultOf(scene: ClientScene, listed: ClientWithFacts, now: Facts, scope: UpdateScope): Fault | undefined {
+function faultOf(scene: ClientScene, listed: ClientWithFacts, now: Facts, scope: UpdateScope): ListedFault | undefined {
   const { client, own } = listed;
   const seen = scene.seen.hosts[client.name];
   if (seen?.state === "unknown") {
@@ -86,7 +79,7 @@ function faultOf(scene: ClientScene, listed: ClientWithFacts, now: Facts, scope:
   return isFit ? undefined : outdated("needs a new certificate, which quorate cannot give it");
 }
 
-function unitFault(scene: ClientScene, listed: ClientWithFacts, now: Facts): Fault | undefined {
+function unitFault(scene: ClientScene, listed: ClientWithFacts, now: Facts): ListedFault | undefined {
   const { client, own } = listed;
   const { because } = seenIn(scene, client.name)?.ownSettings ?? {};
   if (because === "not-loaded") return outdated("has an edited unit, which systemd has not loaded");
@@ -102,36 +95,6 @@ function unitFault(scene: ClientScene, listed: ClientWithFacts, now: Facts): Fau
   if (former.length === 0) return undefined;
   const text = `needs the unit of ${namesText(former)}, which is no member any more`;
   return { ...outdated(text), advice: adviceForFormerUnits(scene, listed, now) };
-}
-
-/** What the client's host has found, which holds only until a step changes something. A cluster that is down has its own report. */
-function unansweredFault(scene: ClientScene, listed: ClientWithFacts, now: Facts): Fault | undefined {
-  const { client, own } = listed;
-  const { flags, loaded = flags, answers = {} } = seenIn(scene, client.name) ?? {};
-  const { endpoints = [] } = loaded ?? {};
-  const isSilent = endpoints.length > 0 && endpoints.every((url) => answers[url]?.state === "silent");
-  if (!isSilent || own.state === "absent" || now !== scene.observed || servingPorts(scene, now).length === 0)
-    return undefined;
-  const text = `has no endpoint that answers from its host: ${endpoints.join(", ")}`;
-  const fault = { code: "E_CLIENT_CUT_OFF", text } as const;
-  if (own.balancers.length > 0) return { ...fault, advice: adviceForSilentBalancers(scene, listed, now) };
-  if (reachOf(scene, client, now).members.length === 0) return fault;
-  const remedy = byHand`the members serve, so check the firewalls and routes between its host and their client port`;
-  return { ...fault, advice: { remedy } };
-}
-
-function adviceForSilentBalancers(scene: ClientScene, listed: ClientWithFacts, now: Facts): ClientAdvice {
-  const { manifest } = seenIn(scene, listed.client.name) ?? {};
-  const members = endpointsForClients(scene, now, "everything").join(",");
-  const bringBack = `bring back what should answer at ${listed.own.balancers.join(", ")}`;
-  if (manifest !== undefined) {
-    const remedy = byHand`${bringBack}; or make this edit, so that it dials the members, and run ${quorate("up")}`;
-    return { remedy, edits: [`in ${adviceWord(manifest)}, set --etcd-servers=${members}`] };
-  }
-  const edits = settingsEdits(scene, listed, true);
-  if (edits.length === 0) return { remedy: byHand`${bringBack}` };
-  const remedy = byHand`${bringBack}; or make these edits, so that it dials the members, run \`systemctl daemon-reload\` there, and run ${quorate("up")}`;
-  return { remedy, edits };
 }
 
 /** A member that is only down is not the client's fault. */

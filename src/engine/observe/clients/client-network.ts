@@ -1,0 +1,36 @@
+/** Lets a client's host resolve the client's endpoints and the members' names, and ask each endpoint. */
+import type { ClientTlsPaths, Host, HostAction } from "../../../adapters/host/host.js";
+import { isIpHost } from "../../../cluster-file/any-address.js";
+import { everyone, type Spec } from "../../../cluster-file/spec.js";
+import { hostsIn, hostsOfMember } from "./aliases.js";
+import type { SeenClient } from "./client-observation.js";
+import type { ClientDefinition } from "./client-settings.js";
+
+interface NetworkQuestion {
+  readonly written: ClientDefinition;
+  readonly tls: ClientTlsPaths;
+  readonly spec: Spec;
+  /** Any other endpoint is also asked which member it is. */
+  readonly memberUrls: readonly string[];
+}
+
+/** @throws QuorateError E_HOST_*, E_SSH_* */
+export async function askNetwork(
+  host: Host,
+  question: NetworkQuestion,
+): Promise<Pick<SeenClient, "answers" | "addresses">> {
+  const { written, tls, spec, memberUrls } = question;
+  const { flags, loaded = flags, overrides } = written;
+  const urls = loaded?.endpoints.filter((url) => hostsIn([url]).length > 0) ?? [];
+  const identified = urls.filter((url) => !memberUrls.includes(url));
+  const everyUrl = [...urls, ...(flags?.endpoints ?? []), ...overrides.flat()];
+  const hosts = [...hostsIn(everyUrl), ...everyone(spec).flatMap(hostsOfMember)];
+  const names = [...new Set(hosts)].filter((name) => !isIpHost(name));
+  let answers: SeenClient["answers"] = {};
+  let addresses: SeenClient["addresses"];
+  const actions: HostAction[] = [{ do: "read-addresses", names, answer: (found) => (addresses = found) }];
+  if (urls.length > 0)
+    actions.push({ do: "ask-endpoints", urls, identified, tls, answer: (found) => (answers = found) });
+  await host.act(actions);
+  return { answers, addresses };
+}
