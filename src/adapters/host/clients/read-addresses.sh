@@ -6,7 +6,7 @@
 # Exit codes: 0
 
 if command -v ip >/dev/null; then
-  ip -o address show | sed -n 's,.* inet6\{0,1\} \([0-9a-f.:]*\).*,own \1,p'
+  ip -o address show | sed -n 's/.* inet6* \([0-9a-f.:]*\).*/own \1/p'
 else
   hostname -I 2>/dev/null | tr ' ' '\n' | sed -n 's/^./own &/p'
 fi
