@@ -29,8 +29,8 @@ export async function restoreCluster(
   };
   const result = await restore(context, { ...source, ...options, ...followChange(session, context, following) });
   if (consent.dryRun === true) return printRestorePlan(session, result);
-  // Clients may be writing to members that serve, and the way back would set those writes aside.
-  const isInUse = result.report?.rest !== undefined && result.members?.some(({ process }) => process === "serving");
+  // Clients may be writing to members that commit, and the way back would set those writes aside.
+  const isInUse = result.report?.rest !== undefined && result.health?.members.some(({ healthy }) => healthy);
   if (result.undoable && isInUse !== true) offerWayBack(session, await context.readSpec());
   return printProof(session, result);
 }
