@@ -180,7 +180,7 @@ describe("an effect", () => {
   it("fails after the timeout with the facts that differ", async () => {
     const late = await failure({ logTail: ["one", "two"] });
     expect(late.message).toBe(
-      '"start etcd" did not take full effect within 90 s; still not as expected: process, config, peer, serving, caughtUp, connected',
+      '"start etcd" did not take full effect within 90 s: etcd is not seen to run',
     );
     expect(late.details.found).toBe("one\ntwo");
     const error = new QuorateError("E_HOST_UNREACHABLE", "timed out");

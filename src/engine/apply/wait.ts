@@ -14,6 +14,7 @@ import { Connecting, stalledMsAfter } from "./wait-for-connections.js";
 import { changedSources, type Watcher } from "./watcher.js";
 import { reachableHost } from "../observe/observation.js";
 import { clientFailure, isPastHope, unknownReadiness } from "./client-outcome.js";
+import { unmetInWords } from "./unmet-in-words.js";
 
 /** Milliseconds between two checks over the network: 2 per cent of the time waited so far, within 5 and 1,000. */
 const networkPause = (waited: number): number => Math.min(1_000, Math.max(5, waited / 50));
@@ -207,11 +208,7 @@ async function noEffect(step: Step, watcher: Watcher, waited: number): Promise<Q
   const explained = kindOf(step).explainNoEffect?.(step, host);
   if (explained !== undefined) return explained;
   const facts = watcher.facts();
-  const [now, expected] = [facts.members[step.member], effectOf(step, facts).members[step.member]];
-  const differing = Object.keys(expected ?? {}).filter((key) => {
-    const field = key as keyof NonNullable<typeof now>;
-    return JSON.stringify(now?.[field]) !== JSON.stringify(expected?.[field]);
-  });
-  const message = `"${kindOf(step).title(step)}" did not take full effect within ${Math.round(waited / 1000)} s; still not as expected: ${differing.join(", ")}`;
+  const unmet = unmetInWords(facts.members[step.member], effectOf(step, facts).members[step.member]);
+  const message = `"${kindOf(step).title(step)}" did not take full effect within ${Math.round(waited / 1000)} s: ${unmet}`;
   return new QuorateError("E_NO_EFFECT", message, { where: step.member, found: await logAfter(step, watcher) });
 }
