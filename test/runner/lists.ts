@@ -85,6 +85,7 @@ export const longUnitFiles: readonly string[] = [
   "release/hops",
   "release/tool",
   "render/widths",
+  "renew-in-place/beside",
   "renew-in-place/renewal",
   "scenarios/destroyed",
   "scenarios/drift",

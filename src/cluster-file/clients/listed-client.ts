@@ -29,12 +29,12 @@ export interface ClientPaths extends TlsFiles {
 
 export const isApiServer = ({ kind }: ListedClient): boolean => kind !== "flannel";
 
-export const programOf = (client: ListedClient): string => (isApiServer(client) ? "kube-apiserver" : "flanneld");
+export const programOf = ({ kind }: Pick<ListedClient, "kind">): string =>
+  kind === "flannel" ? "flanneld" : "kube-apiserver";
 
-/** The names of the listed clients' units, without `.service`. */
-export const clientUnitsOf = ({ clients = [] }: Spec): string[] => [
-  ...new Set(clients.flatMap(({ unit }) => unit ?? [])),
-];
+/** The names of the listed clients' units, without `.service`; undefined when no client is listed. */
+export const clientUnitsOf = ({ clients }: Spec): string[] | undefined =>
+  clients && [...new Set(clients.flatMap(({ unit }) => unit ?? []))];
 
 export function clientNamed({ clients }: Spec, name: string): ListedClient {
   const client = clients?.find((one) => one.name === name);

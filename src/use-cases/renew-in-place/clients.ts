@@ -5,10 +5,11 @@ import { environmentFilesOf, startedBy } from "../../adapters/host/places/system
 import { apiServerFlags, flannelVariable, valuesOfFlag } from "../../engine/observe/clients/etcd-flags.js";
 import { unknown, type Command } from "../../engine/observe/flags.js";
 import { staticPodOf } from "../../engine/observe/static-pod.js";
-import { withoutShell } from "../../engine/observe/unit-command.js";
 import { observeBare } from "../discovery/read-host.js";
 import { filesOf, sectionOf, specifierFiles } from "../discovery/stopped-unit.js";
 import type { ClientUse } from "./report.js";
+import { clientBehindScripts } from "../../engine/observe/clients/unit-start.js";
+import { readScripts } from "../../engine/observe/start-script.js";
 
 /** Paths are the host's. */
 export interface FoundClient {
@@ -26,9 +27,6 @@ export interface FoundClient {
 }
 
 export const programs: Readonly<Record<ClientUse, string>> = { "api-server": "kube-apiserver", flannel: "flanneld" };
-
-/** The package of CentOS starts flanneld by this script, which passes its arguments on. */
-const flannelScript = "flanneld-start";
 
 const isUnit = (path: string): boolean => path.endsWith(".service");
 
@@ -63,10 +61,12 @@ async function clientInUnit(host: Host, use: ClientUse, name: string): Promise<F
   const section = sectionOf(unit, definition.texts);
   const { texts } = await observe({ texts: environmentFilesOf(section) });
   const started = startedBy(section, (path) => texts[path]);
-  const command = { arguments: withoutShell(started), environment: started.environment };
+  const read = async (word: string): Promise<string | undefined> =>
+    word.startsWith("/") ? (await observe({ texts: [posix.resolve(word)] })).texts[posix.resolve(word)] : undefined;
+  const kind = use === "flannel" ? use : "kube-apiserver";
+  const command = clientBehindScripts(kind, started, await readScripts([started], read));
   // The paths after `docker run` are not the host's.
-  if (![programs[use], flannelScript].includes(posix.basename(command.arguments[0] ?? "")))
-    return clientOf(use, command, undefined);
+  if (posix.basename(command.arguments[0] ?? "") !== programs[use]) return clientOf(use, command, undefined);
   const directory = section["WorkingDirectory"]?.at(-1)?.replace(/^-/, "") ?? "/";
   const clients = clientOf(use, command, resolverIn(directory));
   return clients.map((client) => ({ ...client, unit: name, hasFailed: service.state === "failed" }));

@@ -25,8 +25,8 @@ print_page() {
   if command -v curl >/dev/null; then
     curl --silent --include --http1.1 --noproxy '*' --globoff --max-time "$seconds" --proto =http,https --url "$1/$2" \
       ${ca:+--cacert "$ca"} ${certificate:+--cert "$certificate"} ${key:+--key "$key"}
-    # These mean: no such name, no connection, no answer in time, and a connection that was closed. The others are about
-    # files and certificates, which the client may judge differently.
+    # These mean: no such name, no connection, no answer in time, and a connection that was closed. The others are
+    # about files and certificates, which the client may judge differently.
     case $? in
       6 | 7 | 28 | 35 | 52 | 56) return 1 ;;
     esac
@@ -40,7 +40,8 @@ print_page() {
     host=${address%:*}
     host=${host#"["}
     # shellcheck disable=SC2016 # bash expands its own arguments
-    request "$2" | timeout "$seconds" bash -c 'exec 3<>"/dev/tcp/$0/$1" && cat >&3 && cat <&3' "${host%"]"}" "${address##*:}"
+    exchange='exec 3<>"/dev/tcp/$0/$1" && cat >&3 && cat <&3'
+    request "$2" | timeout "$seconds" bash -c "$exchange" "${host%"]"}" "${address##*:}"
     return 1
   fi
 }

@@ -7,12 +7,13 @@ import {
   startedBy,
   type ServiceSection,
 } from "../../../adapters/host/places/systemd/unit-file.js";
-import { programOf, type ListedClient } from "../../../cluster-file/clients/listed-client.js";
+import { programOf, type ListedClient, type ListedKind } from "../../../cluster-file/clients/listed-client.js";
 import type { Command } from "../flags.js";
 import { isKnown } from "../shell/state.js";
 import { traceStart } from "../shell/trace.js";
 import { withoutSpecifiers } from "../unit-command.js";
 import { flagNamesOf, valuesOfFlag } from "./etcd-flags.js";
+import type { Scripts } from "../start-script.js";
 
 /** Every text that decides what a unit starts. */
 export interface UnitTexts extends Pick<ClientUnit, "files" | "environmentFiles"> {
@@ -39,17 +40,20 @@ function commandsOf(client: ListedClient, texts: UnitTexts, directives: readonly
 export const commandsOfRestart = (client: ListedClient, texts: UnitTexts): Command[] =>
   commandsOf(client, texts, ["ExecStart", ...hooks]);
 
-function behindScripts(start: Command, { scripts }: UnitTexts): readonly Command[] {
-  return traceStart(start, { scripts: new Map(scripts.map(({ path, text }) => [path, text])) }).commands;
-}
+const scriptsIn = ({ scripts }: UnitTexts): Scripts => new Map(scripts.map(({ path, text }) => [path, text]));
 
 /** The command that runs the client. What only a run can show is `unknown` in it. */
 export function nextStartOf(client: ListedClient, texts: UnitTexts): Command {
   const start = commandsOf(client, texts, ["ExecStart"]).at(-1) ?? { arguments: [], environment: {} };
-  const commands = behindScripts(start, texts);
-  const { endpoints } = flagNamesOf(client.kind);
+  return clientBehindScripts(client.kind, start, scriptsIn(texts));
+}
+
+/** The command that runs a client of this kind, which is the start itself unless that is a shell or a script. */
+export function clientBehindScripts(kind: ListedKind, start: Command, scripts: Scripts): Command {
+  const { commands } = traceStart(start, { scripts });
+  const { endpoints } = flagNamesOf(kind);
   return (
-    commands.findLast(({ arguments: [program = ""] }) => posix.basename(program) === programOf(client)) ??
+    commands.findLast(({ arguments: [program = ""] }) => posix.basename(program) === programOf({ kind })) ??
     commands.findLast(({ arguments: words }) => valuesOfFlag(words, endpoints).length > 0) ??
     commands.at(-1) ??
     start
@@ -60,7 +64,8 @@ const interruptions: ReadonlySet<string> = new Set(["restart", "try-restart", "r
 
 /** The units that the unit's own commands stop or restart, as `ExecStartPost=systemctl restart docker` does. */
 export function unitsInterruptedBy(client: ListedClient, texts: UnitTexts): string[] {
-  const commands = commandsOfRestart(client, texts).flatMap((command) => behindScripts(command, texts));
+  const scripts = scriptsIn(texts);
+  const commands = commandsOfRestart(client, texts).flatMap((command) => traceStart(command, { scripts }).commands);
   const names = commands.flatMap(({ arguments: [program = "", ...rest] }) => {
     const [first = "", ...others] = rest.filter((word) => !word.startsWith("-"));
     if (posix.basename(program) === "systemctl") return interruptions.has(first) ? others : [];

@@ -1,6 +1,6 @@
 /** Says what a plan leaves undone for the sake of a listed client, and what the operator can do about it. */
 import type { Problem, Plan } from "../plan.js";
-import { byHand, namesText, quorate } from "../../../base/errors/advice.js";
+import { adviceWord, byHand, namesText, quorate } from "../../../base/errors/advice.js";
 import type { Remedy } from "../../../base/errors/remedy.js";
 import type { ListedClient } from "../../../cluster-file/clients/listed-client.js";
 import { adviceFor } from "../../../platforms/of-cluster.js";
@@ -127,7 +127,7 @@ function remedyOfUnit(scene: ClientScene, { client, own }: ClientWithFacts): Rem
   if (ownSettings.because === "not-loaded") return byHand`run \`systemctl daemon-reload\` on its host, and run ${up}`;
   if (usesOnlyBalancers(own)) return undefined;
   const flags = Object.values(flagNamesOf(client.kind)).map((flag) => `--${flag}`);
-  const restart = `systemctl restart --job-mode=ignore-requirements ${client.unit ?? ""}`;
+  const restart = `systemctl restart --job-mode=ignore-requirements ${adviceWord(client.unit ?? "")}`;
   return byHand`see that ${namesText(flags)} come only from ${client.paths.settings}; then run \`${restart}\` on its host, and run ${up}`;
 }
 

@@ -13,8 +13,8 @@ note_dependents() {
 }
 
 # stop_dependents UNIT DEPENDENTS_FILE IS_FINAL
-# They stop before the unit and with their own timeouts, so that the grace time is etcd's alone. With IS_FINAL 1 the file
-# is removed: the next start may be months away, and must not start them.
+# They stop before the unit and with their own timeouts, so that the grace time is etcd's alone. With IS_FINAL 1 the
+# file is removed: the next start may be months away, and must not start them.
 stop_dependents() {
   running=$(print_dependents "$1")
   if [ "$3" = 1 ]; then
