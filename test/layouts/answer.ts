@@ -32,7 +32,7 @@ export interface Answer {
 }
 
 /** No step takes so long in this lab unless it waits for something that will not come. */
-export const standstillSeconds = 75;
+export const standstillSeconds = 100;
 
 function documentsIn(json: string): Document[] {
   try {
