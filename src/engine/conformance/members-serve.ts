@@ -13,9 +13,12 @@ export function serviceDeviations(spec: Connection, observation: Observation): D
     return endpoint?.state === "serving" ? [{ name, status: endpoint.status }] : [];
   });
   const isProxied = servingIn(observation.etcd).some(({ isProxy }) => isProxy);
+  const areAllSeen = Object.keys(observation.unseen ?? {}).length === 0 && !isProxied;
+  // A former member that is kept for a client may lead.
+  const answered = servingIn(observation.etcd).map(({ status }) => status.memberId);
   return [
     ...spec.members.flatMap(({ name }) => answerDeviations(name, observation.etcd[name])),
-    ...agreementDeviations(statuses, Object.keys(observation.unseen ?? {}).length === 0 && !isProxied),
+    ...agreementDeviations(statuses, areAllSeen ? answered : undefined),
     ...statuses.flatMap(({ name, status }) => lagDeviations(name, status, statuses)),
     ...connectionDeviations(statuses, observation),
   ];
@@ -31,13 +34,13 @@ function answerDeviations(name: string, endpoint: EndpointObservation | undefine
 
 type Answer = { readonly name: string; readonly status: MemberStatus };
 
-/** @param areAllSeen if not, the leader may be a member that no endpoint leads to */
-function agreementDeviations(answers: readonly Answer[], areAllSeen: boolean): Deviation[] {
+/** @param answered the IDs of all members that answer; undefined when the leader may be one that no endpoint leads to */
+function agreementDeviations(answers: readonly Answer[], answered: readonly string[] | undefined): Deviation[] {
   const clusters = new Set(answers.map(({ status }) => status.clusterId));
   const leaders = new Set(answers.map(({ status }) => status.leaderId));
   const leaderless = answers.filter(({ status }) => status.leaderId === "0");
   const [leader = ""] = leaders;
-  const isMissed = areAllSeen && !answers.some(({ status }) => status.memberId === leader);
+  const isMissed = answered?.includes(leader) === false;
   return [
     ...(clusters.size > 1 ? [deviates(undefined, "one cluster", `the IDs ${[...clusters].join(", ")}`)] : []),
     ...leaderless.map(({ name }) => transient(deviates(name, "to know a leader", "none"))),
