@@ -73,7 +73,7 @@ const headings = {
 };
 
 function remarkLines(
-  { others, otherLeaves }: Pick<HostCertificates, "others" | "otherLeaves">,
+  { others, otherLeaves, remarks }: Pick<HostCertificates, "others" | "otherLeaves" | "remarks">,
   warnings: readonly string[],
   layout: TextLayout,
 ): string[] {
@@ -81,7 +81,7 @@ function remarkLines(
     rows.length === 0 ? [] : ["", ...fitted([heading], layout.width), ...certificateLines(rows, layout)];
   const isLeaf = (row: HostCertificate): boolean =>
     otherLeaves.some(({ host, path }) => host === row.host && path === row.path);
-  const marked = warnings.map((warning) => `! ${warning}`);
+  const marked = [...warnings, ...remarks].map((warning) => `! ${warning}`);
   return [
     ...section(
       headings.copies,

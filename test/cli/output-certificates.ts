@@ -40,6 +40,7 @@ const plan = z.strictObject({
   restarts: z.array(z.strictObject({ host: text, program: text, command: text.optional(), mayBeDone: z.boolean() })),
   caKeys: texts,
   left: texts,
+  remarks: texts,
   others: certificates,
   otherLeaves: certificates,
 });
@@ -47,6 +48,7 @@ const plan = z.strictObject({
 export const hostCertificates = z.strictObject({
   format,
   certificates,
+  remarks: texts,
   others: certificates,
   otherLeaves: certificates,
   unknown: texts,

@@ -204,3 +204,13 @@ describe("a static pod of kubeadm", () => {
     expect(decide(false)).toMatchObject({ awaited: [], left: [expect.stringContaining("stays stopped")] });
   });
 });
+
+test("a flanneld in a container is remarked on, and leaves nothing unknown", async () => {
+  const clients = clientOf(
+    "flannel",
+    { arguments: ["flanneld", "--etcd-certfile=/in/pod.pem"], environment: {} },
+    undefined,
+  );
+  const listing = listingOf([{ ...(await surveyOf(directoryWithLeaf())), clients }], later);
+  expect([listing.unknown, listing.remarks]).toEqual([[], [expect.stringContaining("--also PATH")]]);
+});

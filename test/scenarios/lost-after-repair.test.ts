@@ -17,6 +17,7 @@ import type { FakeWorld } from "../fake/fake-world.js";
 import { adoptedNodes } from "../fake/kubeadm/kubeadm-world.js";
 import { running } from "../fake/restoring.js";
 import { only } from "./changes.js";
+import { continuation, ofFailedRun } from "../../src/engine/apply/rest-of-repair.js";
 
 type Job = (context: Context, options: ChangeOptions) => Promise<ChangeResult>;
 
@@ -184,6 +185,31 @@ describe.each(cases)("$name", ({ make, job, hosts }) => {
 
 describe("restore --continue", () => {
   const continuing: Job = (context, options) => restore(context, { ...options, continue: true });
+
+  test("restarts no client for members that only the edited file has", async () => {
+    const world = await withClients();
+    await run(world, restoring());
+    const edited = { ...only("abd", { tls: true }), clients: world.spec.clients };
+    world.add(edited);
+    const starts = world.clients.map((client) => client.starts);
+    const context = worldContext(edited, world.session(undefined, edited), { command: "quorate restore --continue" });
+    await expect(continuing(context, { confirm: async () => true })).rejects.toMatchObject({
+      next: "run `quorate up`",
+    });
+    expect(world.clients.map((client) => client.starts)).toEqual(starts);
+  });
+
+  test("keeps what an error advises against its cause", () => {
+    const spec = only("abc");
+    const failure = {
+      code: "E_CLIENT_ROUTE",
+      message: "",
+      next: "open the port, and run the same command again",
+    } as const;
+    expect(ofFailedRun(spec, continuation(spec), failure).next).toMatch(
+      /; open the port; then run `quorate restore --continue`$/,
+    );
+  });
 
   test("goes on without a host that stays away, and finishes on it when it returns", async () => {
     const world = await running();

@@ -13,6 +13,7 @@ import { isHostDown } from "../plan/hazards/reach.js";
 import { refused, type Plan, type Problem } from "../plan/plan.js";
 import type { Step } from "../steps/kinds.js";
 import type { Failure } from "./events.js";
+import { isFenced } from "../observe/recovery-record.js";
 
 /** What is done, and the one command that does what is left. That command replaces no data, whenever it is run. */
 export interface RestOfRepair extends Instructions {
@@ -23,6 +24,10 @@ const replacing: readonly Step["kind"][] = ["send-data", "copy-data", "exchange-
 
 const opensToClients = (step: Step): boolean => step.kind === "note-restore" && step.record.phase === "checked";
 
+/** A fenced recovery opens its members to clients only after it has recorded their comparison. */
+const isBehindFence = (step: Step): boolean =>
+  step.kind === "note-recovery" && step.record.phase === "compared" && isFenced(step.record);
+
 /**
  * @param stage the position of the stage that has begun last, or the number of stages after the last one
  * @returns undefined for other plans, and while clients cannot have used the new data
@@ -30,6 +35,7 @@ const opensToClients = (step: Step): boolean => step.kind === "note-restore" && 
 export function restOfRepair(spec: Connection, plan: Plan, stage: number): RestOfRepair | undefined {
   const stepsFrom = (first: number): Step[] => plan.stages.slice(first).flatMap(({ steps }) => steps);
   if (refused(plan) || stepsFrom(stage).some(({ kind }) => replacing.includes(kind))) return undefined;
+  if (stepsFrom(stage).some(isBehindFence)) return undefined;
   if (plan.goal === "recovered" && stepsFrom(0).some(({ kind }) => kind === "note-recovery"))
     return { data: "recovered", ...adviceFor(spec, byHand`run ${quorate("recover")}`) };
   if (plan.goal !== "restored" || stepsFrom(stage + 1).some(opensToClients)) return undefined;
@@ -64,7 +70,9 @@ function corrections(advised: Advised, code: ErrorCode): readonly Remedy[] {
   if (isHostDown(code)) return [byHand`bring the host back if you can`];
   if (code === "E_RESTORE_CHECK" || code === "E_RECOVERY_CHECK")
     return [byHand`check the host and the disk of each member that differs or does not answer`];
-  return [byHand`correct the cause`];
+  const clauses = (advised.next ?? catalogue[code].next).split(/; (?:then )?|,? and (?:then )?(?=run |the same )/);
+  const kept = clauses.filter((next) => fitsUnfinished({ next }, code));
+  return [byHand`${kept.length === 0 ? "correct the cause" : kept.join("; ")}`];
 }
 
 /** Where the data is really wrong, only the operator can decide to give up the writes to it. */

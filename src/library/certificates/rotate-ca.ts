@@ -44,7 +44,10 @@ export async function rotateCa(context: Context, options: RotateCaOptions = {}):
     anchors.expired === undefined
       ? "change to it in two rolling restarts"
       : "restart all members at once, since the old CA has expired";
-  const text = `Create a new CA for ${spec.name}, and ${how}?`;
+  const text =
+    isSupplied && !replacesSupplied
+      ? `Finish the change of ${spec.name} to the CA of its file? The same command can replace that CA afterwards.`
+      : `Create a new CA for ${spec.name}, and ${how}?`;
   await obtainConsent(options, { cluster: spec.name, text, plan: undefined, needsName: false });
   demandNotAborted(options);
   const next = await (replacesSupplied ? afterSuppliedCa : afterPresentCa)(context, spec, options);

@@ -2,7 +2,6 @@
 import type { X509Certificate } from "node:crypto";
 import type { PemFile } from "../../adapters/host/host.js";
 import { factsOf } from "../../adapters/pki/inspect.js";
-import { programs } from "./clients.js";
 import {
   certificatesOf,
   distinctFiles,
@@ -14,7 +13,7 @@ import {
   unusedLeavesOn,
   type Leaf,
 } from "./leaves.js";
-import type { HostCertificate, HostCertificates } from "./report.js";
+import type { ClientUse, HostCertificate, HostCertificates } from "./report.js";
 import { selfMadeOn } from "./self-made.js";
 import type { HostSurvey } from "./survey.js";
 import { nameOf, valueOf } from "../discovery/discovered-member.js";
@@ -44,6 +43,7 @@ export function listingOf(hosts: readonly HostSurvey[], now: number): HostCertif
     others: unused.map(unusedRow).filter(endsSoon),
     otherLeaves: ofMembersCa.map((leaf) => ({ ...unusedRow(leaf), state: leaf.state })),
     unknown: hosts.flatMap(unknownOn),
+    remarks: hosts.filter((host) => lacksPath(host, "flannel")).map(flannelRemark),
     ...(refusal !== undefined && { keeper: `${refusal.message}: ${refusal.next}` }),
   };
 }
@@ -71,6 +71,14 @@ function rowsInUse(host: HostSurvey, all: readonly Leaf[], now: number): HostCer
   ];
 }
 
+function lacksPath({ clients }: HostSurvey, use: ClientUse): boolean {
+  const own = clients.filter((client) => client.use === use);
+  return own.length > 0 && own.every(({ cert }) => cert === undefined);
+}
+
+const flannelRemark = ({ name }: HostSurvey): string =>
+  `flanneld on ${name} has a certificate whose path on that host is unknown, as in a container. If a file on the host has it, renew that with --also PATH.`;
+
 function unknownOn(host: HostSurvey): string[] {
   const { name, found, clients, leaves, selfMade = [], trusted, crls } = host;
   const paths = new Set([...[...leaves, ...selfMade].map(({ path }) => path), ...Object.values(trusted)]);
@@ -82,10 +90,8 @@ function unknownOn(host: HostSurvey): string[] {
     sentences.push(`Neither etcd nor kube-apiserver was found on ${name}, and no flanneld with a certificate.`);
   const lacksFlags = found && (found.member.lacksFlags === true || Object.keys(found.member.flags).length === 0);
   if (lacksFlags === true) sentences.push(`The settings of etcd on ${name} cannot all be read while it is down.`);
-  for (const use of new Set(clients.map((client) => client.use))) {
-    if (clients.every((client) => client.use !== use || client.cert === undefined))
-      sentences.push(`The settings of ${programs[use]} on ${name} show no --etcd-certfile on that host.`);
-  }
+  if (lacksPath(host, "api-server"))
+    sentences.push(`The settings of kube-apiserver on ${name} show no --etcd-certfile on that host.`);
   return sentences;
 }
 

@@ -37,6 +37,8 @@ export interface HostCertificates {
   readonly otherLeaves: readonly HostCertificate[];
   /** What could not be read, in sentences. */
   readonly unknown: readonly string[];
+  /** What else was not found, in sentences. Unlike `unknown`, it does not change the exit code. */
+  readonly remarks: readonly string[];
   /** Where something else renews them, such as kubeadm: what that is, and what to do. */
   readonly keeper?: string | undefined;
 }
@@ -61,7 +63,7 @@ export interface ClientRestart {
   readonly mayBeDone: boolean;
 }
 
-export interface RenewalPlan {
+export interface RenewalPlan extends Pick<HostCertificates, "remarks"> {
   readonly renewals: readonly FileRenewal[];
   /** The members that are started afterwards. */
   readonly starts: readonly string[];

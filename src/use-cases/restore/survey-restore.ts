@@ -1,6 +1,6 @@
 /** Adds to a survey what a restore needs: continues the one that the hosts record, or prepares a new one. */
 import { byHand, quorate } from "../../base/errors/advice.js";
-import { everyone } from "../../cluster-file/spec.js";
+import { everyone, type MemberSpec } from "../../cluster-file/spec.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { factsOf } from "../../engine/observe/facts-of.js";
 import { reachableHost, servingIn } from "../../engine/observe/observation.js";
@@ -11,6 +11,7 @@ import type { PreparedRestore } from "../../engine/plan/restoration.js";
 import type { World } from "../../world/world.js";
 import { prepareRestore, type RestoreChoices } from "./prepare-restore.js";
 import type { Survey } from "../change/survey.js";
+import { freshest } from "../../engine/observe/member-list.js";
 
 export interface RestoreSurveyor {
   /** For `settledPlan`. The restore is chosen at the first call, so planning again never begins a second one. */
@@ -80,6 +81,18 @@ const nothingToContinue = (why: string): QuorateError =>
     remedies: [byHand`${quorate("doctor")} shows whether anything is left to do`],
   });
 
+/** A restore gives the listed clients the URLs of the file, so the members must have these. */
+function hasMembersOfFile({ members }: Survey["spec"], observation: Survey["observation"]): boolean {
+  const listed = freshest(observation)?.members ?? [];
+  // A member that has not started yet has told no URL.
+  const has = ({ client, peer }: MemberSpec): boolean =>
+    listed.some(
+      ({ peerUrls, clientUrls }) =>
+        peerUrls.includes(peer.url) && (clientUrls.length === 0 || clientUrls.includes(client.url)),
+    );
+  return listed.length === members.length && members.every(has);
+}
+
 /** @returns an error when the operator asks for something else than the unfinished restore, or for one that is not there */
 function toContinue(
   { spec, observation, formed }: Survey,
@@ -96,6 +109,14 @@ function toContinue(
       // The plan would take the members back to the version of the restore.
       const isAsRestored =
         serves && servingIn(observation.etcd).every(({ status }) => status.version === record.version);
+      if (isAsRestored && spec.clients !== undefined && !hasMembersOfFile(spec, observation))
+        return new QuorateError(
+          "E_USAGE",
+          "the restore has ended, and the cluster file names other members or URLs now",
+          {
+            remedies: [byHand`run ${quorate("up")}`],
+          },
+        );
       const end = record.undone === true ? "was undone" : "has ended";
       return isAsRestored ? record : nothingToContinue(`the restore of ${record.source} ${end}`);
     }

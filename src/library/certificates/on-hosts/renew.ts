@@ -56,8 +56,12 @@ const readKeys = (
   });
 
 function planOf({ hosts, decision, keys, options }: RenewalRun, now: number): RenewalPlan {
-  const { unknown, others, otherLeaves } = listingOf(hosts.surveys, now);
+  const { unknown, remarks, others, otherLeaves } = listingOf(hosts.surveys, now);
   const renewals = decision.renewals.map(fileRenewalOf);
+  // A copy that gets the certificate of an earlier run needs no key.
+  const signed = decision.renewals.filter(
+    ({ original, successor }) => original === undefined || successor === undefined,
+  );
   const stays = (row: HostCertificate): boolean =>
     !renewals.some(({ host, path }) => host === row.host && path === row.path);
   const isWanted = ({ state }: HostCertificate): boolean =>
@@ -67,8 +71,9 @@ function planOf({ hosts, decision, keys, options }: RenewalRun, now: number): Re
     starts: decision.starts.map(memberNameOn),
     awaited: decision.awaited.map(memberNameOn),
     restarts: decision.restarts,
-    caKeys: [...new Set(decision.renewals.map(({ leaf }) => demandKey(keys, leaf).place))],
+    caKeys: [...new Set(signed.map(({ leaf }) => demandKey(keys, leaf).place))],
     left: [...hosts.unreachable, ...unknown, ...decision.left],
+    remarks,
     others: others.filter(stays),
     otherLeaves: otherLeaves.filter((row) => stays(row) && isWanted(row)),
   };
