@@ -140,6 +140,27 @@ describe("an API server", () => {
     ]);
   });
 
+  test("loses the variable that its script reads from another file", () => {
+    const texts = {
+      [unit]: `ExecStart=${script}`,
+      [script]: `. ${conf}\nexec /bin/kube-apiserver $KUBE_ETCD_ARGS`,
+      [conf]: `KUBE_ETCD_ARGS="${own}"`,
+    };
+    expect(editsOf(apiServer, texts)).toEqual([addsLine(unit), `in ${conf}, delete these variables: KUBE_ETCD_ARGS`]);
+    expect(editsOf(apiServer, { ...texts, [unit]: `${ours}\nExecStart=${script}`, [conf]: "" })).toBeUndefined();
+  });
+
+  test("in a container needs the directory too", () => {
+    const inDocker = (options: string) => ({
+      [unit]: `${ours}\nExecStart=/bin/docker run ${options} image kube-apiserver $KUBE_ETCD_ARGS`,
+    });
+    expect(editsOf(apiServer, inDocker("-v /srv:/etc/kubernetes"))).toEqual([
+      `in ${unit}, mount /etc/kubernetes/etcd into the container, at the same path`,
+    ]);
+    for (const options of ["-v /etc/kubernetes/:/etc/kubernetes:ro", "--mount type=bind,src=/etc,dst=/etc"])
+      expect(editsOf(apiServer, inDocker(options))).toBeUndefined();
+  });
+
   test("behind a balancer needs only the paths of the certificates", () => {
     const { ca, cert, key } = apiServer!.paths;
     const texts = {
@@ -163,6 +184,17 @@ describe("flanneld", () => {
     const withLines = (lines: string) => ({ [unit]: `${lines}\nExecStart=/bin/flanneld`, [conf]: variables });
     expect(editsOf(flannel, withLines(`${line}\nEnvironmentFile=${conf}`))).toEqual([addsLine(unit, flannel)]);
     expect(editsOf(flannel, withLines(`EnvironmentFile=${conf}\n${line}`))).toBeUndefined();
+  });
+
+  test("in a container follows the file only once the engine passes the variables on", () => {
+    const options = ["ENDPOINTS", "CAFILE", "CERTFILE", "KEYFILE"].map((name) => `-e FLANNELD_ETCD_${name}`).join(" ");
+    const inDocker = (more: string) => ({
+      [unit]: `${line}\nExecStart=/bin/docker run -v /etc/flannel:/etc/flannel ${more} image`,
+    });
+    expect(editsOf(flannel, inDocker(""))).toEqual([
+      `in ${unit}, add these options before the container's image: ${options}`,
+    ]);
+    expect(editsOf(flannel, inDocker(options))).toBeUndefined();
   });
 
   test("behind a package's script has the flag there, and takes its prefix through a variable", () => {

@@ -56,7 +56,7 @@ export class ClientModel {
     const needs = [...this.#clients.values()]
       .flatMap(({ requires }) => requires)
       .filter(({ member }) => member === step.member);
-    if (step.kind === "retire-member" && step.keepsUnit !== true && needs.length > 0)
+    if (step.kind === "retire-member" && step.keepsUnit === undefined && needs.length > 0)
       return ["a unit is deleted that a client requires"];
     const stops = step.kind === "restart-member" && members.get(step.member)?.copy === "full" && !this.request.downtime;
     return stops && needs.some(({ isBound }) => isBound) ? ["systemd stops a client with a member"] : [];

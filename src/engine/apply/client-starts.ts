@@ -34,7 +34,10 @@ export class ClientStarts {
     const isUnexplained = seen.ownSettings?.because === "unexplained";
     if (isUnexplained) start.cause = otherSettings;
     const isOver =
-      seen.hasFailed || tries.size > restartsTolerated || (hasOneTry && seen.awaitsRestart && tries.size > 0);
+      seen.hasFailed ||
+      seen.state === "stopped" ||
+      tries.size > restartsTolerated ||
+      (hasOneTry && seen.awaitsRestart && tries.size > 0);
     start.hasGivenUp = isOver || (isUnexplained && seen.readiness.ready !== "no");
     return seen;
   }

@@ -4,7 +4,9 @@ import { bringBack, returnable } from "./drop-ins.js";
 import { unlinking } from "./put-links.js";
 import type { StepBase, StepContext, StepKind } from "./step.js";
 import { clientUnitsOf } from "../../cluster-file/clients/listed-client.js";
-import { configIn } from "../observe/unit-command.js";
+import { unitLine } from "../../adapters/host/places/systemd/unit.js";
+import { notice } from "../../base/files/notice.js";
+import { putText } from "./put-text.js";
 
 /**
  * Clean up the host of a removed member: stop and disable its unit, delete the keys that quorate has installed, and keep
@@ -23,22 +25,27 @@ export interface RetireMember extends StepBase<"retire-member"> {
   readonly links?: Readonly<Record<string, string>> | undefined;
   /** Drop-ins that quorate set aside when it replaced the unit; they are restored. */
   readonly dropIns?: readonly string[] | undefined;
-  /** A listed client needs the unit, so its file stays. */
-  readonly keepsUnit?: true;
+  /** A listed client may need the unit, so its file stays. systemd skips it while this directory of its WAL is empty. */
+  readonly keepsUnit?: { readonly logFolder: string };
+  /** An earlier run has cleared the host, and has kept the unit. */
+  readonly hasOnlyUnit?: true;
 }
 
 export const retireMember: StepKind<RetireMember> = {
   kind: "retire-member",
   risk: "data",
-  disturbs: ({ keepsUnit }) => (keepsUnit === true ? { kind: "stop", isBrief: true } : { kind: "stop", isFinal: true }),
+  disturbs: ({ keepsUnit }) =>
+    keepsUnit !== undefined ? { kind: "stop", isBrief: true } : { kind: "stop", isFinal: true },
   actsOn: "host",
   guardedBy: ["cluster"],
   removes: ({ links = {} }) => Object.keys(links),
   timeoutMs: 60_000,
-  title({ moves, lacksKeys }) {
+  title({ moves, lacksKeys, keepsUnit, hasOnlyUnit }) {
+    if (hasOnlyUnit === true) return "delete the unit, which is all that is left of the member";
     const keys =
       lacksKeys === "not-installed" ? "; TLS keys that quorate did not install stay there, and stay valid" : "";
-    return `clear the host: stop and disable the unit, move the data to ${moves[0]?.to ?? "nowhere"}${keys}`;
+    const kept = keepsUnit === undefined ? "" : " but keep it for the listed clients";
+    return `clear the host: stop and disable the unit${kept}, move the data to ${moves[0]?.to ?? "nowhere"}${keys}`;
   },
   final: ({ trust, lacksKeys }) =>
     lacksKeys === undefined ? `the TLS keys in ${trust}; keys and copies in other places stay valid` : undefined,
@@ -58,7 +65,7 @@ export const retireMember: StepKind<RetireMember> = {
       process: "stopped",
       config: "",
       peer: "unknown",
-      ...(step.keepsUnit !== true && { unit: "absent" }),
+      ...(step.keepsUnit === undefined && { unit: "absent" }),
       enabled: "no",
       data: "absent",
       trust: "none",
@@ -66,44 +73,48 @@ export const retireMember: StepKind<RetireMember> = {
       marker: "no",
       markedElsewhere: undefined,
       links: undefined,
-      ...(step.keepsUnit !== true && { setAside: undefined }),
+      ...(step.keepsUnit === undefined && { setAside: undefined }),
     });
   },
   run(step, context) {
-    const { member, moves, trust, state, links } = step;
-    return context.world
-      .host(member)
-      .act([
-        ...(step.keepsUnit === true ? stoppingUnit(step, context) : removingUnit(step, context)),
-        ...moves.map(({ path, to }): HostAction => ({ do: "move-aside", path, to })),
-        ...unlinking(links),
-        { do: "remove", path: trust },
-        { do: "remove", path: markerPath(state) },
-        ...(step.keepsUnit === true ? startingDependents(step, context) : []),
-      ]);
+    const { member, unit, moves, trust, state, links, keepsUnit } = step;
+    return context.world.host(member).act([
+      ...(keepsUnit === undefined ? removingUnit(step, context) : stoppingUnit(step, keepsUnit.logFolder, context)),
+      ...moves.map(({ path, to }): HostAction => ({ do: "move-aside", path, to })),
+      ...unlinking(links),
+      { do: "remove", path: trust },
+      { do: "remove", path: markerPath(state) },
+      // systemd skips the unit now, so this starts only what has stopped with it.
+      ...(keepsUnit === undefined ? [] : [{ do: "start", unit } as const]),
+    ]);
   },
 };
 
-const removingUnit = (
-  { member, unit, unitPath, dropIns = [] }: RetireMember,
-  { hostOf }: StepContext,
-): HostAction[] => [
-  { do: "stop", unit, graceSeconds: 15, isFinal: true },
-  { do: "disable", unit },
-  { do: "remove", path: unitPath },
-  ...bringBack(unitPath, returnable(unitPath, dropIns, hostOf(member))),
-  { do: "reload-units" },
-];
-
-const stoppingUnit = ({ unit }: RetireMember, { spec }: StepContext): HostAction[] => [
-  { do: "stop", unit, graceSeconds: 15, isBrief: true, clientUnits: clientUnitsOf(spec) },
-  { do: "disable", unit },
-];
-
-/** systemd skips quorate's own unit when it has no data, so its start brings back only the units that stopped with it. */
-function startingDependents({ member, unit, unitPath }: RetireMember, { hostOf }: StepContext): HostAction[] {
+function removingUnit({ member, unit, unitPath, dropIns = [] }: RetireMember, { hostOf }: StepContext): HostAction[] {
   const host = hostOf(member);
-  return host?.reach === "reachable" && configIn(host.texts[unitPath] ?? "") !== undefined
-    ? [{ do: "start", unit }]
-    : [];
+  const present = host?.reach === "reachable" ? (host.service.dropIns ?? []) : [];
+  return [
+    { do: "stop", unit, graceSeconds: 15, isFinal: true },
+    { do: "disable", unit },
+    { do: "remove", path: unitPath },
+    ...present.filter((path) => path === conditionPath(unitPath)).map((path): HostAction => ({ do: "remove", path })),
+    ...bringBack(unitPath, returnable(unitPath, dropIns, host)),
+    { do: "reload-units" },
+  ];
 }
+
+/** A client's start would start the unit too, and etcd would then bootstrap an empty cluster at the old address. */
+function stoppingUnit({ unit, unitPath }: RetireMember, logFolder: string, { spec }: StepContext): HostAction[] {
+  const ofRoot = { owner: "root", group: "root" };
+  // The bar makes it one of the conditions of quorate's own unit, should the host get a member again.
+  const text = `# ${notice}\n[Unit]\nConditionDirectoryNotEmpty=|${unitLine(logFolder)}\n`;
+  return [
+    { do: "stop", unit, graceSeconds: 15, isBrief: true, clientUnits: clientUnitsOf(spec) },
+    { do: "disable", unit },
+    { do: "make-directory", path: `${unitPath}.d`, mode: "0755", ...ofRoot },
+    putText({ path: conditionPath(unitPath), mode: "0644", ...ofRoot, text }),
+    { do: "reload-units" },
+  ];
+}
+
+const conditionPath = (unitPath: string): string => `${unitPath}.d/quorate-removed.conf`;

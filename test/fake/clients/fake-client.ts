@@ -45,6 +45,8 @@ export class FakeClient {
   state: ClientProcess["state"] = "absent";
   process: Process | undefined;
   starts = 0;
+  /** Those that its supervisor has made by itself. */
+  restarts = 0;
   isReachable = true;
   hasStackedEtcd = false;
   environmentFile: string;
@@ -187,6 +189,7 @@ export class FakeClient {
       state,
       hasFailed: false,
       start: String(this.starts),
+      restarts: this.restarts,
       running: process && { ...process, ageMs: this.around.clock.now() - process.startedAt },
       readiness: this.isReady ? { ready: "yes" } : { ready: "no", why: "/readyz answers 500, for etcd" },
     };

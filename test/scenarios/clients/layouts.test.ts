@@ -7,6 +7,8 @@ import type { Attempt } from "../../fake/attempt.js";
 import { ClientsWorld } from "../../fake/clients/clients-world.js";
 import { restore } from "../../fake/restoring.js";
 import { only } from "../changes.js";
+import { withMember } from "../../../src/engine/observe/facts.js";
+import { retire } from "../../../src/engine/plan/rules/remove-members.js";
 
 const of = (names: string, more = {}) => only(names, { tls: true, ...more });
 const urlsOf = (names: string) => of(names).members.map(({ client }) => client.url);
@@ -128,6 +130,16 @@ describe("no restart is planned that cannot help", () => {
     expect(ended.plan?.problems[0]?.expected).toContain("--etcd-servers");
   });
 
+  test("own flags beside quorate's cause no restart after a move either", async () => {
+    const world = await running(unit);
+    const api = world.on("cp1");
+    api.ownFlags = [`--etcd-servers=${urlsOf("abc").join()}`];
+    api.install();
+    await world.settle();
+    await world.change(of("abd"));
+    expect([kindsIn(await world.change(of("abd"))), api.starts]).toEqual([[], 0]);
+  });
+
   test("a process with flags that no file shows is not restarted", async () => {
     const world = await running(unit);
     world.on("cp1").hiddenFlags = [`--etcd-servers=${urlsOf("a").join()}`];
@@ -184,9 +196,20 @@ describe("dependencies between units", () => {
   test("a restore onto other hosts does not wait, and keeps the unit", async () => {
     const world = await requiring("Requires");
     world.add(of("abd"));
-    const { report } = await restore(world, { spec: { ...of("abd"), clients: world.spec.clients } });
+    const { plan, report } = await restore(world, { spec: { ...of("abd"), clients: world.spec.clients } });
+    expect(plan?.problems.map(({ expected }) => expected)).toEqual([expect.stringContaining("delete etcd.service")]);
     expect([report?.outcome, hasUnit(world), world.on("cp1").isReady]).toEqual(["done", true, true]);
     expect((await world.change(of("abd"))).plan?.problems[0]?.expected).toContain("delete etcd.service from Requires=");
+  });
+
+  test("a plan that has not seen the clients, as that of a recovery, deletes no unit", async () => {
+    const world = await requiring("Requires");
+    const { plan } = await world.change(of("abd"));
+    const after = withMember({ ...plan!.after, clients: undefined }, "c", { listed: "absent" });
+    const { spec } = await survey({ ...of("abd"), clients: world.spec.clients }, world.session());
+    const request = { spec, goal: "recovered", version: "", clusterId: "", from: undefined, suffix: "1" } as const;
+    const stage = retire({ ...request, moveAside: [], hops: [], remove: [], downtime: false }, after);
+    expect(stage?.steps).toMatchObject([{ member: "c", keepsUnit: { logFolder: "/var/lib/etcd/member/wal" } }]);
   });
 
   const tuned = of("abc", { settings: { "heartbeat-interval": "50" } });
@@ -228,6 +251,12 @@ describe("dependencies between units", () => {
 describe("the last ready API server", () => {
   const ways = {
     "is off": (world: ClientsWorld) => void (world.on("cp2").isReachable = false),
+    "crash-loops": (world: ClientsWorld) => {
+      world.on("cp2").install(withServers("https://balancer:2379"));
+      world.balancers.set("https://balancer:2379", urlsOf("ab"));
+      const process = { ...world.on("cp2").process, startedAt: world.clock.now() + 300_000 };
+      Object.assign(world.on("cp2"), { process, restarts: 7, failsWith: () => true });
+    },
     "is not ready": (world: ClientsWorld) => {
       Object.assign(world.on("cp2"), { failsWith: () => true });
       world.on("cp2").install(withServers("https://balancer:2379"));
@@ -293,6 +322,16 @@ describe("flannel's prefix", () => {
     expect([flannel.prefix, flannel.endpoints]).toEqual(["/coreos.com/network", urlsOf("abd")]);
     expect(flannel.process?.variables["CLUSTER_CIDR"]).toBe("10.244.0.0/16");
     expect(kindsIn(await world.change(of("abd")))).toEqual([]);
+  });
+
+  test("is no reason for a restart where a flag names it", async () => {
+    const world = await running("{ flannel: { hosts: n1 } }");
+    world.on("n1").ownFlags = ["--etcd-prefix=/kubernetes/network"];
+    world.on("n1").install();
+    world.networks.push("/other");
+    const consumers = { ...world.spec.consumers, flannelPrefix: "/other", isPrefixNamed: true } as const;
+    const ended = await world.change({ ...world.spec, consumers });
+    expect([kindsIn(ended), ended.problems]).toEqual([[], ["warn E_CLIENT_OUTDATED"]]);
   });
 
   test("changes to the one that the file names once etcd has a network there, and the plan says so", async () => {

@@ -11,6 +11,8 @@ export interface ClientProcess {
   readonly hasFailed: boolean;
   /** Differs for each start, also for one whose process ends at once. */
   readonly start: string | undefined;
+  /** How often its supervisor has restarted it, if that is known. */
+  readonly restarts?: number | undefined;
   readonly running: RunningClient | undefined;
   /** For a unit that is no API server, this is systemd's word. */
   readonly readiness: ApiServerFact;

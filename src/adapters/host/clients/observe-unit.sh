@@ -22,9 +22,9 @@ program=$3
 directory=$4
 shift 4
 
-properties=Id,LoadState,ActiveState,SubState,Job,MainPID,InvocationID,NeedDaemonReload,User,Group,SupplementaryGroups
-shown=$(systemctl show --property="$properties,ControlGroup,$dependent_properties" -- "$unit") ||
-  fail "systemd does not show $unit"
+properties=Id,LoadState,ActiveState,SubState,Job,MainPID,InvocationID,NRestarts,NeedDaemonReload,ControlGroup
+properties=$properties,User,Group,SupplementaryGroups,$dependent_properties
+shown=$(systemctl show --property="$properties" -- "$unit") || fail "systemd does not show $unit"
 section unit
 printf '%s\n' "$shown"
 

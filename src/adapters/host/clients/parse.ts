@@ -28,6 +28,8 @@ function podIn(sections: Sections): ClientProcess {
     readiness: apiServerIn(sections),
     hasFailed: false,
     start: sections.lines("start")[0],
+    // kubelet names a container's log by the number of its restarts.
+    restarts: Number(/(\d+)\.log$/.exec(sections.lines("start")[0] ?? "")?.[1]) || 0,
   };
   const [found] = sections.all("manifest");
   if (found === undefined) return { ...common, ...absenceIn(sections) };
@@ -52,6 +54,7 @@ function unitIn(sections: Sections, client: ListedClient): ClientProcess {
     running,
     readiness,
     start: fields["InvocationID"] || undefined,
+    restarts: Number(fields["NRestarts"]) || 0,
     hasFailed: active === "failed" && job === "",
   };
   if (loaded !== "loaded") return { ...common, ...absenceIn(sections) };

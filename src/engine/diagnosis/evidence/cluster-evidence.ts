@@ -69,7 +69,7 @@ export interface ListedClientEvidence {
   readonly client: string;
   readonly code: string;
   readonly message: string;
-  /** The lines that the operator has to put into its settings. */
+  /** The edits that the operator has to make on its host. */
   readonly edits: readonly string[];
   readonly next: string;
   /** Only those of the kind "by-hand". Without them, `next` has the advice. */

@@ -14,8 +14,8 @@ export interface ClientsObservation {
   readonly memberUrls: readonly string[];
   /** `etcd.external` in kubeadm's ConfigMap, or why it is unknown; undefined while no API server could be asked. */
   readonly external: EtcdFlags | { readonly why: string } | undefined;
-  /** By prefix, whether etcd has flannel's network there. Only read for a change of the prefix; absent when unknown. */
-  readonly networks?: Readonly<Record<string, boolean>> | undefined;
+  /** Whether etcd has flannel's network at the prefix of the cluster file. Only read for a change; absent when unknown. */
+  readonly hasNamedNetwork?: boolean | undefined;
 }
 
 export interface UnseenClient {

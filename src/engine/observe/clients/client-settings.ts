@@ -12,6 +12,7 @@ import { isKnown } from "../shell/state.js";
 import type { Command } from "../flags.js";
 import { editsForCertificates, editsToFollow, followsFile, prefixFollowsFile, type ClientTexts } from "./unit-edits.js";
 import { nextStartOf, unitsInterruptedBy } from "./unit-start.js";
+import { asClientSees } from "./in-container.js";
 
 export interface ClientDefinition {
   /** The settings of its next start; undefined when they cannot be told. */
@@ -76,7 +77,8 @@ export interface ClientReading {
 
 export function definitionOfClient({ client, process, scripts, delivered, hasTls }: ClientReading): ClientDefinition {
   const { pod, unit, running, runsElsewhere } = process;
-  const loaded = running && etcdFlagsIn(client.kind, running.words, running.variables);
+  const present = running && asClientSees({ arguments: running.words, environment: running.variables });
+  const loaded = present && etcdFlagsIn(client.kind, present.arguments, present.environment);
   if (pod !== undefined) return { ...ofPod(client, pod, hasTls), loaded };
   if (runsElsewhere === true) return { flags: undefined, loaded, overrides: [], obstacle: misplaced(client) };
   if (unit === undefined) return { flags: delivered, loaded, overrides: [] };
@@ -86,7 +88,7 @@ export function definitionOfClient({ client, process, scripts, delivered, hasTls
     loaded,
     overrides: overridesIn(running?.words ?? next.arguments),
     interrupts: unitsInterruptedBy(client, given.texts),
-    network: client.kind === "flannel" ? networkOf(given, next, process) : undefined,
+    network: client.kind === "flannel" ? networkOf(given, next, present) : undefined,
     obstacle: hasTls && loaded?.key !== client.paths.key ? closedObstacle(client, unit) : undefined,
   };
   if (unit.needsReload) return { ...common, flags: loaded, ownSettings: { because: "not-loaded" } };
@@ -100,8 +102,8 @@ export function definitionOfClient({ client, process, scripts, delivered, hasTls
 const flannelsOwnPrefix = "/coreos.com/network";
 
 /** A unit that has never had endpoints has used no prefix yet, not even flanneld's own. */
-function networkOf(given: ClientTexts, next: Command, { running }: ClientProcess): FlannelNetwork {
-  const start = running === undefined ? next : { arguments: running.words, environment: running.variables };
+function networkOf(given: ClientTexts, next: Command, running: Command | undefined): FlannelNetwork {
+  const start = running ?? next;
   const isConnected = etcdFlagsIn("flannel", start.arguments, start.environment) !== undefined;
   const [prefix, clusterCidr] = [
     prefixIn(start) ?? (isConnected || running !== undefined ? flannelsOwnPrefix : undefined),

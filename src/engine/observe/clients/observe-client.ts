@@ -27,11 +27,13 @@ import { everyone } from "../../../cluster-file/spec.js";
 import { readScripts } from "../start-script.js";
 import { commandsOfRestart } from "./unit-start.js";
 import { askNetwork } from "./client-network.js";
+import { tlsParts } from "./etcd-flags.js";
 
 /** Milliseconds for which a process must have run. An API server without etcd exits after 20 s. */
 const provenAfterMs = { silentApiServer: 25_000, unit: 3_000 };
 /** Milliseconds within which an API server becomes ready, if it ever does. */
 export const longestStartMs = 150_000;
+const crashLoopRestarts = 3;
 /** The kernel counts a process's start in hundredths of a second. */
 const clockErrorMs = 30;
 
@@ -129,7 +131,7 @@ async function see(
     hasFailed: process.hasFailed,
     readiness: readinessOf(client, process),
     pid: process.running?.pid,
-    isStarting: process.state === "started" && !process.hasFailed && (process.running?.ageMs ?? 0) < longestStartMs,
+    isStarting: isStarting(process),
     isStale: isStale(client, process, definition, files),
     manifest: process.pod?.manifest.path,
     hasStackedEtcd: process.pod?.hasStackedEtcd ?? false,
@@ -186,14 +188,19 @@ function ownersFiles(
 function isStale(client: ListedClient, process: ClientProcess, definition: ClientDefinition, files: Files): boolean {
   const { flags, loaded, ownSettings } = definition;
   if (process.running === undefined) return false;
-  // The owner's own edits are for the owner to load, unless they name quorate's files.
-  const readsOurs = ownSettings === undefined || flags?.cert === client.paths.cert;
-  if (!equal(flags, loaded) && readsOurs) return true;
+  // The owner's own edits are for the owner to load, unless they change to quorate's certificates.
+  const takesOurs = flags?.cert === client.paths.cert && tlsParts.some((part) => flags[part] !== loaded?.[part]);
+  if (ownSettings === undefined ? !equal(flags, loaded) : takesOurs) return true;
   const { startedAt } = process.running;
   const { ca, cert } = tlsPathsOnHost(process, loaded);
   const ofFlannel = [cert, ownSettings === undefined ? client.paths.settings : undefined];
   const readOnce = [ca, ...(isApiServer(client) ? [] : ofFlannel)];
   return readOnce.some((path = "") => (files[path]?.modifiedAt ?? 0) > startedAt + clockErrorMs);
+}
+
+/** One that crash-loops has a young process too. */
+function isStarting({ state, hasFailed, running, restarts = 0 }: ClientProcess): boolean {
+  return state === "started" && !hasFailed && restarts < crashLoopRestarts && (running?.ageMs ?? 0) < longestStartMs;
 }
 
 function readinessOf(client: ListedClient, { readiness, running }: ClientProcess): ApiServerFact {

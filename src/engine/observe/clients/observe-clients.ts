@@ -7,7 +7,7 @@ import type { Observation } from "../observation.js";
 import type { ClientsObservation } from "./client-observation.js";
 import { externalEtcdIn, readClusterConfiguration } from "./external-etcd.js";
 import { listedClientsOf, observeClient } from "./observe-client.js";
-import { observeNetworks } from "./flannel-networks.js";
+import { observeNamedNetwork } from "./flannel-networks.js";
 
 /**
  * Never rejects because of a host.
@@ -41,8 +41,11 @@ export async function observeClients(
   );
   const hosts = Object.fromEntries(seen);
   const byName = Object.fromEntries(records.map((record) => [record.name, record]));
-  const [external, networks] = await Promise.all([observeExternal(site, hosts), observeNetworks(site, hosts)]);
-  return { clients: { hosts, memberUrls, records: byName, external, networks } };
+  const [external, hasNamedNetwork] = await Promise.all([
+    observeExternal(site, hosts),
+    observeNamedNetwork(site, hosts),
+  ]);
+  return { clients: { hosts, memberUrls, records: byName, external, hasNamedNetwork } };
 }
 
 export const withBothSchemes = (url: string): string[] =>

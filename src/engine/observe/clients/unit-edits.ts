@@ -18,6 +18,7 @@ import {
   type EtcdFlags,
 } from "./etcd-flags.js";
 import { nextStartOf, type UnitTexts } from "./unit-start.js";
+import { hasDirectory, runsContainer } from "./in-container.js";
 
 export interface ClientTexts {
   readonly client: ListedClient;
@@ -67,6 +68,7 @@ function withSampleLast(given: ClientTexts): UnitTexts {
 export function followsFile(given: ClientTexts): boolean {
   const { arguments: words, environment } = nextStartOf(given.client, withSample(given));
   const flags = etcdFlagsIn(given.client.kind, words, environment);
+  if (mountEdits(given).length > 0) return false;
   return partsOf(given).every((part) => String(flags?.[part]) === sample[part]);
 }
 
@@ -80,20 +82,52 @@ const dashed = (flags: readonly string[]): string => flags.map((flag) => `--${fl
 
 /** The edits after which the unit follows quorate's file, one sentence each. */
 export function editsToFollow(given: ClientTexts): string[] {
-  const texts = withSampleLast(given);
+  const { edits: ofVariables, texts } = withoutOwnVariables({ ...given, texts: withSampleLast(given) });
   const start = nextStartOf(given.client, texts);
   return [
     ...environmentFileEdits(given),
     ...displacedFlagEdits(given, start),
-    ...(isApiServer(given.client) ? argumentEdits(given, start) : []),
-    ...deletions({ ...given, texts }, start),
+    ...ofVariables,
+    ...(isApiServer(given.client) ? argumentEdits(given, start) : passingEdits(given, start)),
+    ...mountEdits(given),
+    ...flagDeletions({ ...given, texts }, start),
   ];
+}
+
+/** The variables in quorate's file that carry the connection. */
+const connectionVariables = (given: ClientTexts): string[] =>
+  Object.keys(environmentFileOf(sampleText(given))).filter((name) => !name.endsWith("_PREFIX"));
+
+/** A script, or a file that it reads, may set these variables again. @returns the edits, and the texts after them */
+function withoutOwnVariables(given: ClientTexts): { readonly edits: string[]; readonly texts: UnitTexts } {
+  const edits: string[] = [];
+  let { texts } = given;
+  for (const file of ownersTexts(given)) {
+    const names = connectionVariables(given).filter((name) => givesVariable(given, file, name));
+    if (names.length > 0) edits.push(inFile(file, `delete these variables: ${names.join(", ")}`));
+    for (const name of names) texts = withoutVariable(texts, file, name);
+  }
+  return { edits, texts };
+}
+
+/** The variables of a unit reach only the engine's own program. */
+function passingEdits(given: ClientTexts, start: Command): string[] {
+  const missing = connectionVariables(given).filter((name) => !(name in start.environment));
+  if (!runsContainer(start) || missing.length === 0) return [];
+  const options = missing.map((name) => `-e ${name}`).join(" ");
+  return [inFile(fileWithCommand(given), `add these options before the container's image: ${options}`)];
+}
+
+function mountEdits(given: ClientTexts): string[] {
+  const { directory } = given.client.paths;
+  if (!given.hasTls || hasDirectory(nextStartOf(given.client, given.texts), directory)) return [];
+  return [inFile(fileWithCommand(given), `mount ${directory} into the container, at the same path`)];
 }
 
 function environmentFileEdits(given: ClientTexts): string[] {
   const { client, texts } = given;
   const position = texts.environmentFiles.findLastIndex(({ path }) => path === client.paths.settings);
-  const ours = Object.keys(environmentFileOf(sampleText(given))).filter((name) => !name.endsWith("_PREFIX"));
+  const ours = connectionVariables(given);
   const overrides = ({ text }: HostText): boolean => ours.some((name) => name in environmentFileOf(text));
   if (position >= 0 && !texts.environmentFiles.slice(position + 1).some(overrides)) return [];
   const file = lastWith(texts.files, /^\s*(?:EnvironmentFile|ExecStart)\s*=/m);
@@ -110,7 +144,7 @@ function displacedFlagEdits({ client, texts }: ClientTexts, after: Command): str
   const kept = [...flagsOf(after), ...Object.values(flagNamesOf(client.kind))];
   const lost = flagsOf(nextStartOf(client, texts)).filter((flag) => !kept.includes(flag));
   if (lost.length === 0) return [];
-  const file = lastWith([...texts.files, ...texts.environmentFiles], /KUBE_ETCD_ARGS=/);
+  const file = lastWith([...texts.files, ...texts.environmentFiles, ...texts.scripts], /KUBE_ETCD_ARGS=/);
   return [inFile(file, `move these flags out of KUBE_ETCD_ARGS, into the command itself: ${dashed(lost)}`)];
 }
 
@@ -134,24 +168,16 @@ function fileWithCommand({ client, texts }: ClientTexts): string {
 }
 
 /** The owner's flags add to quorate's, or win over them. */
-function deletions(given: ClientTexts, { arguments: words, environment }: Command): string[] {
+function flagDeletions(given: ClientTexts, { arguments: words }: Command): string[] {
   const names = flagNamesOf(given.client.kind);
   const parts = partsOf(given);
   const flags = parts.flatMap((part) => {
     const isOwn = valuesOfFlag(words, names[part]).some((value) => !value.startsWith(sample[part]));
     return isOwn ? [names[part]] : [];
   });
-  const variables = parts.flatMap((part) => {
-    const name = flannelVariable(names[part]);
-    return isApiServer(given.client) || environment[name] === sample[part] ? [] : [name];
-  });
   return ownersTexts(given).flatMap((file) => {
-    const ownFlags = flags.filter((flag) => givesFlag(given, file, flag));
-    const ownVariables = variables.filter((name) => givesVariable(given, file, name));
-    return [
-      ...(ownFlags.length > 0 ? [inFile(file, `delete these flags with their values: ${dashed(ownFlags)}`)] : []),
-      ...(ownVariables.length > 0 ? [inFile(file, `delete these variables: ${ownVariables.join(", ")}`)] : []),
-    ];
+    const own = flags.filter((flag) => givesFlag(given, file, flag));
+    return own.length > 0 ? [inFile(file, `delete these flags with their values: ${dashed(own)}`)] : [];
   });
 }
 
@@ -161,7 +187,7 @@ export function editsForCertificates(given: ClientTexts, flags: EtcdFlags): stri
   const { client } = given;
   const wanted = apiServerValues({ ...client.paths, endpoints: [] });
   const present = apiServerValues({ ...flags, endpoints: [] });
-  return [...wanted].flatMap(([flag, path]) => {
+  const ofPaths = [...wanted].flatMap(([flag, path]) => {
     if (present.get(flag) === path) return [];
     const variable = flannelVariable(flag);
     const withFlag = ownersTexts(given).filter((file) => givesFlag(given, file, flag));
@@ -170,6 +196,7 @@ export function editsForCertificates(given: ClientTexts, flags: EtcdFlags): stri
     if (withVariable !== undefined) return [inFile(withVariable, `set ${variable}=${path}`)];
     return [inFile(fileWithCommand(given), `add --${flag}=${path} to the command that starts ${programOf(client)}`)];
   });
+  return [...ofPaths, ...mountEdits(given)];
 }
 
 function ownersTexts({ client, texts }: ClientTexts): string[] {
@@ -183,7 +210,10 @@ function givesFlag({ client, texts }: ClientTexts, file: string, flag: string): 
   return valuesOfFlag(nextStartOf(client, renamed).arguments, "renamed").length > 0;
 }
 
+const withoutVariable = (texts: UnitTexts, file: string, name: string): UnitTexts =>
+  withText(texts, file, (text) => text.replaceAll(`${name}=`, "RENAMED="));
+
 function givesVariable({ client, texts }: ClientTexts, file: string, name: string): boolean {
-  const renamed = withText(texts, file, (text) => text.replaceAll(`${name}=`, "RENAMED="));
-  return nextStartOf(client, renamed).environment[name] !== nextStartOf(client, texts).environment[name];
+  const without = nextStartOf(client, withoutVariable(texts, file, name));
+  return without.environment[name] !== nextStartOf(client, texts).environment[name];
 }

@@ -14,6 +14,7 @@ import { traceStart } from "../shell/trace.js";
 import { withoutSpecifiers } from "../unit-command.js";
 import { flagNamesOf, valuesOfFlag } from "./etcd-flags.js";
 import type { Scripts } from "../start-script.js";
+import { asClientSees } from "./in-container.js";
 
 /** Every text that decides what a unit starts. */
 export interface UnitTexts extends Pick<ClientUnit, "files" | "environmentFiles"> {
@@ -45,7 +46,7 @@ const scriptsIn = ({ scripts }: UnitTexts): Scripts => new Map(scripts.map(({ pa
 /** The command that runs the client. What only a run can show is `unknown` in it. */
 export function nextStartOf(client: ListedClient, texts: UnitTexts): Command {
   const start = commandsOf(client, texts, ["ExecStart"]).at(-1) ?? { arguments: [], environment: {} };
-  return clientBehindScripts(client.kind, start, scriptsIn(texts));
+  return asClientSees(clientBehindScripts(client.kind, start, scriptsIn(texts)));
 }
 
 /** The command that runs a client of this kind, which is the start itself unless that is a shell or a script. */

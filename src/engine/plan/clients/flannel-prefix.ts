@@ -7,16 +7,14 @@ import type { Facts } from "../../observe/facts.js";
 import type { ClientProblem } from "./client-problems.js";
 import { clientsIn, type ClientScene } from "./scene.js";
 
-/** flanneld waits for ever at a prefix without a network. One that uses the v2 API has no key of v3 at either prefix. */
-function mayLeave({ spec, seen: { networks = {} } }: ClientScene, inUse: string): boolean {
-  return networks[spec.consumers.flannelPrefix] === true || networks[inUse] === false;
-}
+/** flanneld waits for ever at a prefix without a network. */
+const hasNamedNetwork = ({ seen }: ClientScene): boolean => seen.hasNamedNetwork === true;
 
 /** The values for a client's file of settings. @param isRestore the data that will serve has not been read */
 export function consumersFor(scene: ClientScene, { network }: ClientFacts, isRestore = false): ConsumersSpec {
   const { consumers } = scene.spec;
   const { prefix = consumers.flannelPrefix, clusterCidr = consumers.clusterCidr } = network ?? {};
-  const changesPrefix = consumers.isPrefixNamed === true && !isRestore && mayLeave(scene, prefix);
+  const changesPrefix = network?.prefixFollowsFile === true && !isRestore && hasNamedNetwork(scene);
   return {
     ...consumers,
     flannelPrefix: changesPrefix ? consumers.flannelPrefix : prefix,
@@ -36,11 +34,11 @@ export function prefixProblems(scene: ClientScene, before: Facts): ClientProblem
       const next = `${otherwise}, or delete --etcd-prefix from the command that starts flanneld`;
       return [{ ...common, message: `${keeps}: its own settings name the prefix`, next, limits: true }];
     }
-    if (mayLeave(scene, network.prefix)) {
+    if (hasNamedNetwork(scene)) {
       const message = `${name} changes from the prefix ${network.prefix} to ${named}, which \`consumers.flannel-prefix\` names`;
       return [{ ...common, message, next: `its node may get another subnet; to avoid that, ${otherwise}` }];
     }
-    const why = scene.seen.networks === undefined ? "etcd has not told whether it has the" : "etcd has no";
+    const why = scene.seen.hasNamedNetwork === undefined ? "etcd has not told whether it has the" : "etcd has no";
     const write = quorate("export", "flannel", "--write-network");
     const advice = adviceFor(scene.spec, byHand`${otherwise}; or run ${write}, and then ${quorate("up")}`);
     return [{ ...common, message: `${keeps}: ${why} key ${named}/config`, ...advice, limits: true }];

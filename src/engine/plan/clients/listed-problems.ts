@@ -71,7 +71,7 @@ function faultOf(scene: ClientScene, listed: ClientWithFacts, now: Facts, scope:
     const need = partsOf(step) === "" ? "a restart to load its present files" : `an update of ${partsOf(step)}`;
     return outdated(`needs ${need}${objection === undefined ? "" : `, but ${objection.text}`}`);
   }
-  const ofUnit = unitFault(scene, listed, now);
+  const ofUnit = unitFault(scene, listed, now, scope);
   if (ofUnit !== undefined) return ofUnit;
   if (scene.spec.tls === undefined || scene.spec.tls.anyClient === true) return undefined;
   const { certificate = noCredentials } = own.uses;
@@ -79,7 +79,12 @@ function faultOf(scene: ClientScene, listed: ClientWithFacts, now: Facts, scope:
   return isFit ? undefined : outdated("needs a new certificate, which quorate cannot give it");
 }
 
-function unitFault(scene: ClientScene, listed: ClientWithFacts, now: Facts): ListedFault | undefined {
+function unitFault(
+  scene: ClientScene,
+  listed: ClientWithFacts,
+  now: Facts,
+  scope: UpdateScope,
+): ListedFault | undefined {
   const { client, own } = listed;
   const { because } = seenIn(scene, client.name)?.ownSettings ?? {};
   if (because === "not-loaded") return outdated("has an edited unit, which systemd has not loaded");
@@ -91,7 +96,9 @@ function unitFault(scene: ClientScene, listed: ClientWithFacts, now: Facts): Lis
     return outdated(`does not take its settings from ${client.paths.settings}, and quorate does not edit its unit`);
   if (settingsEdits(scene, listed).length > 0)
     return outdated(`does not read the certificates in ${client.paths.directory}, and quorate does not edit its unit`);
-  const former = requiredFormerMembers(own, now).filter((name) => now.members[name]?.listed === "absent");
+  const former = requiredFormerMembers(own, now).filter(
+    (name) => scope === "restored" || now.members[name]?.listed === "absent",
+  );
   if (former.length === 0) return undefined;
   const text = `needs the unit of ${namesText(former)}, which is no member any more`;
   return { ...outdated(text), advice: adviceForFormerUnits(scene, listed, now) };

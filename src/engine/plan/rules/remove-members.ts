@@ -10,6 +10,8 @@ import { homeOf } from "../../../cluster-file/former-members.js";
 import type { Rule, ProposedStage, PlanRequest } from "../request.js";
 import { renamed } from "./move-foreign-data.js";
 import { transferFirst } from "./reliable-members.js";
+import { join } from "node:path";
+import { clientUnitsOf } from "../../../cluster-file/clients/listed-client.js";
 
 /**
  * A member that will not return raises the quorum without contributing to it, so it is removed first. A desired member
@@ -47,12 +49,16 @@ export const removeFormerMembers: Rule = (request, now) => {
 
 /** Clean up the hosts of removed members. A unit stays for as long as a listed client needs it. */
 export const retire: Rule = ({ spec, suffix }, now) => {
-  const required = Object.values(now.clients ?? {}).flatMap(({ requires }) => requires.map(({ member }) => member));
+  // A recovery does not wait for the clients' hosts, so it leaves every unit to the next `up`.
+  const isRequired = (name: string): boolean =>
+    now.clients === undefined
+      ? (clientUnitsOf(spec) ?? []).length > 0
+      : Object.values(now.clients).some(({ requires }) => requires.some(({ member }) => member === name));
   const steps = spec.former
     .filter(({ name }) => {
       const member = now.members[name];
       if (member?.reachable !== "yes" || member.listed !== "absent") return false;
-      return hasRemains(required.includes(name) && member.enabled === "no" ? { ...member, unit: "absent" } : member);
+      return hasRemains(member) && !(isRequired(name) && hasOnlyUnit(member));
     })
     .map((member) => ({
       kind: "retire-member" as const,
@@ -67,10 +73,16 @@ export const retire: Rule = ({ spec, suffix }, now) => {
       state: member.paths.state,
       links: now.members[member.name]?.links,
       dropIns: now.members[member.name]?.setAside,
-      ...(required.includes(member.name) && { keepsUnit: true as const }),
+      ...(hasOnlyUnit(factsAbout(now, member)) && { hasOnlyUnit: true as const }),
+      ...(isRequired(member.name) && {
+        keepsUnit: { logFolder: member.paths.walDir ?? join(member.paths.data, "member", "wal") },
+      }),
     }));
   return { title: "clean up the hosts of removed members", steps };
 };
+
+const hasOnlyUnit = (member: MemberFacts): boolean =>
+  member.enabled === "no" && !hasRemains({ ...member, unit: "absent" });
 
 /** An interrupted run may have left some of these. */
 export const hasRemains = ({ unit, data, trust, marker, links }: MemberFacts): boolean =>

@@ -14,16 +14,16 @@ names_dependents() {
 }
 
 # print_property PROPERTIES UNIT
-# Prints the units in these properties, one per line.
+# Prints the words in these properties, one per line. A client's host may have a systemd that lacks `--value`.
 print_property() {
-  systemctl show --property="$1" --value -- "$2" | tr ' ' '\n' | grep . || :
+  systemctl show --property="$1" -- "$2" | sed 's/^[^=]*=//' | tr ' ' '\n' | grep . || :
 }
 
 # only_running
 # Copies those of the units in its input that run.
 only_running() {
   while IFS= read -r candidate; do
-    case $(systemctl show --property=ActiveState --value -- "$candidate") in
+    case $(print_property ActiveState "$candidate") in
       active | activating | reloading) printf '%s\n' "$candidate" ;;
     esac
   done

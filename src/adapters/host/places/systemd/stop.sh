@@ -16,10 +16,12 @@ is_final=$4
 is_brief=${5-0}
 shift "$(($# < 5 ? $# : 5))"
 
-if [ $# -gt 0 ] && [ "$is_final" = 0 ] && running=$(print_dependents "$unit") &&
-  printf '%s\n' "$running" | grep -qxF -e "$(printf '%s.service\n' "$@")"; then
+# The client itself may be down by now, as after an earlier stop of the same repair.
+if [ $# -gt 0 ] && [ "$is_final" = 0 ] &&
+  print_every_dependent "$unit" | grep -qxF -e "$(printf '%s.service\n' "$@")"; then
   # systemd still stops those with BindsTo=.
-  note_dependents "$dependents_file" "$running"
+  running=$(print_dependents "$unit")
+  [ -z "$running" ] || note_dependents "$dependents_file" "$running"
   [ "$is_brief" = 1 ] || stop_direct_dependents "$unit"
   stop_unit "$unit" "$grace_seconds" ignore-requirements
 else

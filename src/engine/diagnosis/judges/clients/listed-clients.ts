@@ -14,7 +14,7 @@ const told = ({ message, edits, next, remedies }: ListedClientEvidence): Omit<Fo
   members: [],
   certainty: "certain",
   what: message,
-  evidence: edits.map((line) => `its settings need: ${line}`),
+  evidence: edits.map((line) => `edit needed: ${line}`),
   remedies: remedies ?? [byHand`${next}`],
 });
 
