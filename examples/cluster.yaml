@@ -258,7 +258,7 @@ members:
     # With `auth`, this user must be there.
     #etcd-user: flannel
 
-# Only passed on by `quorate export env`.
+# Passed on to clients. A listed flannel keeps its own prefix unless one is written here.
 #consumers:
   #flannel-prefix: /kubernetes/network
   #cluster-cidr: 172.30.0.0/16

@@ -8,6 +8,7 @@ import type { MemberFacts } from "../../src/engine/observe/facts.js";
 import type { RestartMember } from "../../src/engine/steps/restart-member.js";
 import { otherwise, type Otherwise } from "../plan/world-of.js";
 import { stubs, type Lookup } from "./stub-watcher.js";
+import { sampleSpec } from "../fake/sample-spec.js";
 
 const url = "https://10.64.3.8:2380";
 const unit = (config: string, listens = url): string =>
@@ -38,7 +39,12 @@ async function reported(
     of: { ...of, b: { listedPeerUrl: url, ...of["b"] } },
   });
   const stage = stubs({ facts: () => facts, hosts: kept(unit("old")), ...change });
-  const context = { ...stage, emit: () => undefined, replaced: new Map() } as unknown as HostStageContext;
+  const context = {
+    ...stage,
+    emit: () => undefined,
+    spec: sampleSpec(),
+    replaced: new Map(),
+  } as unknown as HostStageContext;
   const one = { id: "1", step: { ...step, ...change.step }, since: 0 } as never;
   return ((await putBack(one, error, context)) as Error).message.replace("it failed. ", "");
 }

@@ -6,6 +6,7 @@ import { QuorateError } from "../../src/base/errors/errors.js";
 import type { HostAction } from "../../src/adapters/host/host.js";
 import type { RestartMember } from "../../src/engine/steps/restart-member.js";
 import { otherwise } from "../plan/world-of.js";
+import { sampleSpec } from "../fake/sample-spec.js";
 
 const unit = "/etc/systemd/system/etcd.service";
 const file = { path: unit, text: "[Service]\n", mode: "0644", owner: "root", group: "root" };
@@ -32,6 +33,7 @@ test("the unit of quorate is removed, so that the unit of the package is used ag
       clock: { elapsed: () => 0, sleep: async () => undefined },
     },
     emit: () => undefined,
+    spec: sampleSpec(),
     replaced: new Map(),
   } as unknown as HostStageContext;
   const failure = await putBack({ id: "1", step } as never, new QuorateError("E_NOT_CONNECTED", "no"), stage);

@@ -59,6 +59,18 @@ test("the example shows the default algorithm, which is enforced only when it is
 });
 
 test.each([
+  ["flannel-prefix: /kubernetes/network", { isPrefixNamed: true }],
+  ["cluster-cidr: 172.30.0.0/16", { isClusterCidrNamed: true }],
+])("the example shows the default %s, which a listed flannel gets only when it is written", (line, named) => {
+  expect(example).toContain(`  #${line}\n`);
+  const usual = read(example);
+  expect(read(`${example}\nconsumers:\n  ${line}\n`)).toEqual({
+    ...usual,
+    consumers: { ...usual.consumers, ...named },
+  });
+});
+
+test.each([
   "hosts: ssh",
   "etcd.token: k8s-etcd",
   "tls.validity.ca: 10y",
@@ -75,8 +87,6 @@ test.each([
   "service.group: etcd",
   "service.open-files: 65536",
   "release.mirror: https://github.com/etcd-io/etcd/releases/download",
-  "consumers.flannel-prefix: /kubernetes/network",
-  "consumers.cluster-cidr: 172.30.0.0/16",
   "consumers.service-cidr: 10.254.0.0/16",
   "state: .quorate/k8s-etcd",
 ])("the example shows the default %s", (shown) => {

@@ -3,10 +3,14 @@ import type { StopEffect } from "../../src/adapters/host/host.js";
 import { stopHazards } from "../../src/engine/plan/hazards/stop-effects.js";
 import type { Goal } from "../../src/engine/plan/goals/goals.js";
 import type { Problem } from "../../src/engine/plan/plan.js";
+import { sampleSpec } from "../fake/sample-spec.js";
 
 function problemsFor(goal: Goal, effect: StopEffect, steps: readonly object[]): Problem[] {
   const hosts = { a: { reach: "reachable", stopEffects: [effect] } };
-  return stopHazards({ observation: { hosts }, goal, request: {} } as never, { stages: [{ steps }] } as never);
+  return stopHazards(
+    { spec: sampleSpec(), observation: { hosts }, goal, request: {} } as never,
+    { stages: [{ steps }] } as never,
+  );
 }
 
 const problemsOf = (effect: StopEffect, ...steps: readonly object[]): string[] =>

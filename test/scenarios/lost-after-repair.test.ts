@@ -189,7 +189,8 @@ describe("restore --continue", () => {
   test("restarts no client for members that only the edited file has", async () => {
     const world = await withClients();
     await run(world, restoring());
-    const edited = { ...only("abd", { tls: true }), clients: world.spec.clients };
+    const moved = only("abd", { tls: true });
+    const edited = { ...moved, clients: world.spec.clients };
     world.add(edited);
     const starts = world.clients.map((client) => client.starts);
     const context = worldContext(edited, world.session(undefined, edited), { command: "quorate restore --continue" });

@@ -138,7 +138,10 @@ export const release = (description: string) =>
 export const consumers = (description: string) =>
   optional(
     z.strictObject({
-      "flannel-prefix": text("path", "FLANNEL_ETCD_PREFIX. Default: /kubernetes/network."),
+      "flannel-prefix": text(
+        "path",
+        "FLANNEL_ETCD_PREFIX. Default: /kubernetes/network; a listed flannel keeps the one that it uses.",
+      ),
       "cluster-cidr": text("cidr", "CLUSTER_CIDR, the pods' network. Default: 172.30.0.0/16."),
       "service-cidr": text("cidr", "SERVICE_CIDR. Default: 10.254.0.0/16."),
     }),

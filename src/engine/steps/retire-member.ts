@@ -41,7 +41,7 @@ export const retireMember: StepKind<RetireMember> = {
   removes: ({ links = {} }) => Object.keys(links),
   timeoutMs: 60_000,
   title({ moves, lacksKeys, keepsUnit, hasOnlyUnit }) {
-    if (hasOnlyUnit === true) return "delete the unit, which is all that is left of the member";
+    if (hasOnlyUnit === true) return "remove the unit, which is all that is left of the member";
     const keys =
       lacksKeys === "not-installed" ? "; TLS keys that quorate did not install stay there, and stay valid" : "";
     const kept = keepsUnit === undefined ? "" : " but keep it for the listed clients";

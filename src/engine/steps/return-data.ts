@@ -26,7 +26,7 @@ export const returnData: StepKind<ReturnData> = {
   timeoutMs: 60_000,
   title({ from, starts }) {
     const data = from.length > 0 ? `, with the old data from ${from.join(" and ")}` : "";
-    return `return to the state before the restore${data}${starts ? "; start etcd" : ""}`;
+    return `put back the state from before the restore${data}${starts ? "; start etcd" : ""}`;
   },
   effect: ({ member, record, starts }, now) =>
     withMember(withPhase(now, member, record), member, {
