@@ -179,9 +179,7 @@ describe("an effect", () => {
 
   it("fails after the timeout with the facts that differ", async () => {
     const late = await failure({ logTail: ["one", "two"] });
-    expect(late.message).toBe(
-      '"start etcd" did not take full effect within 90 s: etcd is not seen to run',
-    );
+    expect(late.message).toBe('"start etcd" did not take full effect within 90 s: etcd is not seen to run');
     expect(late.details.found).toBe("one\ntwo");
     const error = new QuorateError("E_HOST_UNREACHABLE", "timed out");
     const away = await failure({}, start, { hosts: { b: { reach: "unreachable", error } } });

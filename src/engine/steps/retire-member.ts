@@ -4,7 +4,6 @@ import { bringBack, returnable } from "./drop-ins.js";
 import { unlinking } from "./put-links.js";
 import type { StepBase, StepContext, StepKind } from "./step.js";
 import { clientUnitsOf } from "../../cluster-file/clients/listed-client.js";
-import { unitLine } from "../../adapters/host/places/systemd/unit.js";
 import { notice } from "../../base/files/notice.js";
 import { putText } from "./put-text.js";
 
@@ -107,7 +106,7 @@ function removingUnit({ member, unit, unitPath, dropIns = [] }: RetireMember, { 
 function stoppingUnit({ unit, unitPath }: RetireMember, logFolder: string, { spec }: StepContext): HostAction[] {
   const ofRoot = { owner: "root", group: "root" };
   // The bar makes it one of the conditions of quorate's own unit, should the host get a member again.
-  const text = `# ${notice}\n[Unit]\nConditionDirectoryNotEmpty=|${unitLine(logFolder)}\n`;
+  const text = `# ${notice}\n[Unit]\nConditionDirectoryNotEmpty=|${logFolder.replaceAll("%", "%%")}\n`;
   return [
     { do: "stop", unit, graceSeconds: 15, isBrief: true, clientUnits: clientUnitsOf(spec) },
     { do: "disable", unit },
