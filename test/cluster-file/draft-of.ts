@@ -30,8 +30,8 @@ export function draftOf(spec: Spec): Draft {
       ...defined({ from: spec.release.given }),
     },
     consumers: {
-      "flannel-prefix": spec.consumers.flannelPrefix,
-      "cluster-cidr": spec.consumers.clusterCidr,
+      ...(spec.consumers.isPrefixNamed === true && { "flannel-prefix": spec.consumers.flannelPrefix }),
+      ...(spec.consumers.isClusterCidrNamed === true && { "cluster-cidr": spec.consumers.clusterCidr }),
       "service-cidr": spec.consumers.serviceCidr,
     },
     state: spec.stateDir,
