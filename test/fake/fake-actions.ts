@@ -251,6 +251,7 @@ export function describeAction(action: HostAction): string {
     case "prepare-node":
     case "register-node":
     case "read-pem-files":
+    case "find-api-server-files":
     case "find-client-files":
     case "replace-certificate":
     case "stop-control-plane":

@@ -27,7 +27,10 @@ function definitionOf(client: typeof apiServer, texts: Record<string, string>) {
     readiness: { ready: "no", why: "it does not run" },
     unit: {
       files,
-      environmentFiles: some(named),
+      environmentTexts: some(named),
+      environmentFiles: named,
+      assigning: [],
+      words: [],
       needsReload: false,
       user: "root",
       dependents: [],

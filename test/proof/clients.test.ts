@@ -36,7 +36,11 @@ it("plans strand no listed client, in every layout and with every change", { tim
 });
 
 const blind: Planner = (request, facts, problems) => {
-  const plan = converge({ ...request, clientScene: undefined }, { ...facts, clients: undefined }, problems);
+  const plan = converge(
+    { ...request, spec: { ...request.spec, clients: undefined }, clientScene: undefined },
+    { ...facts, clients: undefined },
+    problems,
+  );
   return { ...plan, before: facts, after: { ...plan.after, clients: facts.clients } };
 };
 

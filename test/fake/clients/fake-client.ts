@@ -176,7 +176,10 @@ export class FakeClient {
         : {
             unit: {
               files: [{ path: this.unitPath, text: `[Service]\nExecStart=${command}\n${this.serviceLines}` }],
-              environmentFiles: [{ path: this.environmentFile, text: this.read(this.environmentFile) }],
+              environmentTexts: [{ path: this.environmentFile, text: this.read(this.environmentFile) }],
+              environmentFiles: [this.environmentFile],
+              assigning: [],
+              words: command.split(" "),
               needsReload: this.needsReload,
               requirements: requirements.map((directive) => ({ unit: "etcd", directive, of: "", source })),
               user: "root",

@@ -25,7 +25,7 @@ export function clientCommand(action: ClientAction): Command {
     case "observe-client":
       return inSections(
         `observe ${action.client.kind}`,
-        observingScripts(action.client, action.memberUnits),
+        observingScripts(action.client, action.memberUnits ?? []),
         (sections) => action.answer(clientProcessIn(sections, action.client)),
       );
     case "observe-client-files": {
@@ -50,6 +50,16 @@ export function clientCommand(action: ClientAction): Command {
         answer: (text) => action.answer(endpointAnswersIn(text, action.urls)),
       };
     }
+    case "identify-etcd":
+      return clientCommand({
+        ...action,
+        do: "ask-endpoints",
+        identified: action.urls,
+        answer(answers) {
+          const ids = Object.entries(answers).map(([url, one]) => [url, "memberId" in one ? one.memberId : undefined]);
+          action.answer(Object.fromEntries(ids.filter(([, id]) => id !== undefined)));
+        },
+      });
     case "keep-client-files":
     case "return-client-files": {
       const direction = action.do === "keep-client-files" ? "keep" : "return";

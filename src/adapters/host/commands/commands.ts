@@ -194,6 +194,7 @@ function commandFor(
     case "observe-client-files":
     case "read-addresses":
     case "ask-endpoints":
+    case "identify-etcd":
     case "keep-client-files":
     case "return-client-files":
     case "restart-client":
@@ -202,6 +203,7 @@ function commandFor(
     case "replace-config-map":
       return clientCommand(action);
     case "read-pem-files":
+    case "find-api-server-files":
     case "find-client-files":
     case "replace-certificate":
       return certificateCommand(action);

@@ -77,7 +77,7 @@ interface Sight {
 /** A recorded alias stays one after its member has gone, until something else answers there. */
 function aliasesAmong(urls: readonly string[], { seen, record, from, spec, observed }: Sight): EndpointAlias[] {
   return [...new Set(urls)].flatMap((url) => {
-    const recorded = seen.answers[url]?.state === "answers" ? [] : (record?.aliases ?? []);
+    const recorded = seen.replies[url]?.state === "answers" ? [] : (record?.aliases ?? []);
     return aliasAt(url, from, spec, observed) ?? recorded.filter((alias) => alias.url === url);
   });
 }
@@ -168,7 +168,7 @@ function otherEtcd(
 /** @param ofMembers its endpoints that lead to a member */
 function evidenceOfOther(seen: SeenClient, ofMembers: readonly string[], observation: Observation): string | undefined {
   const ids = listedIn(observation).map(({ id }) => id);
-  const answers = memberIdsIn(seen);
+  const answers = Object.entries(seen.answers);
   // Without a quorum there is no list, but a member still tells its ID.
   const strange = answers.find(([url, id]) => !ids.includes(id) && (ids.length > 0 || !ofMembers.includes(url)));
   if (strange !== undefined)
@@ -179,9 +179,3 @@ function evidenceOfOther(seen: SeenClient, ofMembers: readonly string[], observa
   const trustsNone = seen.used.cas?.every((ca) => !trusted.includes(ca)) === true;
   return trustsNone ? "none of its endpoints is a member's, and it trusts no CA of this cluster" : undefined;
 }
-
-/** The endpoints that have told which member they are, each with that member's ID. */
-export const memberIdsIn = ({ answers }: SeenClient): (readonly [url: string, id: string])[] =>
-  Object.entries(answers).flatMap(([url, answer]) =>
-    answer.state === "answers" && answer.memberId !== undefined ? [[url, answer.memberId] as const] : [],
-  );

@@ -18,7 +18,7 @@ interface NetworkQuestion {
 export async function askNetwork(
   host: Host,
   question: NetworkQuestion,
-): Promise<Pick<SeenClient, "answers" | "addresses">> {
+): Promise<Pick<SeenClient, "replies" | "addresses">> {
   const { written, tls, spec, memberUrls } = question;
   const { flags, loaded = flags, overrides } = written;
   const urls = loaded?.endpoints.filter((url) => hostsIn([url]).length > 0) ?? [];
@@ -26,11 +26,18 @@ export async function askNetwork(
   const everyUrl = [...urls, ...(flags?.endpoints ?? []), ...overrides.flat()];
   const hosts = [...hostsIn(everyUrl), ...everyone(spec).flatMap(hostsOfMember)];
   const names = [...new Set(hosts)].filter((name) => !isIpHost(name));
-  let answers: SeenClient["answers"] = {};
+  let replies: SeenClient["replies"] = {};
   let addresses: SeenClient["addresses"];
   const actions: HostAction[] = [{ do: "read-addresses", names, answer: (found) => (addresses = found) }];
   if (urls.length > 0)
-    actions.push({ do: "ask-endpoints", urls, identified, tls, answer: (found) => (answers = found) });
+    actions.push({ do: "ask-endpoints", urls, identified, tls, answer: (found) => (replies = found) });
   await host.act(actions);
-  return { answers, addresses };
+  return { replies, addresses };
+}
+
+export function withMemberIds(replies: SeenClient["replies"]): Pick<SeenClient, "replies" | "answers"> {
+  const ids = Object.entries(replies).flatMap(([url, reply]) =>
+    reply.state === "answers" && reply.memberId !== undefined ? [[url, reply.memberId] as const] : [],
+  );
+  return { replies, answers: Object.fromEntries(ids) };
 }

@@ -46,7 +46,11 @@ export interface SeenClient
   /** The files that its process reads, or that its next start would. */
   readonly used: SeenTls;
   /** What its host gets at each of its endpoints that could be asked. */
-  readonly answers: Readonly<Record<string, EndpointAnswer>>;
+  readonly replies: Readonly<Record<string, EndpointAnswer>>;
+  /** The member ID at each of its endpoints that is no member's URL, and that has told it. */
+  readonly answers: Readonly<Record<string, string>>;
+  /** @deprecated Use `ownSettings`. These are the edits that make its unit take its settings from quorate's file. */
+  readonly linesToAdd?: readonly string[] | undefined;
   readonly addresses: HostAddresses | undefined;
 }
 

@@ -11,7 +11,7 @@ import { moveOneAtATime } from "../static-pod.js";
 import { isKnown } from "../shell/state.js";
 import type { Command } from "../flags.js";
 import { editsForCertificates, editsToFollow, followsFile, prefixFollowsFile, type ClientTexts } from "./unit-edits.js";
-import { nextStartOf, unitsInterruptedBy } from "./unit-start.js";
+import { nextStartOf, textsOfUnit, unitsInterruptedBy } from "./unit-start.js";
 import { asClientSees } from "./in-container.js";
 
 export interface ClientDefinition {
@@ -82,7 +82,7 @@ export function definitionOfClient({ client, process, scripts, delivered, hasTls
   if (pod !== undefined) return { ...ofPod(client, pod, hasTls), loaded };
   if (runsElsewhere === true) return { flags: undefined, loaded, overrides: [], obstacle: misplaced(client) };
   if (unit === undefined) return { flags: delivered, loaded, overrides: [] };
-  const given = { client, hasTls, texts: { ...unit, scripts } };
+  const given = { client, hasTls, texts: textsOfUnit(unit, scripts) };
   const next = nextStartOf(client, given.texts);
   const common = {
     loaded,

@@ -25,8 +25,8 @@ import {
 import { posix } from "node:path";
 import { everyone } from "../../../cluster-file/spec.js";
 import { readScripts } from "../start-script.js";
-import { commandsOfRestart } from "./unit-start.js";
-import { askNetwork } from "./client-network.js";
+import { commandsOfRestart, textsOfUnit } from "./unit-start.js";
+import { askNetwork, withMemberIds } from "./client-network.js";
 import { tlsParts } from "./etcd-flags.js";
 
 /** Milliseconds for which a process must have run. An API server without etcd exits after 20 s. */
@@ -75,8 +75,8 @@ export async function observeClientAgain(
   const seen = await observeClient(client, site);
   if (seen.state === "unknown" || earlier === undefined) return seen;
   const { endpoints = [] } = seen.loaded ?? seen.flags ?? {};
-  const answers = Object.entries(earlier.answers).filter(([url]) => endpoints.includes(url));
-  return { ...seen, answers: Object.fromEntries(answers), addresses: earlier.addresses };
+  const replies = Object.entries(earlier.replies).filter(([url]) => endpoints.includes(url));
+  return { ...seen, ...withMemberIds(Object.fromEntries(replies)), addresses: earlier.addresses };
 }
 
 type Files = Readonly<Record<string, ClientFile>>;
@@ -92,7 +92,7 @@ async function readText(host: Host, path: string): Promise<string> {
 
 async function scriptsOf(client: ListedClient, { unit }: ClientProcess, host: Host): Promise<HostText[]> {
   if (unit === undefined) return [];
-  const commands = commandsOfRestart(client, { ...unit, scripts: [] });
+  const commands = commandsOfRestart(client, textsOfUnit(unit, []));
   const read = async (word: string): Promise<string | undefined> =>
     word.startsWith("/") ? readText(host, posix.resolve(word)) : undefined;
   return [...(await readScripts(commands, read))].map(([path, text]) => ({ path, text }));
@@ -111,8 +111,8 @@ async function see(
   const flags = deliveredFlagsIn(client, text);
   const written = definitionOfClient({ client, process, scripts, delivered: flags, hasTls: spec.tls !== undefined });
   const tls = tlsPathsOnHost(process, written.loaded ?? written.flags);
-  const { files: unitFiles = [], environmentFiles = [] } = process.unit ?? {};
-  const sources = [...unitFiles, ...environmentFiles, ...scripts].map(({ path }) => posix.resolve(path));
+  const { files: unitFiles = [], environmentTexts = [] } = process.unit ?? {};
+  const sources = [...unitFiles, ...environmentTexts, ...scripts].map(({ path }) => posix.resolve(path));
   const named = [settings, ca, cert, key, ...Object.values(tls), ...sources];
   const paths = [...new Set(named)].filter((path) => path !== undefined);
   let files: Files = {};
@@ -125,6 +125,7 @@ async function see(
   return {
     ...definition,
     obstacle: definition.obstacle ?? (hasNotice(text) ? undefined : ownersFiles(client, files, delivered)),
+    linesToAdd: definition.ownSettings && ("edits" in definition.ownSettings ? definition.ownSettings.edits : []),
     kind: client.kind,
     state: process.state,
     start: process.start,
@@ -141,7 +142,7 @@ async function see(
     account: process.unit?.user ?? "root",
     delivered: { ...delivered, settings: text === "" ? undefined : digestOf(text), flags },
     used: await tlsIn(files, tls, world),
-    answers: network?.answers ?? {},
+    ...withMemberIds(network?.replies ?? {}),
     addresses: network?.addresses,
   };
 }

@@ -17,9 +17,17 @@ import type { Scripts } from "../start-script.js";
 import { asClientSees } from "./in-container.js";
 
 /** Every text that decides what a unit starts. */
-export interface UnitTexts extends Pick<ClientUnit, "files" | "environmentFiles"> {
+export interface UnitTexts {
+  readonly files: readonly HostText[];
+  readonly environmentFiles: readonly HostText[];
   readonly scripts: readonly HostText[];
 }
+
+export const textsOfUnit = ({ files, environmentTexts }: ClientUnit, scripts: readonly HostText[]): UnitTexts => ({
+  files,
+  environmentFiles: environmentTexts,
+  scripts,
+});
 
 const hooks = ["ExecStartPre", "ExecStartPost", "ExecStop", "ExecStopPost"];
 

@@ -17,7 +17,6 @@ import { isServed, leadsTo, reachOf } from "./reach.js";
 import { clientsIn, seenIn, type ClientScene, type ClientWithFacts } from "./scene.js";
 import { effectOf } from "../../steps/kinds.js";
 import type { RestartClient } from "../../steps/restart-client.js";
-import { memberIdsIn } from "../../observe/clients/client-facts-of.js";
 import { requiredFormerMembers, settingsEdits, usesOnlyBalancers } from "./client-edits.js";
 import { prefixProblems } from "./flannel-prefix.js";
 import { isOnlyReady, objectionToUpdate } from "./objections.js";
@@ -148,7 +147,7 @@ function unidentified(scene: ClientScene, { stages, before }: Plan): ClientProbl
   return clientsIn(scene.spec, before).flatMap(({ client: { name }, own }) => {
     const seen = scene.seen.hosts[name];
     if (!changed.includes(name) || seen === undefined || seen.state === "unknown") return [];
-    const isIdentified = own.uses.endpoints.length > 0 || memberIdsIn(seen).length > 0;
+    const isIdentified = own.uses.endpoints.length > 0 || Object.keys(seen.answers).length > 0;
     if (isIdentified || own.balancers.length === 0) return [];
     const message = `${name} may use another etcd: no member of this cluster has answered at ${own.balancers.join(", ")}`;
     const next = "go on only if it is a client of this cluster; otherwise take the host out of `clients`";

@@ -10,9 +10,9 @@ import { seenIn, type ClientScene, type ClientWithFacts } from "./scene.js";
 /** What the host has found holds only until a step changes something. A cluster that is down has its own report. */
 export function unansweredFault(scene: ClientScene, listed: ClientWithFacts, now: Facts): ListedFault | undefined {
   const { client, own } = listed;
-  const { flags, loaded = flags, answers = {} } = seenIn(scene, client.name) ?? {};
+  const { flags, loaded = flags, replies = {} } = seenIn(scene, client.name) ?? {};
   const { endpoints = [] } = loaded ?? {};
-  const isSilent = endpoints.length > 0 && endpoints.every((url) => answers[url]?.state === "silent");
+  const isSilent = endpoints.length > 0 && endpoints.every((url) => replies[url]?.state === "silent");
   if (!isSilent || own.state === "absent" || now !== scene.observed || servingPorts(scene, now).length === 0)
     return undefined;
   const text = `has no endpoint that answers from its host: ${endpoints.join(", ")}`;
