@@ -1,6 +1,10 @@
-/** `npm run test:edits`: edits the files of running local clusters, and lets etcdctl judge. `--help` has the rest. */
+/** `npm run test:edits`: edits the files of running clusters, and lets etcdctl judge. `--help` has the rest. */
 import { install } from "./ready.mjs";
+
+const args = process.argv.slice(2).flatMap((arg) => arg.split("="));
+// The ID of an edit has a colon, and that of a life has none.
+const namesLives = args.includes("--only") && args[args.indexOf("--only") + 1]?.includes(":") === false;
 
 install();
 await import("../test/support/typescript-loader.mjs");
-await import("../test/edits/main.ts");
+await import(args.includes("--lives") || namesLives ? "../test/edits/lives/main.ts" : "../test/edits/main.ts");

@@ -4,6 +4,7 @@ import { dirname, join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { lifeEtcdLacks, testEtcdLacks } from "../../scripts/test-etcd.mjs";
 import { project } from "../lab/folders.js";
+import { exitWith } from "../lab/generator.js";
 import { buildSubject, copyBuild } from "../repairs/copy-build.js";
 import { releaseNamed, wholeNumber } from "../repairs/options.js";
 import { readResults } from "../repairs/results.js";
@@ -11,7 +12,8 @@ import { caseNamed, drawnCase, singles, usualVersion, type EditCase } from "./ca
 import { Runner, type Result } from "./runner.js";
 
 const usage = `npm run test:edits -- [--singles] [--cases N] [--from SEED] [--only ID,…] [--failed]
-  [--list] [--jobs N] [--release COMMIT] [--results FILE]`;
+  [--list] [--jobs N] [--release COMMIT] [--results FILE]
+For lives on the lab's hosts: npm run test:edits -- --lives --help`;
 
 interface Options {
   readonly cases: readonly EditCase[];
@@ -22,11 +24,6 @@ interface Options {
 }
 
 const isPass = ({ complaints }: Result): boolean => complaints.length === 0;
-
-function exitWith(code: number, message: string): never {
-  console.error(message);
-  process.exit(code);
-}
 
 function lastFailures(path: string, release: string | undefined): string[] {
   const earlier = readResults<Result & { release?: string }>(path).filter((result) => result.release === release);

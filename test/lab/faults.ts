@@ -1,4 +1,5 @@
 /** Faults of a host's network and disks, injected inside its namespaces. A reboot removes them. */
+import { existsSync, writeFileSync } from "node:fs";
 import { setTimeout as pause } from "node:timers/promises";
 import { must } from "./execute.js";
 import type { LabHost } from "./host.js";
@@ -71,4 +72,18 @@ export async function noExec(host: LabHost, path: string): Promise<void> {
 /** Undo the last of fillDisk, readOnly or noExec at this path. */
 export async function mendDisk(host: LabHost, path: string): Promise<void> {
   await host.must(`umount ${path}`);
+}
+
+/** Lets all processes of the host together have this share of one core. Without a share, the limit is lifted. */
+export function limitCpu(host: LabHost, share?: number): void {
+  const group = namespaceOf(host.lab, host.name);
+  const periodMicroseconds = 100_000;
+  const quota = share === undefined ? undefined : Math.round(share * periodMicroseconds);
+  const first = `/sys/fs/cgroup/cpu/${group}/cpu.cfs_quota_us`;
+  const second = [group, `machine.slice/${group}.scope`]
+    .map((path) => `/sys/fs/cgroup/${path}/cpu.max`)
+    .find(existsSync);
+  if (existsSync(first)) writeFileSync(first, String(quota ?? -1));
+  else if (second !== undefined) writeFileSync(second, `${quota ?? "max"} ${periodMicroseconds}`);
+  else throw new Error(`${host.name} has no control group that can limit its CPU`);
 }

@@ -2,32 +2,13 @@
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { project } from "../lab/folders.js";
+import { lastFailures, type Options } from "../lab/generator.js";
 import { releaseNamed, wholeNumber } from "../repairs/options.js";
-import { readResults } from "../repairs/results.js";
 import { caseNamed, drawnCase } from "./generate.js";
 import { operations, type LayoutCase } from "./layout.js";
-import type { Verdict } from "./run-case.js";
 
 export const usage = `npm run test:layouts -- [--cases N] [--from SEED] | --only ID,…
   [--every-operation] [--list] [--jobs N] [--release COMMIT] [--results FILE] [--failed] [--keep]`;
-
-/** A line of the file of results. */
-export interface Result extends Verdict {
-  readonly case: LayoutCase;
-  /** A result without one is of the checkout. */
-  readonly release?: string | undefined;
-  readonly seconds: number;
-  readonly directory: string;
-}
-
-export interface Options {
-  readonly cases: readonly LayoutCase[];
-  readonly jobs: number;
-  readonly release: string | undefined;
-  readonly results: string;
-  readonly list: boolean;
-  readonly keep: boolean;
-}
 
 const [text, flag] = [{ type: "string" }, { type: "boolean", default: false }] as const;
 const flags = {
@@ -43,14 +24,8 @@ const flags = {
   keep: flag,
 };
 
-function lastFailures(results: string, release: string | undefined): LayoutCase[] {
-  const earlier = readResults<Result>(results).filter((result) => result.release === release);
-  const latest = new Map(earlier.map((result) => [result.case.id, result]));
-  return [...latest.values()].filter(({ outcome }) => outcome !== "passed").map((result) => result.case);
-}
-
 /** @throws Error that says what is wrong with the arguments */
-export function optionsOf(args: readonly string[]): Options {
+export function optionsOf(args: readonly string[]): Options<LayoutCase> {
   const { values } = parseArgs({ args: [...args], options: flags });
   const release = values.release === undefined ? undefined : releaseNamed(values.release);
   const results = resolve(values.results ?? join(project, ".cache", "layouts", "results.jsonl"));
@@ -60,7 +35,7 @@ export function optionsOf(args: readonly string[]): Options {
     Array.from({ length: wholeNumber("cases", values.cases ?? "10") }, (_, at) => drawnCase(from + at));
   const isChosen = ({ id }: LayoutCase): boolean =>
     (values.only ?? values.cases ?? values.from) === undefined || chosen.some((one) => one.id === id);
-  const due = values.failed ? lastFailures(results, release).filter(isChosen) : chosen;
+  const due = values.failed ? lastFailures<LayoutCase>(results, release).filter(isChosen) : chosen;
   const cases = values["every-operation"] ? due.map((one) => ({ ...one, operations })) : due;
   return {
     cases,

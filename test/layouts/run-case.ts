@@ -1,6 +1,7 @@
 /** One case on its site, from the first start to the verdict. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
+import type { Verdict } from "../lab/generator.js";
 import type { Transcript } from "../repairs/transcript.js";
 import { Etcd } from "./etcd.js";
 import { changedIn, Complaint, Judge } from "./judge.js";
@@ -8,13 +9,6 @@ import { describeCase, type LayoutCase, type Operation } from "./layout.js";
 import { Operator } from "./operator.js";
 import { setUp } from "./set-up.js";
 import type { Site } from "./site.js";
-
-export interface Verdict {
-  /** An `error` is the generator's, and says nothing about quorate. */
-  readonly outcome: "passed" | "failed" | "error";
-  readonly complaint?: string;
-  readonly acts: readonly string[];
-}
 
 interface Scene {
   readonly site: Site;

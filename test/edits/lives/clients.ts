@@ -1,0 +1,34 @@
+/** The clients of a life, each with the access that it must have. */
+import { join } from "node:path";
+import type { Credentials } from "./site.js";
+
+/** `changing` lasts from the consent to a revocation or a new CA until that has finished. */
+export type Access = "allowed" | "changing" | "revoked" | "of a dropped CA";
+
+export interface Client extends Credentials {
+  access: Access;
+}
+
+/** The writer and the judge use the newest certificate of this client. */
+export const application = "application";
+
+export class Clients {
+  readonly all: Client[] = [];
+  #directories = 0;
+
+  constructor(private readonly parent: string) {}
+
+  get application(): Client {
+    return this.all.findLast(({ name }) => name === application)!;
+  }
+
+  with(...accesses: readonly Access[]): Client[] {
+    return this.all.filter(({ access }) => accesses.includes(access));
+  }
+
+  /** Where the next certificate is to be written. */
+  newDirectory(): string {
+    this.#directories += 1;
+    return join(this.parent, `client-${this.#directories}`);
+  }
+}

@@ -1,0 +1,152 @@
+/** An operator who runs a command, and then follows quorate's advice until the cluster is healthy and the work done. */
+import { adviceIn, type Patient } from "./advice.js";
+import { reasonOf, type Answer } from "./answer.js";
+import { clusterName } from "./cluster-file.js";
+import { electionSeconds, verbOf, type Blow, type Commands, type Scene } from "./commands.js";
+import { seats } from "./life.js";
+import type { Sickness } from "./sickness.js";
+import { complain, Complaint } from "./verdicts.js";
+
+export interface Task {
+  readonly words: readonly string[];
+  readonly blow?: Blow | undefined;
+  /** Called once, if the command was killed. */
+  readonly afterKill?: () => void;
+  /** By default, a command with the same verb must have exited with 0. */
+  readonly isDone?: () => boolean | Promise<boolean>;
+}
+
+/** The promise: so many rounds of advice lead to a healthy cluster. */
+const mostRounds = 3;
+
+/** A healthy cluster may need further rounds to finish the work, such as new certificates for its clients. */
+const mostRoundsToFinish = 7;
+
+export class Operator {
+  /** The cluster file has edits that no `up` has applied yet. */
+  hasEdits = false;
+  #succeeded = new Set<string>();
+
+  constructor(
+    private readonly scene: Scene,
+    private readonly commands: Commands,
+  ) {}
+
+  async issue(name: string, blow?: Blow): Promise<void> {
+    const directory = this.scene.clients.newDirectory();
+    const answer = await this.commands.run(["certs", "issue", name, "--out", directory], { blow });
+    if (answer.code !== 0) throw new Complaint(`no certificate is issued for ${name}: ${reasonOf(answer)}`);
+    this.scene.clients.all.push({ name, directory, access: "allowed" });
+  }
+
+  /** Whether a command with one of these verbs has exited with 0 during the present task. */
+  hasSucceeded(...verbs: readonly string[]): boolean {
+    return verbs.some((verb) => this.#succeeded.has(verb));
+  }
+
+  async perform(task: Task): Promise<void> {
+    this.#succeeded = new Set();
+    const answer = await this.#run(task.words, task.blow);
+    if (answer.code === undefined) task.afterKill?.();
+    await this.finish(task, answer);
+  }
+
+  /** @param first the answer whose advice comes first; without one, that is doctor's */
+  async finish(task: Task, first?: Answer): Promise<void> {
+    const { judge } = this.scene;
+    const isDone = task.isDone ?? (() => this.#succeeded.has(verbOf(task.words)));
+    let last = first;
+    let sickRounds = 0;
+    for (let round = 1; ; round += 1) {
+      const ailments = await this.#ailments();
+      const isFinished = ailments.length === 0 && (await isDone());
+      if (isFinished && !this.hasEdits) break;
+      const state = [...ailments, ...(last === undefined ? [] : [reasonOf(last)])].filter(Boolean).join("; ");
+      sickRounds = ailments.length === 0 ? 0 : sickRounds + 1;
+      if (sickRounds > mostRounds) throw new Complaint(`after ${mostRounds} rounds of advice, ${state}`);
+      if (round > mostRoundsToFinish) throw new Complaint(`the advice does not finish the work: ${state}`);
+      const goal = isFinished || (task.isDone !== undefined && (await isDone())) ? ["up"] : task.words;
+      last = await this.#round(last, goal, ailments.length === 0);
+    }
+    complain(await judge.lostAccess());
+  }
+
+  /** A disk that cannot be written is an ailment even while its member still serves. */
+  async #ailments(): Promise<string[]> {
+    const { site, hosts, judge } = this.scene;
+    const ofDisks = site.file.members.flatMap((member) =>
+      hosts
+        .sicknessesOf(member)
+        .filter(({ kind }) => kind === "full" || kind === "read-only")
+        .map(({ kind }) => `a disk of ${member.name} is ${kind}`),
+    );
+    const mayBeStarting = ofDisks.length === 0 && judge.stillRunning(site.file.members).length === seats.length;
+    return [...ofDisks, ...(await judge.ailments(mayBeStarting && !this.hasEdits ? electionSeconds / 2 : 0))];
+  }
+
+  /**
+   * Follows the advice of a command that has not succeeded. If there is none, or it only says to look, the operator
+   * asks doctor about a cluster that is not healthy, and then goes on with the work.
+   */
+  async #round(last: Answer | undefined, goal: readonly string[], isHealthy: boolean): Promise<Answer> {
+    const hasFailed = last?.code !== undefined && last.code !== 0;
+    const followed = hasFailed ? await this.#follow(last, last.words) : undefined;
+    if (followed !== undefined) return followed;
+    if (isHealthy) return await this.#run(hasFailed ? last.words : goal);
+    const examined = await this.commands.run(["doctor", "--sample", "0.5"]);
+    return (await this.#follow(examined, ["up"])) ?? (await this.#run(hasFailed ? last.words : goal));
+  }
+
+  /** @param afterCure is run if a host was cured and no command is advised @returns the last answer, if there is one */
+  async #follow(answer: Answer, afterCure: readonly string[]): Promise<Answer | undefined> {
+    const { clients, transcript } = this.scene;
+    const waiting = new Set(clients.with("allowed", "changing").map(({ name }) => name));
+    const advice = adviceIn(answer, this.#patients(), [...waiting]);
+    for (const text of advice.unknown) transcript.note(`operator: does not understand ${text}`);
+    if (advice.unknown.length > 0) throw new Complaint(`the operator cannot follow ${advice.unknown.join(", ")}`);
+    let hasSuccessor = false;
+    for (const { sickness } of advice.named) hasSuccessor = (await this.#treat(sickness)) || hasSuccessor;
+    for (const name of advice.clients) await this.issue(name);
+    const otherwise = advice.named.length === 0 ? [] : [hasSuccessor ? ["up"] : afterCure];
+    let last: Answer | undefined;
+    for (const words of advice.commands.length > 0 ? advice.commands : otherwise) {
+      last = await this.#run(words);
+      if (last.code !== 0) break;
+    }
+    return last;
+  }
+
+  /** A member of an earlier file may have had the same name, so only a present member is known by its name. */
+  #patients(): (Patient & { readonly sickness: Sickness })[] {
+    const { site, hosts } = this.scene;
+    return [...hosts.sicknesses].flatMap((sickness) => {
+      const { kind, host, cure } = sickness;
+      const member = site.file.members.find(({ address }) => address === host.address);
+      const former = this.commands.writer?.formerMembers.find(({ address }) => address === host.address);
+      const names = [host.address, member?.name ?? former?.name ?? host.address];
+      return [{ kind, names, isCurable: cure !== undefined, sickness }];
+    });
+  }
+
+  /** @returns whether the host has got a successor */
+  async #treat(sickness: Sickness): Promise<boolean> {
+    const { site, hosts, transcript } = this.scene;
+    const seat = seats.find((one) => site.memberIn(one).address === sickness.host.address);
+    if (sickness.cure !== undefined) await hosts.cure(sickness);
+    if (sickness.cure !== undefined || seat === undefined) return false;
+    await site.nameSuccessor(seat);
+    transcript.note(`operator: names ${site.memberIn(seat).address} as the successor of ${sickness.host.address}`);
+    this.hasEdits = true;
+    return true;
+  }
+
+  async #run(words: readonly string[], blow?: Blow): Promise<Answer> {
+    const verb = verbOf(words);
+    // To type the cluster's name is a part of the consent.
+    const asksForName = (verb === "recover" || verb === "rebuild") && !words.includes("--name");
+    const answer = await this.commands.run(asksForName ? [...words, "--name", clusterName] : words, { blow });
+    if (answer.code === 0) this.#succeeded.add(verb);
+    if (answer.code === 0 && verb === "up") this.hasEdits = false;
+    return answer;
+  }
+}

@@ -1,0 +1,61 @@
+/** A client with all endpoints that writes throughout a life. */
+import { setTimeout as pause } from "node:timers/promises";
+import type { Transcript } from "../../repairs/transcript.js";
+import { writtenPrefix } from "../writer.js";
+import type { Member } from "./cluster-file.js";
+import type { Ledger } from "./ledger.js";
+import type { Credentials, Site } from "./site.js";
+
+const pauseMs = 500;
+const attemptSeconds = 2;
+
+export class Writer {
+  /** While members change, the client also knows those from before. */
+  formerMembers: readonly Member[] = [];
+  #inARow = 0;
+  #mostInARow = 0;
+  #isStopped = false;
+  readonly #running: Promise<void>;
+
+  constructor(
+    private readonly site: Site,
+    private readonly credentials: () => Credentials,
+    private readonly ledger: Ledger,
+    private readonly transcript: Transcript,
+  ) {
+    this.#running = this.#write();
+  }
+
+  /** Whether the last attempt was acknowledged. */
+  get isServed(): boolean {
+    return this.#inARow === 0;
+  }
+
+  /** @returns the most attempts that have failed in a row since the last call */
+  takeFailures(): number {
+    const most = this.#mostInARow;
+    this.#mostInARow = 0;
+    return most;
+  }
+
+  async stop(): Promise<void> {
+    this.#isStopped = true;
+    await this.#running;
+  }
+
+  async #write(): Promise<void> {
+    for (let count = 0; !this.#isStopped; count += 1) {
+      const key = `${writtenPrefix}${count}`;
+      const members = [...this.site.file.members, ...this.formerMembers];
+      const args = ["put", key, "value", "--write-out=json"];
+      const { code, stdout, stderr } = await this.site.etcdctl(this.credentials(), members, args, attemptSeconds);
+      if (code === 0) {
+        this.ledger.acknowledge(key, (JSON.parse(stdout) as { header: { revision: number } }).header.revision);
+        if (this.#inARow > 0) this.transcript.note(`writer: served again after ${this.#inARow} failed attempts`);
+      } else if (this.#inARow === 0) this.transcript.note(`writer: ${stderr.trim().split("\n").at(-1)}`);
+      this.#inARow = code === 0 ? 0 : this.#inARow + 1;
+      this.#mostInARow = Math.max(this.#mostInARow, this.#inARow);
+      await pause(pauseMs);
+    }
+  }
+}

@@ -1,0 +1,101 @@
+/**
+ * Disks of a host that can fill up or turn read-only as a whole, with their content, and that outlast a reboot. Each is
+ * an overlay on a file system in memory, whose size can change at once. The host sees only the overlay.
+ */
+import { appendFileSync, rmSync, statfsSync } from "node:fs";
+import { join } from "node:path";
+import { execute, must } from "./execute.js";
+import type { LabHost } from "./host.js";
+import { rootFileSystem } from "./rootfs.js";
+
+const usualBytes = 8 * 2 ** 30;
+
+/** The memory of each disk is mounted below the host's /run, which hides it, and so ends with the host's root. */
+const mountAll = `set -e
+root=$1 folder=$2 rootfs=$3 size=$4; shift 4
+layers() {
+  memory=$folder/memory; mkdir -p "$memory"; mount -t tmpfs -o "size=$size,mode=0755" lab-disk "$memory"
+  mkdir "$memory/upper" "$memory/work" "$memory/empty"
+}
+overlay() {
+  mount -t overlay overlay -o "lowerdir=$1,upperdir=$memory/upper,workdir=$memory/work" "$root$2"
+  mkdir -p "$root/run/disks$2/memory"; mount --bind "$memory" "$root/run/disks$2/memory"; umount "$memory"
+}
+umount "$root"; layers; cp -a "$folder/disk/." "$memory/upper"; overlay "$rootfs" ""
+for path; do layers; mkdir -p "$root$path"; mkdir -m 700 "$memory/upper/lost+found"; overlay "$memory/empty" "$path"; done`;
+
+export class Disk {
+  #refilling: NodeJS.Timeout | undefined;
+  readonly #memory: string;
+
+  private constructor(
+    private readonly host: LabHost,
+    /** Where the host has mounted it. */
+    readonly path: string,
+  ) {
+    this.#memory = join(host.root, "run/disks", path, "memory");
+  }
+
+  /**
+   * Gives a host that has not booted yet such a root disk, and an empty disk at each of the paths.
+   * @returns the root disk, and then the others
+   */
+  static async mountOn(host: LabHost, paths: readonly string[]): Promise<Disk[]> {
+    const args = [host.root, host.folder, await rootFileSystem(), String(usualBytes), ...paths];
+    await must(["sh", "-c", mountAll, "sh", ...args]);
+    return ["/", ...paths].map((path) => new Disk(host, path));
+  }
+
+  async leaveFree(bytes: number): Promise<void> {
+    const { blocks, bfree, bsize } = statfsSync(this.#memory);
+    await this.#resize((blocks - bfree) * bsize + bytes);
+  }
+
+  /** No byte is free, and room that a program gives back is soon taken too, as by a log that keeps growing. */
+  async fill(): Promise<void> {
+    await this.leaveFree(16 * 2 ** 20);
+    this.#takeRest();
+    this.#refilling = setInterval(() => this.#takeRest(), 200).unref();
+  }
+
+  /**
+   * The kernel refuses this while a file is open for writing, so the caller must end such programs.
+   * @returns whether the disk is read-only now
+   */
+  async tryReadOnly(): Promise<boolean> {
+    return (await this.#remount("ro")) === 0;
+  }
+
+  /** Makes the disk writable and roomy again. */
+  async mend(): Promise<void> {
+    this.stopFilling();
+    rmSync(join(this.#memory, "filler"), { force: true });
+    await this.#resize(usualBytes);
+    if ((await this.#remount("rw")) !== 0) throw new Error(`${this.path} of ${this.host.name} stays read-only`);
+    // The host has its own mount of the disk, which is read-only if it has booted with it like that.
+    if (this.host.isUp) await this.host.must(`mount -o remount,bind,rw ${this.path}`);
+  }
+
+  stopFilling(): void {
+    clearInterval(this.#refilling);
+  }
+
+  #takeRest(): void {
+    const { bfree, bsize } = statfsSync(this.#memory);
+    try {
+      if (bfree > 0) appendFileSync(join(this.#memory, "filler"), Buffer.alloc(bfree * bsize));
+    } catch (error) {
+      // A program of the host has taken a part of the room first.
+      if ((error as NodeJS.ErrnoException).code !== "ENOSPC") throw error;
+    }
+  }
+
+  async #resize(bytes: number): Promise<void> {
+    await must(["mount", "-o", `remount,size=${bytes}`, this.#memory]);
+  }
+
+  async #remount(mode: "ro" | "rw"): Promise<number> {
+    const target = join(this.host.root, this.path);
+    return (await execute(["mount", "--options-mode=ignore", "-o", `remount,${mode}`, target])).code;
+  }
+}
