@@ -14,7 +14,7 @@ import { expectationOf, planOf, survey, type PlanOptions, type Survey } from "..
 import type { FakeOperator, FakeSession, FakeWorld } from "./fake-world.js";
 import { Killed } from "./killed.js";
 import { atEachBoundary } from "../support/step-boundaries.js";
-import { heldForClients } from "../../src/engine/plan/clients/client-waits.js";
+import { allowancesOf } from "../../src/engine/plan/allowances.js";
 
 export interface AttemptOptions {
   readonly goal?: Goal;
@@ -152,7 +152,8 @@ async function expectNoDeviations(
   plan: Plan,
   options: PlanOptions,
 ): Promise<void> {
-  const expected = { ...expectationOf(surveyed, options), required: heldForClients(plan).required };
+  const { required, leftAlone } = allowancesOf(plan);
+  const expected = { ...expectationOf(surveyed, options), required, leftAlone };
   const observation = await observe(expected.spec, session, surveyed.versions);
   const unexpectedMembers = unexpectedMembersIn(expected.spec, observation);
   const deviations = deviationsFrom(expected, { observation, unexpectedMembers }).filter(({ transient }) => !transient);

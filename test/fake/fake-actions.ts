@@ -20,6 +20,7 @@ export async function perform(machine: FakeMachine, action: HostAction): Promise
   const content = action.do === "put-file" ? await action.bytes() : new Uint8Array();
   try {
     machine.beforeAction?.(action, machine.actions);
+    if (creating.has(action.do) || changing.has(action.do)) machine.demandWritable(creating.has(action.do));
     actions[action.do](machine, action as never, content);
     machine.kubelet?.sync();
   } catch (error) {
@@ -33,6 +34,26 @@ export async function perform(machine: FakeMachine, action: HostAction): Promise
   machine.done.push(describeAction(action));
   return content.byteLength;
 }
+
+/** The actions that need room on the disk, and those that only need it to be writable. */
+const creating = new Set<HostAction["do"]>([
+  "append",
+  "put-file",
+  "copy-program",
+  "copy-folder",
+  "make-key",
+  "receive-file",
+  "unpack-snapshot",
+]);
+const changing = new Set<HostAction["do"]>([
+  "make-directory",
+  "move-aside",
+  "remove",
+  "link",
+  "enable",
+  "disable",
+  "exchange-data",
+]);
 
 function missing(path: string): never {
   throw new Error(`${path}: No such file or directory`);
@@ -151,7 +172,8 @@ const actions: { readonly [K in HostAction["do"]]: Perform<K> } = {
     throw new Error("a fake machine has no disk to measure");
   },
   "measure-round-trips": (_machine, { targets, answer }) => answer(targets.map(() => ({ failure: "no network" }))),
-  resolve: (_machine, { answer }) => answer([]),
+  resolve: ({ unknownNames }, { names, answer }) =>
+    answer(names.filter((name) => !unknownNames.includes(name)).map(() => "192.0.2.1")),
   "reload-units": ({ supervisor }) => supervisor.reload(),
   enable: ({ supervisor }, { unit }) => supervisor.enable(unit),
   disable: ({ supervisor }) => supervisor.disable(),

@@ -112,6 +112,7 @@ export class FakeHost implements Host {
         if (!steal || held.holder.run === holder.run) return held.holder;
         held.evict();
       }
+      machine.demandWritable(true);
       // Taking the lock creates its folder.
       const { state } = machine.member.paths;
       if (!machine.files.isFolder(state)) machine.files.makeFolder(state, "0755", "root", "root");
@@ -187,10 +188,13 @@ export class FakeHost implements Host {
       ],
       binaryUsers: unitsNaming(machine, question),
       closed: closedFolders(machine, question),
-      disks: look([question.data, question.state, ...question.stats, ...question.releases], (path) => ({
-        ...disk,
-        real: files.place(path),
-      })),
+      disks: look(
+        [question.data, question.state, ...question.stats, ...question.releases, ...(question.disks ?? [])],
+        (path) => ({
+          ...disk,
+          real: files.place(path),
+        }),
+      ),
       service: {
         ...machine.supervisor.look(ready()),
         ...(process !== undefined && openElsewhere(files, process.place, question)),

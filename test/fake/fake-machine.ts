@@ -7,6 +7,7 @@ import { FakeFiles } from "./fake-files.js";
 import type { FakeIdentity } from "./fake-identity.js";
 import { FakeSupervisor } from "./fake-supervisor.js";
 import { FakeKubelet } from "./kubeadm/fake-kubelet.js";
+import { QuorateError } from "../../src/base/errors/errors.js";
 
 export interface HeldLock {
   readonly holder: LockHolder;
@@ -58,6 +59,8 @@ export class FakeMachine {
   mount = "/";
   readOnly = false;
   noExec = false;
+  /** DNS names that it cannot resolve. */
+  unknownNames: readonly string[] = [];
   addresses: readonly string[];
   /** The destination for ssh; for a local member, its data folder. */
   destination: string;
@@ -114,6 +117,14 @@ export class FakeMachine {
     this.addresses = ["127.0.0.1", "::1", address];
     this.destination = address;
     this.lock = undefined;
+  }
+
+  /** @throws QuorateError as a real host does for a change of its files; only a new file needs room */
+  demandWritable(needsRoom: boolean): void {
+    const where = { where: this.name };
+    if (this.readOnly) throw new QuorateError("E_READ_ONLY", `${this.name}: the file system is read-only`, where);
+    if (needsRoom && this.freeBytes === 0)
+      throw new QuorateError("E_NO_SPACE", `${this.name}: the disk is full`, where);
   }
 
   /** Whether commands reach it now. */

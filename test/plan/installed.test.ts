@@ -1,7 +1,7 @@
 /** Hazards of a plan itself: the versions that it installs, and the machines on which it restarts members. */
 import { expect, it } from "vitest";
 import { converge } from "../../src/engine/plan/converge.js";
-import { installHazards } from "../../src/engine/plan/hazards/machine.js";
+import { hazardsOfSteps } from "../../src/engine/plan/hazards/of-steps.js";
 import { noExec, observationOf, problemLine, type Situation } from "./observed.js";
 import { otherwise } from "./world-of.js";
 
@@ -47,7 +47,7 @@ it.each<[string, Situation, string[]]>([
 ])("finds the hazards of %s", (_what, situation, expected) => {
   const { request, facts } = otherwise(situation);
   const context = { ...request, request, facts, observation: observationOf(situation) };
-  const found = installHazards(context, converge(request, facts, []));
+  const found = hazardsOfSteps(context, converge(request, facts, []));
   expect(
     found.map(({ code, member }) => `${code} ${member}`),
     found.map(problemLine).join("\n"),

@@ -5,6 +5,9 @@ import type { Observation } from "../../src/engine/observe/observation.js";
 import { hazards } from "../../src/engine/plan/hazards.js";
 import type { Problem } from "../../src/engine/plan/plan.js";
 import { otherwise, type Otherwise } from "./world-of.js";
+import { converge } from "../../src/engine/plan/converge.js";
+import { unmetNeeds } from "../../src/engine/plan/hazards/needs.js";
+import { foreignListLeft } from "../../src/engine/plan/hazards/trust.js";
 
 const disk = { freeBytes: 2 ** 40, readOnly: false, noExec: false, mount: "/", real: "/" };
 const host = {
@@ -48,7 +51,12 @@ export function observationOf({ hosts = {}, observation = {}, ...other }: Situat
 
 export function problemsIn(situation: Situation): Problem[] {
   const { request, facts } = otherwise(situation);
-  return hazards({ ...request, request, facts, observation: observationOf(situation) });
+  const context = { ...request, request, facts, observation: observationOf(situation) };
+  const found = hazards(context);
+  const plan = converge(request, facts, found);
+  const checked = { ...plan, problems: [...found, ...unmetNeeds(context, plan)] };
+  const keepsList = request.goal === "running" || request.goal === "renewed";
+  return [...checked.problems, ...(keepsList ? foreignListLeft(request.spec, context.observation, checked) : [])];
 }
 
 export const problemLine = ({

@@ -75,6 +75,8 @@ export interface HostQuestion {
   readonly texts: readonly string[];
   /** Paths whose kind, mode, owner and size are returned. */
   readonly stats: readonly string[];
+  /** Further paths whose disks are returned, besides those of `stats`, the data, the releases and `state`. */
+  readonly disks?: readonly string[];
   /** Files whose SHA-256 is returned, such as keys; their content stays on the host. */
   readonly digests: readonly string[];
   /** Release folders: each holds binaries and a `manifest` of their sizes, times and digests. */
@@ -234,6 +236,8 @@ export interface DiskFact {
   /** Where `mount` only binds a directory onto itself, as in a unit's sandbox: the mount point of the disk. */
   readonly boundFrom?: string;
   readonly freeBytes: number;
+  /** What only root can use, besides `freeBytes`; left out when there is none. */
+  readonly reservedBytes?: number;
   readonly readOnly: boolean;
   readonly noExec: boolean;
 }

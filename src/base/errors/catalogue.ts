@@ -93,6 +93,7 @@ export const catalogue = define({
   E_SAME_MACHINE: { title: "two members would run on the same machine", next: "give every member a machine of its own" },
   E_ADDRESS_NOT_HERE: { title: "a host does not have the address given in the cluster file", next: "correct the member's address, or its `listen`" },
   E_PORT_TAKEN: { title: "another process listens on a port that a member needs", next: "stop that process or choose another port in the cluster file" },
+  E_NAME_UNRESOLVED: { title: "a member's name does not resolve on the hosts", next: "add the name to DNS or to /etc/hosts on every host, or use an IP address" },
   E_NO_SPACE: { title: "too little free disk space", next: "free some space or name another directory in the cluster file" },
   E_READ_ONLY: { title: "a disk is read-only", next: "remount it or name another directory in the cluster file" },
   E_NOEXEC: { title: "binaries cannot be run from this disk", next: "name another `paths.binaries` in the cluster file" },

@@ -124,6 +124,7 @@ export async function apply(options: AnyRun): Promise<Report> {
   });
   const holder = holderOf(options.command, run, begun);
   const lock = await keeper.lock(holder);
+  journal.leaveOut(lock.unwritable ?? []);
   let acting = false;
   try {
     const observation = await lock.observe();

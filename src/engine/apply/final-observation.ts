@@ -34,9 +34,11 @@ export interface FinalObservation {
   readonly leftDown?: readonly string[];
 }
 
-/** A rebuild repairs one member, while others may wait for their turn. */
+/** A rebuild repairs one member, while others may wait for their turn. Any plan may leave an unwritable host alone. */
 export const leftDownBy = ({ goal, after: { members } }: Plan): string[] =>
-  goal === "rebuilt" ? Object.keys(members).filter((name) => members[name]?.serving === "no") : [];
+  Object.entries(members)
+    .filter(([, { serving, isLeftAlone }]) => serving === "no" && (goal === "rebuilt" || isLeftAlone === true))
+    .map(([name]) => name);
 
 /** @returns the deviations: at once when one is not transient, or else when none is left or at the timeout */
 export async function observeFinally(look: FinalObservation): Promise<Deviation[]> {

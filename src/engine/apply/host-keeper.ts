@@ -9,7 +9,9 @@ import { questionFor } from "../observe/question.js";
 import { stateOwnerOf } from "../plan/desired.js";
 import { goals } from "../plan/goals/goals.js";
 import type { Plan } from "../plan/plan.js";
-import { kindOf } from "../steps/kinds.js";
+import { leftAloneIn } from "../plan/left-alone.js";
+import { kindOf, needsOf } from "../steps/kinds.js";
+import { isLockNeed } from "../steps/needs.js";
 import type { Keeper } from "./keeper.js";
 import { recordKnownMembers, recordMemberList, recordReached, recordUnexpectedMembers } from "./known-members.js";
 import { takeLock } from "./lock.js";
@@ -29,7 +31,7 @@ export function hostKeeper(run: HostRun): Keeper {
   const { spec, world, plan, versions } = run;
   const { fulfilsFile, clearsHosts } = goals[plan.goal];
   const hosts: readonly Host[] = everyPlace(spec)
-    .filter(({ name }) => plan.before.members[name]?.reachable === "yes")
+    .filter(({ name }) => plan.before.members[name]?.reachable === "yes" || leftAloneIn(plan).includes(name))
     .map(({ name }) => world.host(name));
   return {
     owner: stateOwnerOf(spec),
@@ -40,13 +42,17 @@ export function hostKeeper(run: HostRun): Keeper {
       }
       const closed = hosts.filter(({ name }) => isOpenedBy(plan, name));
       const open = hosts.filter((host) => !closed.includes(host));
-      const lock = await takeLock(open, holder, { steal: run.steal ?? false, alongside: observeHost });
+      const lock = await takeLock(open, holder, {
+        steal: run.steal ?? false,
+        alongside: observeHost,
+        writesOn: ({ name }) => needsLockOf(plan, name),
+      });
       async function observe(): Promise<Observation> {
         await Promise.all([lock.alongside, ...closed.map(observeHost)]);
         const [members, clients] = await Promise.all([observeLocked(run, observed), observeClientsAgain(run)]);
         return { ...members, ...clients };
       }
-      return { observe, release: lock.release };
+      return { observe, release: lock.release, unwritable: lock.unwritable };
     },
     async recordStart(observation) {
       const formed = await world.ledger.formed();
@@ -77,6 +83,9 @@ async function observeClientsAgain(run: HostRun): Promise<Pick<Observation, "cli
   if (clients === undefined) return {};
   return goals[plan.goal].fences === true ? { clients } : observeClients(run, clients);
 }
+
+const needsLockOf = ({ stages }: Plan, member: string): boolean =>
+  stages.some(({ steps }) => steps.some((step) => step.member === member && needsOf(step).some(isLockNeed)));
 
 const isOpenedBy = ({ stages }: Plan, member: string): boolean =>
   stages.some(({ steps }) => steps.some((step) => step.member === member && kindOf(step).opensHost === true));

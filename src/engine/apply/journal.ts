@@ -29,6 +29,7 @@ export class Journal {
   readonly #owner: Owner | undefined;
   readonly #lines: string[] = [];
   readonly #sent = new Map<string, number>();
+  readonly #leftOut = new Set<string>();
   #written = 0;
   #writing: Promise<void> = Promise.resolve();
 
@@ -65,10 +66,15 @@ export class Journal {
     }
   }
 
+  /** The hosts of these members cannot be written, so they get no more of the copy. */
+  leaveOut(members: readonly string[]): void {
+    for (const member of members) this.#leftOut.add(member);
+  }
+
   /** Actions that append the lines not yet sent to this host; these lines count as sent afterwards. */
   outstanding(member: MemberSpec): HostAction[] {
     const from = this.#sent.get(member.name) ?? 0;
-    if (this.#owner === undefined || from === this.#lines.length) return [];
+    if (this.#owner === undefined || from === this.#lines.length || this.#leftOut.has(member.name)) return [];
     this.#sent.set(member.name, this.#lines.length);
     const text = `${this.#lines.slice(from).join("\n")}\n`;
     const line: HostAction = { do: "append", path: journalPath(member, this.#run), text };

@@ -19,6 +19,8 @@ export interface Keeper {
 }
 
 export interface RunLock {
+  /** The members whose hosts could not be written, and so are not locked. */
+  readonly unwritable?: readonly string[];
   /** The cluster, observed under the lock. */
   observe(): Promise<Observation>;
   /** Called before each stage, for a lock that can end while its run goes on. @throws QuorateError E_LOCKED */

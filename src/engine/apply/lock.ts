@@ -1,6 +1,7 @@
 /**
  * Allows one run at a time. Every reachable host is locked by the connection that sends the commands, so the lock ends
  * with the quorate process, even after a crash. The first host (by name) decides between two runs that start together.
+ * A host that cannot be written still tells who holds its lock. A run that writes nothing there goes on without it.
  */
 import { hostname } from "node:os";
 import { userName } from "../../base/files/user-name.js";
@@ -11,46 +12,69 @@ import type { Host, LockHolder } from "../../adapters/host/host.js";
 export interface Lock {
   /** Resolves when all calls of `alongside` are done; rejects when one fails. */
   readonly alongside: Promise<void>;
+  /** The hosts that could not be written, and so are not locked. */
+  readonly unwritable: readonly string[];
   release(): Promise<void>;
 }
 
+export interface LockOptions {
+  readonly steal?: boolean;
+  /** Called right after each host's lock request: same round trip, but the host is locked. */
+  readonly alongside?: (host: Host) => Promise<void>;
+  /** Whether the run writes files on this host, which it may only with the lock. By default, it does on all. */
+  readonly writesOn?: (host: Host) => boolean;
+}
+
+export const isWriteFailure = (error: unknown): error is QuorateError =>
+  error instanceof QuorateError && (error.code === "E_NO_SPACE" || error.code === "E_READ_ONLY");
+
 /**
- * @param options `alongside` is called right after each host's lock request: same round trip, but the host is locked
- * @throws QuorateError E_LOCKED, naming the holder; no lock is held then
+ * @throws QuorateError E_LOCKED, naming the holder; E_NO_SPACE or E_READ_ONLY for a host that the run writes on, or when
+ * no host could be locked. No lock is held then
  */
-export async function takeLock(
-  hosts: readonly Host[],
-  holder: LockHolder,
-  options: { steal?: boolean; alongside?: (host: Host) => Promise<void> } = {},
-): Promise<Lock> {
-  const ordered = [...hosts].sort((a, b) => (a.name < b.name ? -1 : 1));
+export async function takeLock(hosts: readonly Host[], holder: LockHolder, options: LockOptions = {}): Promise<Lock> {
+  const waiting = hosts.toSorted((a, b) => (a.name < b.name ? -1 : 1));
   const held: Host[] = [];
+  const failures = new Map<string, QuorateError>();
   const lookups: Promise<void>[] = [];
   const release = async (): Promise<void> => {
     await Promise.allSettled(held.map((host) => host.unlock()));
   };
-  const take = async (host: Host): Promise<void> => {
+  async function take(host: Host): Promise<void> {
     const asked = host.lock(holder, options.steal);
     if (options.alongside !== undefined) lookups.push(awaitedLater(options.alongside(host)));
-    const other = await asked;
-    // The run has the lock already: two members may be on one host, such as before and after a change of paths.
-    if (other?.run === holder.run) return;
-    if (other !== undefined) throw lockedBy(host.name, other);
-    held.push(host);
-  };
-  const [first, ...rest] = ordered;
+    try {
+      const other = await asked;
+      // The run has the lock already: two members may be on one host, such as before and after a change of paths.
+      if (other?.run === holder.run) return;
+      if (other !== undefined) throw lockedBy(host.name, other);
+      held.push(host);
+    } catch (error) {
+      if (!isWriteFailure(error) || options.writesOn?.(host) !== false) throw error;
+      failures.set(host.name, error);
+    }
+  }
   try {
-    if (first !== undefined) await take(first);
-    const outcomes = await Promise.allSettled(rest.map(take));
+    // One at a time, until the host that decides is locked.
+    while (held.length === 0 && waiting.length > 0) await Promise.all(waiting.splice(0, 1).map(take));
+    const outcomes = await Promise.allSettled(waiting.map(take));
     const refused = outcomes.find((outcome) => outcome.status === "rejected");
     if (refused !== undefined) throw refused.reason;
+    const [failure] = failures.values();
+    if (failure !== undefined && held.length === 0) throw withNoHostLocked(failure);
   } catch (error) {
     await Promise.allSettled(lookups);
     await release();
     throw error;
   }
-  return { release, alongside: Promise.all(lookups).then(() => undefined) };
+  return { release, unwritable: [...failures.keys()], alongside: Promise.all(lookups).then(() => undefined) };
 }
+
+const withNoHostLocked = ({ code, message, details }: QuorateError): QuorateError =>
+  new QuorateError(code, `no host can be written, and a run needs the lock of at least one; ${message}`, {
+    where: details.where,
+    next: "on one of the hosts, free some space or mount the disk for writing, and run the same command again",
+  });
 
 /** @param at milliseconds since 1970 */
 export const holderOf = (command: string, run: string, at: number): LockHolder => ({

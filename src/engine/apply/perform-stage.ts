@@ -33,6 +33,7 @@ import type { Deviation } from "../conformance/deviation.js";
 import { recordClients } from "./record-clients.js";
 import { doingOf } from "./step-context.js";
 import { nodesOf } from "../steps/write-external-etcd.js";
+import { isWriteFailure } from "./lock.js";
 
 export interface StageContext extends Waiting, Pick<RequestContext, "newData"> {
   readonly spec: Connection;
@@ -262,7 +263,15 @@ function sendJournal(step: Step, { spec, world, journal, watcher }: HostStageCon
   const isWritable = host?.reach === "reachable" && host.deniedPath === undefined;
   const lines =
     member === undefined || !isWritable || kindOf(step).clearsHost === true ? [] : journal.outstanding(member);
-  return lines.length === 0 ? undefined : world.host(step.member).act(lines);
+  if (lines.length === 0) return undefined;
+  return world
+    .host(step.member)
+    .act(lines)
+    .catch((error: unknown) => {
+      // The disk has failed during the run. A step that needs it fails by itself, and any other must go on.
+      if (!isWriteFailure(error)) throw error;
+      journal.leaveOut([step.member]);
+    });
 }
 
 /** For a step outside of the plan. Nothing reports it, or waits for its effect. */

@@ -82,7 +82,7 @@ function unexpectedDeviation({ name, peerUrl, endpoint }: Evidence["unexpectedMe
 export function formerDeviations(
   spec: Spec,
   observation: Observation,
-  { held = [], required = [] }: Pick<Expectation, "held" | "required"> = {},
+  { held = [], required = [], leftAlone = [] }: Pick<Expectation, "held" | "required" | "leftAlone"> = {},
 ): Deviation[] {
   const clusterIds = new Set(servingIn(observation.etcd).map(({ status }) => status.clusterId));
   return spec.former.flatMap((member): Deviation[] => {
@@ -91,8 +91,11 @@ export function formerDeviations(
     if (host?.reach !== "reachable" || isInUse(spec, observation, member, host)) return [];
     const { data, service } = host;
     if (data.kind === "member" && !clusterIds.has(data.clusterId)) return [];
+    const ofProcess =
+      service.state === "stopped" ? [] : [deviates(member.name, "no process of a former member", service.state)];
+    if (leftAlone.includes(member.name)) return ofProcess;
     return [
-      ...(service.state === "stopped" ? [] : [deviates(member.name, "no process of a former member", service.state)]),
+      ...ofProcess,
       ...(data.kind === "member" ? [deviates(member.name, `no data at ${member.paths.data}`, "data")] : []),
       ...(host.stats[trustRoot(spec, member)] === undefined
         ? []

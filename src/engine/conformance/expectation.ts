@@ -12,6 +12,8 @@ export interface Expectation<C extends Connection = Spec> {
   readonly held?: readonly string[] | undefined;
   /** Former members whose units may stay, since the plan has said that a client needs them. */
   readonly required?: readonly string[] | undefined;
+  /** Members on whose hosts the plan has said that it cannot write. */
+  readonly leftAlone?: readonly string[] | undefined;
   /** Exact version of etcd that every member is to run. */
   readonly version: string;
   /** Members whose certificates were to be renewed; undefined means all. */

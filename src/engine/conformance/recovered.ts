@@ -7,7 +7,8 @@ import { serviceDeviations } from "./members-serve.js";
 import { membershipDeviations } from "./membership.js";
 import { alarmDeviations } from "./upkeep.js";
 
-export function recoveryDeviations({ spec, recovered }: Expectation, { observation }: Evidence): Deviation[] {
+export function recoveryDeviations(expected: Expectation, { observation }: Evidence): Deviation[] {
+  const { spec, recovered, leftAlone = [] } = expected;
   const { case: which, members = [], record } = recovered ?? {};
   if (which === "old-members") return members.flatMap((name) => stillRuns(name, observation));
   if (which === "data-denied") return members.flatMap((name) => stillDenied(name, observation));
@@ -16,17 +17,22 @@ export function recoveryDeviations({ spec, recovered }: Expectation, { observati
     return members
       .filter((member) => !serving.some(({ name, status }) => name === member && status.leaderId !== "0"))
       .map((name) => transient(deviates(name, "to serve with a leader", "no answer, or no leader")));
-  // The plan reports hosts that are down; their members could not join.
+  // The plan reports hosts that are down or cannot be written; their members could not join.
   const listed = serving.flatMap(({ listing }) => listing?.members.flatMap(({ peerUrls }) => peerUrls) ?? []);
+  const isUsable = (name: string): boolean =>
+    reachableHost(observation, name) !== undefined && !leftAlone.includes(name);
   const there = {
     ...spec,
-    members: spec.members.filter(({ name, peer }) => reachableHost(observation, name) || listed.includes(peer.url)),
+    members: spec.members.filter(({ name, peer }) => isUsable(name) || listed.includes(peer.url)),
   };
   const floor = [record?.bumpTo, record?.revision].map((one = "0") => BigInt(one));
   return [
     ...serviceDeviations(there, observation),
     ...membershipDeviations(there, observation),
     ...alarmDeviations(observation),
+    ...leftAlone
+      .filter((name) => !there.members.some((member) => member.name === name))
+      .flatMap((name) => stillRuns(name, observation)),
     ...serving
       .filter(({ status }) => record?.removes.includes(status.memberId))
       .map(({ name }) => deviates(name, "a new member", "the old one")),

@@ -30,6 +30,7 @@ import { trustRoot } from "./question.js";
 import { trustFact } from "./trust-fact.js";
 import { startIn } from "./member-start.js";
 import { clientFactsOf } from "./clients/client-facts-of.js";
+import { isCramped } from "./writable-disks.js";
 
 /** The cluster ID that etcd will derive from this spec at its first start. */
 export function plannedClusterId(spec: Spec): string {
@@ -178,6 +179,7 @@ type HostFacts = Pick<
   | "dataDenied"
   | "mount"
   | "mountPoints"
+  | "isCramped"
   | "markedElsewhere"
   | "setAside"
   | "adopted"
@@ -218,6 +220,7 @@ function reachableFacts(context: FactsContext, member: MemberSpec, host: Reachab
     ...(host.deniedPath !== undefined && { dataDenied: true }),
     mount: mountsOf(member, host).mount,
     ...mountPointsOn(member, host),
+    ...(!up && isCramped(member, host) && { isCramped: true }),
     marker: readMarker(host.marker) === undefined ? "no" : "yes",
     ...(isMarkedElsewhere(member, host) && { markedElsewhere: true }),
   };

@@ -101,6 +101,8 @@ export interface MemberFacts {
   readonly membership: "desired" | "former" | "unexpected";
   /** Whether the host answers. If not, all other facts about the host are unknown. */
   readonly reachable: TriState;
+  /** Only in a plan: the host answers, but cannot be written, so the rules see it as one that is off. It can be stopped. */
+  readonly isLeftAlone?: true | undefined;
   /** GOARCH; "" when unknown. */
   readonly arch: string;
   readonly user: TriState;
@@ -158,6 +160,8 @@ export interface MemberFacts {
   readonly occupied?: true | undefined;
   /** Mount point of the disk with the data folder; absent when unknown. */
   readonly mount?: string | undefined;
+  /** The disk of its data has no room for the next file of the WAL, so a start may fail; else absent. */
+  readonly isCramped?: true | undefined;
   /** Its data folders that are mount points, and cannot be renamed; absent when there are none. */
   readonly mountPoints?: readonly string[] | undefined;
   /** The host has the member marker: this member has had data of the cluster. */

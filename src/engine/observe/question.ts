@@ -5,7 +5,7 @@ import type { MachinePlace } from "../../cluster-file/place.js";
 import { sharedPathsToObserve } from "../../cluster-file/shared-paths.js";
 import type { MemberSpec, ServiceSpec, Spec } from "../../cluster-file/spec.js";
 import { machinePlaceOf } from "../../cluster-file/target.js";
-import { platformOfCluster } from "../../platforms/of-cluster.js";
+import { platformKeeps, platformOfCluster } from "../../platforms/of-cluster.js";
 import { newNodeFile } from "./new-node.js";
 import { restoreRecordPath, stagedPath } from "./restore-record.js";
 import { recoveryPath } from "./recovery-record.js";
@@ -134,6 +134,7 @@ export function questionFor(spec: Spec, member: MemberSpec, versions: readonly s
       ...(spec.tls === undefined ? [] : [trustRoot(spec, member), trust.live, ...trust.keys]),
       ...sharedPathsToObserve(member),
     ],
+    ...(!platformKeeps(spec, "settings") && { disks: [dirname(paths.unit)] }),
     ...(paths.caCopy !== undefined && { certificates: [paths.caCopy] }),
     digests: spec.tls === undefined ? [] : [...trust.keys, trust.list],
     releases: versions.map((version) => releasePath(member, version)),

@@ -10,6 +10,7 @@ import { unfinishedHazards } from "./hazards/unfinished.js";
 import type { Goal, Problem } from "./plan.js";
 import type { PlanRequest } from "./request.js";
 import type { TlsOutlook } from "./connections/simulate.js";
+import type { UnresolvedNames } from "./hazards/names.js";
 
 export interface HazardContext<C extends Connection = Spec> {
   readonly spec: C;
@@ -24,6 +25,8 @@ export interface HazardContext<C extends Connection = Spec> {
   readonly outlook?: TlsOutlook | undefined;
   /** The cluster ID in the operator's records. */
   readonly recordedClusterId?: string | undefined;
+  /** Absent until a plan has been made whose steps need a name. */
+  readonly unresolved?: UnresolvedNames | undefined;
   /** The plan is the basis of an adoption, which makes the members' units quorate's. */
   readonly adopts?: boolean | undefined;
 }

@@ -106,6 +106,7 @@ function describeUnsettled(member: MemberFacts | undefined): string {
   if (member?.membership !== "desired") return "is not removed yet";
   const { reachable, process, serving, caughtUp, listed, version } = member;
   if (listed === "absent") return "is no member";
+  if (member.isLeftAlone === true) return "is on a host that cannot be written";
   if (reachable !== "yes") return "cannot be reached";
   if (serving !== "yes") return process === "up" ? "runs but does not serve" : "does not run";
   if (version === "") return "does not report its version";
@@ -114,10 +115,11 @@ function describeUnsettled(member: MemberFacts | undefined): string {
 
 function describeNotJoined(
   { name, paths }: MemberSpec,
-  { reachable, data, learner }: MemberFacts,
+  { reachable, isLeftAlone, data, learner }: MemberFacts,
   after: Facts,
 ): string {
   if (learner) return `${name} is still a learner: ${formatQuorum(reliableQuorum(after))}`;
+  if (isLeftAlone === true) return `${name} is no member yet, and its host cannot be written`;
   if (reachable !== "yes") return `${name} is no member yet, and its host cannot be reached`;
   if (data !== "absent") return `${name} is no member, and ${paths.data} is not empty`;
   return `${name} is no member yet: ${formatQuorum(reliableQuorum(after))}`;

@@ -13,6 +13,7 @@ import type { MemberState, TriagedMember, Wreck } from "../triage/wreck.js";
 import { isRunning, type Situation } from "./situation.js";
 import { isSalvageable, type Salvageable, type Survivor } from "./survivor.js";
 import { isSaidGone, type Voter } from "./voters.js";
+import { cannotStart } from "./unwritable-members.js";
 
 const statesByDamage: Readonly<Partial<Record<Damage["kind"], MemberState>>> = {
   "lost-disk": "empty",
@@ -142,9 +143,10 @@ export function whyNoRestart(
   situation: Situation,
   candidates: readonly Salvageable[],
   voters: readonly Voter[],
-): "too-few" | "moved" | "no-election" | "incomplete" | undefined {
+): "too-few" | "unwritable" | "moved" | "no-election" | "incomplete" | undefined {
   const sound = soundVoters(candidates, voters);
   if (sound.length < quorumOf(voters.length)) return "too-few";
+  if (sound.filter(({ name }) => !cannotStart(situation, name)).length < quorumOf(voters.length)) return "unwritable";
   if (sound.filter((one) => !hasMoved(situation, one, voters)).length < quorumOf(voters.length)) return "moved";
   if (!canElect(situation, sound, voters)) return "no-election";
   return sound.some((one) => one === completeAmong(candidates)) ? undefined : "incomplete";

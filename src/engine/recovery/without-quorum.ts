@@ -1,5 +1,5 @@
 /** The diagnosis of a cluster in which no member reports a leader. */
-import { adviceWord, byHand, quorate } from "../../base/errors/advice.js";
+import { adviceWord, byHand, namesText, quorate } from "../../base/errors/advice.js";
 import { adviceFor } from "../../platforms/of-cluster.js";
 import { judgeCopies } from "../copies/judge-copies.js";
 import { explainOrder } from "../copies/rank.js";
@@ -11,6 +11,7 @@ import type { Situation } from "./situation.js";
 import { isDecided, soundVoters, whyNoRestart, wreckWithoutQuorum } from "./surveyed-wreck.js";
 import { isSalvageable, type Salvageable, type Survivor } from "./survivor.js";
 import { doubtsAbout, type Voter } from "./voters.js";
+import { cannotStart, usualSurvivor } from "./unwritable-members.js";
 
 const objection = (code: Objection["code"], message: string, next?: string): Objection => ({
   code,
@@ -66,9 +67,10 @@ function recovery(
   { survivors, voters, split }: Read,
 ): Diagnosis {
   const { spec, options } = situation;
-  const [first, second] = candidates;
+  const [first] = candidates;
   const counted = countText(candidates, voters);
-  const chosen = candidates.find(({ name }) => name === (options.from ?? first.name));
+  const usual = usualSurvivor(situation, candidates, survivors);
+  const chosen = candidates.find(({ name }) => name === (options.from ?? usual.name));
   if (chosen === undefined) {
     const next = `choose one of ${candidates.map(({ name }) => name).join(", ")}`;
     return unclear(
@@ -78,8 +80,10 @@ function recovery(
   }
   const objections = doubtsAbout(situation, survivors, voters);
   const lost = objections.length > 0 ? "The quorum may be lost." : "The quorum is lost.";
+  const unwritable = candidates.map(({ name }) => name).filter((name) => cannotStart(situation, name));
   const behind = {
     "too-few": "",
+    unwritable: ` ${namesText(unwritable)} cannot start on a disk that cannot be written.`,
     moved: " The member list has addresses that their hosts no longer have.",
     "no-election": " Their logs do not yet count one of them as a voter.",
     incomplete: ` They lack committed entries that ${first.name} has.`,
@@ -96,15 +100,22 @@ function recovery(
     );
     objections.push({ ...objection("E_HASH_SPLIT", "the survivors' data differs at the same revision"), ...advice });
   }
-  const why =
-    chosen === first
-      ? explainOrder(first, second, survivors)
-      : `${chosen.name} is chosen with --from, although ${explainOrder(first, chosen, survivors)}`;
   return {
     case: "quorum-lost",
     summary,
     members: [],
     objections,
-    ...choose(situation, chosen, why, survivors, voters),
+    ...choose(situation, chosen, whyChosen(chosen, usual, candidates, survivors), survivors, voters),
   };
+}
+
+function whyChosen(
+  chosen: Salvageable,
+  usual: Salvageable,
+  [first, second]: readonly [Salvageable, ...Salvageable[]],
+  survivors: readonly Survivor[],
+): string {
+  if (chosen === first) return explainOrder(first, second, survivors);
+  if (chosen === usual) return `${chosen.name} has every key of ${first.name}, whose host cannot be written`;
+  return `${chosen.name} is chosen with --from, although ${explainOrder(first, chosen, survivors)}`;
 }

@@ -3,6 +3,7 @@ import { withMember } from "../observe/facts.js";
 import { canAddVoter, quorum } from "../observe/quorum.js";
 import { callDeadline, changeCluster, entryAt, waitUntilListed } from "./ask-cluster.js";
 import type { StepBase, StepKind } from "./step.js";
+import { peerName } from "./needs.js";
 
 /** Add a member to the cluster as a learner, which does not count for the quorum until it is promoted. */
 export interface AddMember extends StepBase<"add-member"> {
@@ -28,6 +29,7 @@ export const addMember: StepKind<AddMember> = {
   kind: "add-member",
   risk: "membership",
   actsOn: "cluster",
+  needs: () => [peerName],
   guardedBy: ["cluster"],
   timeoutMs: 30_000,
   title: (step) => `add it to the cluster as a ${step.asVoter === true ? "voter" : "learner"}, at ${step.peerUrl}`,

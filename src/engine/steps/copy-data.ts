@@ -7,6 +7,7 @@ import { withMember } from "../observe/facts.js";
 import type { DatabaseCopies, NewData, SalvageOrder } from "../../data/salvage/order.js";
 import { stage, type Staging } from "./new-data.js";
 import type { StepBase, StepContext, StepKind } from "./step.js";
+import { filesIn, room } from "./needs.js";
 
 /** Put a changed copy of a member's data beside it, as a cluster of one, and try it. The member is not touched. */
 export interface CopyData extends StepBase<"copy-data">, Pick<Staging, "note" | "startIsTrial"> {
@@ -22,6 +23,7 @@ export const copyData: StepKind<CopyData> = {
   kind: "copy-data",
   risk: "none",
   actsOn: "operator",
+  needs: () => [...filesIn(), room("data", "copy")],
   changes: () => [],
   timeoutMs: 30_000,
   title: ({ copies, startIsTrial }) =>

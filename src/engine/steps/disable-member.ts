@@ -2,6 +2,7 @@ import { withMember } from "../observe/facts.js";
 import type { StepBase, StepKind } from "./step.js";
 import { stopMember } from "./stop-member.js";
 import { clientUnitsOf } from "../../cluster-file/clients/listed-client.js";
+import { writable } from "./needs.js";
 
 /** Stop a member so that a reboot does not start it again. */
 export interface DisableMember extends StepBase<"disable-member"> {
@@ -16,6 +17,7 @@ export const disableMember: StepKind<DisableMember> = {
   kind: "disable-member",
   risk: "restart",
   actsOn: "host",
+  needs: () => writable("unit", "state"),
   changes: () => ["process"],
   process: "stops",
   disturbs: () => ({ kind: "stop" }),

@@ -8,6 +8,7 @@ import { putRecord, withPhase, type RecordFile } from "./note-restore.js";
 import { putText } from "./put-text.js";
 import type { StepBase, StepKind } from "./step.js";
 import { exchangeGuard } from "./new-data.js";
+import { filesIn, machine, peerName, trust, writable } from "./needs.js";
 
 /** Move a stopped member's data aside, put the staged data in its place, and install the unit that is to start it. */
 export interface ExchangeData extends StepBase<"exchange-data">, RecordFile {
@@ -27,6 +28,11 @@ export const exchangeData: StepKind<ExchangeData> = {
   kind: "exchange-data",
   risk: "data",
   actsOn: "host",
+  needs: ({ keepsUnit }) => [
+    ...(keepsUnit === true ? filesIn() : [machine, trust, ...filesIn("unit")]),
+    ...writable("data"),
+    peerName,
+  ],
   changes: () => ["process", "data"],
   guardedBy: ["host"],
   timeoutMs: 30_000,

@@ -1,6 +1,7 @@
 import type { Owner } from "../../adapters/host/host.js";
 import { withMember } from "../observe/facts.js";
 import type { StepBase, StepKind } from "./step.js";
+import { filesIn, trust } from "./needs.js";
 
 /** Update the CRL in place. etcd reads it at each handshake, so nothing is restarted. */
 export interface PutList extends StepBase<"put-list">, Owner {
@@ -15,6 +16,7 @@ export const putList: StepKind<PutList, { readonly sha256: string; readonly byte
   risk: "access",
   sign: () => "~",
   actsOn: "host",
+  needs: () => [trust, ...filesIn("certificates")],
   timeoutMs: 30_000,
   title: (step) => `update the CRL (${step.why})`,
   effect: (step, now) => withMember(now, step.member, { list: step.signer === "desired" ? "current" : "former" }),

@@ -3,6 +3,7 @@ import type { HostAction, Owner } from "../../adapters/host/host.js";
 import type { OwnProgram, Release, ReleaseFolder } from "../../adapters/release/release.js";
 import { withMember } from "../observe/facts.js";
 import type { StepBase, StepKind } from "./step.js";
+import { filesIn, machine, room } from "./needs.js";
 
 /** Install etcd, etcdctl and (from 3.5) etcdutl in a folder of their own. */
 export interface InstallRelease extends StepBase<"install-release">, Owner {
@@ -17,6 +18,7 @@ export const installRelease: StepKind<InstallRelease, ReleaseFolder | { readonly
   kind: "install-release",
   risk: "none",
   actsOn: "host",
+  needs: () => [machine, ...filesIn(), room("binaries", "release")],
   timeoutMs: 120_000,
   title: (step) => `install etcd ${step.version} (${step.arch}) in ${step.path}`,
   effect(step, now) {

@@ -10,6 +10,7 @@ import type { HostAction, Owner } from "../../adapters/host/host.js";
 import type { MemberTrust } from "../../adapters/pki/authority.js";
 import { putText } from "./put-text.js";
 import type { StepBase, StepContext, StepKind } from "./step.js";
+import { filesIn, trust } from "./needs.js";
 
 /** Install a member's certificates and keys in a new folder beside the old one, then switch the link `live` to it. */
 export interface InstallTrust extends StepBase<"install-trust">, Owner {
@@ -29,6 +30,7 @@ export const installTrust: StepKind<InstallTrust, MemberTrust | undefined> = {
   kind: "install-trust",
   risk: "none",
   actsOn: "host",
+  needs: () => [trust, ...filesIn("certificates")],
   timeoutMs: 30_000,
   title: (step) => `install certificates (${step.why})`,
   // With a very short lifetime, a new certificate is due for renewal at once. That does not fail the step.

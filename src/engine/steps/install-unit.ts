@@ -4,6 +4,7 @@ import type { HostAction } from "../../adapters/host/host.js";
 import { setAside } from "./drop-ins.js";
 import { putText, type TextFile } from "./put-text.js";
 import type { StepBase, StepKind } from "./step.js";
+import { filesIn, machine, trust } from "./needs.js";
 
 export interface UnitFile extends TextFile {
   /** Drop-ins of the unit that this file replaces; they are set aside. */
@@ -27,6 +28,7 @@ export const installUnit: StepKind<InstallUnit> = {
   kind: "install-unit",
   risk: "none",
   actsOn: "host",
+  needs: () => [machine, trust, ...filesIn("unit")],
   changes: () => ["process"],
   writes: ({ path, text }) => [{ path, text }],
   removes: ({ dropIns = [] }) => dropIns,

@@ -2,6 +2,7 @@
 import * as everyKind from "./every-kind.js";
 import type { RequestKind, StepKind } from "./step.js";
 import { equal, type Facts } from "../observe/facts.js";
+import { filesIn, type StepNeed } from "./needs.js";
 
 type Kind = (typeof everyKind)[keyof typeof everyKind];
 type StepOf<K> = K extends StepKind<infer S, unknown> ? S : never;
@@ -17,6 +18,11 @@ export const kindOf = (step: Step): StepKind<Step, unknown> => kinds[step.kind];
 
 export const needsNoHost = (kind: StepKind<Step, unknown>): kind is StepKind<Step, unknown> & RequestKind<Step> =>
   "needsNoHost" in kind;
+
+export function needsOf(step: Step): readonly StepNeed[] {
+  const kind = kindOf(step);
+  return kind.needs?.(step) ?? (kind.actsOn === "host" ? filesIn() : []);
+}
 
 export const effectOf = (step: Step, now: Facts): Facts => kindOf(step).effect(step, now);
 

@@ -1,5 +1,6 @@
 import { withMember } from "../observe/facts.js";
 import type { StepBase, StepKind } from "./step.js";
+import { filesIn, writable } from "./needs.js";
 
 /** Rename data that is in the way. Planned only for members that the operator names; nothing is deleted. */
 export interface MoveAside extends StepBase<"move-aside"> {
@@ -11,6 +12,7 @@ export const moveAside: StepKind<MoveAside> = {
   kind: "move-aside",
   risk: "data",
   actsOn: "host",
+  needs: () => [...filesIn(), ...writable("data")],
   guardedBy: ["host"],
   timeoutMs: 30_000,
   title: ({ moves }) => moves.map(({ path, to }) => `move ${path} aside to ${to}`).join(" and "),

@@ -5,6 +5,7 @@
 import type { HostAction } from "../../adapters/host/host.js";
 import { withMember } from "../observe/facts.js";
 import type { StepBase, StepKind } from "./step.js";
+import { writable } from "./needs.js";
 
 type Owning = Extract<HostAction, { do: "own-data" }>;
 
@@ -20,6 +21,7 @@ export const ownData: StepKind<OwnData> = {
   risk: "none",
   sign: () => "~",
   actsOn: "host",
+  needs: () => writable("data"),
   opensHost: true,
   timeoutMs: 20_000,
   title: ({ user, directories }) =>

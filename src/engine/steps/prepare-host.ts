@@ -1,6 +1,7 @@
 import type { OwnedPath } from "../../adapters/host/host.js";
 import { withMember } from "../observe/facts.js";
 import type { StepBase, StepKind } from "./step.js";
+import { filesIn, machine, writable } from "./needs.js";
 
 /** Create the service's user, and the folders for all other files. */
 export interface PrepareHost extends StepBase<"prepare-host"> {
@@ -16,6 +17,7 @@ export const prepareHost: StepKind<PrepareHost> = {
   kind: "prepare-host",
   risk: "none",
   actsOn: "host",
+  needs: () => [machine, ...filesIn(), ...writable("data", "binaries", "certificates")],
   timeoutMs: 20_000,
   title({ user, newUser, directories }) {
     const folders = `${directories.length} ${directories.length === 1 ? "directory" : "directories"}`;

@@ -2,6 +2,7 @@ import { withMember } from "../observe/facts.js";
 import { bringBack, returnable } from "./drop-ins.js";
 import { unlinking } from "./put-links.js";
 import type { StepBase, StepKind } from "./step.js";
+import { writable } from "./needs.js";
 
 /** Remove a member from its host, with its unit and data, also those of an adopted one. Only `quorate destroy` plans it. */
 export interface RemoveFiles extends StepBase<"remove-files"> {
@@ -25,6 +26,7 @@ export const removeFiles: StepKind<RemoveFiles> = {
   risk: "data",
   sign: () => "-",
   actsOn: "host",
+  needs: () => writable("data", "unit", "certificates", "binaries", "state"),
   guardedBy: ["host"],
   clearsHost: true,
   removes: removed,

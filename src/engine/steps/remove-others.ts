@@ -8,6 +8,7 @@ import { isInPlace } from "../observe/in-place.js";
 import { putText } from "./put-text.js";
 import type { StepBase, StepKind } from "./step.js";
 import { exchangeGuard } from "./new-data.js";
+import { filesIn, writable } from "./needs.js";
 
 /**
  * Make a stopped member a cluster of one, by moving its data aside and the tried copy in. etcd is never started with
@@ -32,6 +33,7 @@ export const removeOthers: StepKind<RemoveOthers> = {
   kind: "remove-others",
   risk: "data",
   actsOn: "host",
+  needs: () => [...filesIn(), ...writable("data")],
   changes: () => ["process", "data"],
   guardedBy: ["host"],
   timeoutMs: 30_000,

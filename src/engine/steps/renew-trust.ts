@@ -5,6 +5,7 @@ import { liveSet, questionFor, trustPaths } from "../observe/question.js";
 import { putText } from "./put-text.js";
 import { memberNamed } from "../../cluster-file/spec.js";
 import type { StepBase, StepContext, StepKind } from "./step.js";
+import { filesIn, trust } from "./needs.js";
 
 /**
  * Issue new certificates for the keys that the member has, and replace each file by a rename. etcd reads certificate
@@ -24,6 +25,7 @@ export const renewTrust: StepKind<RenewTrust> = {
   risk: "none",
   sign: () => "~",
   actsOn: "host",
+  needs: () => [trust, ...filesIn("certificates")],
   timeoutMs: 30_000,
   title: (step) => `renew certificates in place (${step.why})`,
   effect: (step, now) =>

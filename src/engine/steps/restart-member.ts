@@ -9,6 +9,7 @@ import { withReadyApiServer } from "./start-control-plane.js";
 import type { StepBase, StepKind } from "./step.js";
 import { clientUnitsOf } from "../../cluster-file/clients/listed-client.js";
 import type { Spec } from "../../cluster-file/spec.js";
+import { filesIn, machine, room, trust, type StepNeed } from "./needs.js";
 
 /** How the member ran before the restart. */
 export interface Before {
@@ -55,6 +56,7 @@ export const restartMember: StepKind<RestartMember> = {
   kind: "restart-member",
   risk: "restart",
   actsOn: "host",
+  needs: needsOfRestart,
   guardedBy: ["cluster"],
   process: "restarts",
   disturbs: () => ({ kind: "stop", isBrief: true }),
@@ -118,6 +120,12 @@ export const restartMember: StepKind<RestartMember> = {
         ...(step.withControlPlane === true ? [{ do: "start-control-plane" as const }] : []),
       ]),
 };
+
+/** A member on a full disk might not come back. Only the first unit of an adopted member is new to its machine. */
+function needsOfRestart({ file }: RestartMember): StepNeed[] {
+  const ofUnit = file === undefined ? [] : [trust, ...filesIn("unit")];
+  return [...(file?.keepsCopy === true ? [machine] : []), ...ofUnit, room("data", "files")];
+}
 
 /** The member has half a minute for transferring leadership and closing its files. */
 export const stopAndStart = (unit: string, spec: Spec): HostAction[] => [

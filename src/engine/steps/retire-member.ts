@@ -6,6 +6,7 @@ import type { StepBase, StepContext, StepKind } from "./step.js";
 import { clientUnitsOf } from "../../cluster-file/clients/listed-client.js";
 import { notice } from "../../base/files/notice.js";
 import { putText } from "./put-text.js";
+import { filesIn, writable } from "./needs.js";
 
 /**
  * Clean up the host of a removed member: stop and disable its unit, delete the keys that quorate has installed, and keep
@@ -36,6 +37,7 @@ export const retireMember: StepKind<RetireMember> = {
   disturbs: ({ keepsUnit }) =>
     keepsUnit !== undefined ? { kind: "stop", isBrief: true } : { kind: "stop", isFinal: true },
   actsOn: "host",
+  needs: () => [...filesIn(), ...writable("data", "unit", "certificates")],
   guardedBy: ["cluster"],
   removes: ({ links = {} }) => Object.keys(links),
   timeoutMs: 60_000,

@@ -9,6 +9,7 @@ import { bringBack } from "./drop-ins.js";
 import { putRecord, withPhase, type RecordFile } from "./note-restore.js";
 import { putText } from "./put-text.js";
 import type { StepBase, StepKind } from "./step.js";
+import { filesIn, writable } from "./needs.js";
 
 /** Undo a restore on one host: its old data, unit, marker and certificates return. The new data is kept beside them. */
 export interface ReturnData extends StepBase<"return-data">, RecordFile {
@@ -22,6 +23,7 @@ export const returnData: StepKind<ReturnData> = {
   kind: "return-data",
   risk: "data",
   actsOn: "host",
+  needs: () => [...filesIn(), ...writable("data", "unit")],
   process: "starts",
   timeoutMs: 60_000,
   title({ from, starts }) {

@@ -1,6 +1,7 @@
 import { withMember } from "../observe/facts.js";
 import type { StepBase, StepKind } from "./step.js";
 import { stage, type Staging } from "./new-data.js";
+import { filesIn, room } from "./needs.js";
 
 /** Put restored data that was made on this machine beside a member's own. */
 export interface SendData extends StepBase<"send-data">, Staging {}
@@ -9,6 +10,7 @@ export const sendData: StepKind<SendData> = {
   kind: "send-data",
   risk: "none",
   actsOn: "host",
+  needs: () => [...filesIn(), room("data", "snapshot")],
   changes: () => [],
   timeoutMs: 30_000,
   title: ({ staged }) => `put the new data into ${staged.join(" and ")}`,

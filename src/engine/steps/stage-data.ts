@@ -2,6 +2,7 @@ import type { HostAction, RaftSnapshotFile } from "../../adapters/host/host.js";
 import { withMember } from "../observe/facts.js";
 import { putText, type TextFile } from "./put-text.js";
 import type { StepBase, StepKind } from "./step.js";
+import { filesIn, room } from "./needs.js";
 
 /**
  * Restore a snapshot into new folders on the disks of a member's data. The member itself is not touched.
@@ -19,6 +20,7 @@ export const stageData: StepKind<StageData> = {
   kind: "stage-data",
   risk: "none",
   actsOn: "host",
+  needs: () => [...filesIn(), room("data", "snapshot")],
   timeoutMs: 30_000,
   title: ({ unpack }) => `create the new data in ${unpack.data}`,
   effect: ({ member, note }, now) => withMember(now, member, { staged: note.text }),

@@ -4,6 +4,7 @@ import { giveFirstLog } from "./first-log.js";
 import { putNotes, titleWithNotes, type WithNotes } from "./put-notes.js";
 import { putText, type TextFile } from "./put-text.js";
 import type { StepBase, StepKind } from "./step.js";
+import { filesIn, machine, peerName, room } from "./needs.js";
 
 /** Start the member's process. It serves only when a quorum of voters runs, so no step waits for readiness. */
 export interface StartMember extends StepBase<"start-member">, WithNotes {
@@ -24,6 +25,10 @@ export const startMember: StepKind<StartMember> = {
   kind: "start-member",
   risk: "restart",
   actsOn: "host",
+  needs: ({ bootstrap }) =>
+    bootstrap === undefined
+      ? [machine, room("data", "growth")]
+      : [machine, peerName, ...filesIn(), room("data", "first-start")],
   changes: () => ["process", "data"],
   guardedBy: ["host"],
   process: "starts",

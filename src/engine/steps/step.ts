@@ -11,6 +11,7 @@ import type { World } from "../../world/world.js";
 import type { ErrorCode, QuorateError } from "../../base/errors/errors.js";
 import type { RestartWithUnit } from "./restart-member.js";
 import type { NewData } from "../../data/salvage/order.js";
+import type { StepNeed } from "./needs.js";
 
 export type Risk =
   /** Invisible to a running member. */
@@ -121,6 +122,8 @@ export interface StepKind<S extends StepBase, G = undefined> {
    * other step starts after all earlier steps of its member have ended, and ends before the next one starts.
    */
   readonly actsOn: "host" | "cluster" | "operator" | "client";
+  /** By default, a step that acts on its host needs room for quorate's own files there, and any other needs nothing. */
+  needs?(step: S): readonly StepNeed[];
   /**
    * Sources of the facts that the guard checks. They are observed again while the guard refuses; "cluster", "auth"
    * and "api-servers", which others can change, also right before the step runs.

@@ -13,6 +13,7 @@ export const stopMember: StepKind<StopMember> = {
   kind: "stop-member",
   risk: "restart",
   actsOn: "host",
+  needs: () => [],
   changes: () => ["process"],
   process: "stops",
   disturbs: () => ({ kind: "stop" }),

@@ -5,6 +5,7 @@ import { liveSet } from "../observe/question.js";
 import { includesAll, joinCas } from "../observe/trusted-cas.js";
 import { putText } from "./put-text.js";
 import type { StepBase, StepKind } from "./step.js";
+import { filesIn, trust } from "./needs.js";
 
 /** Replace the member's file of trusted CAs. A process reads the file when it starts, so nothing changes until then. */
 export interface TrustCas extends StepBase<"trust-cas">, Owner {
@@ -20,6 +21,7 @@ export const trustCas: StepKind<TrustCas> = {
   risk: "access",
   sign: ({ cas, from }) => (includesAll(cas, from) ? "+" : includesAll(from, cas) ? "-" : "~"),
   actsOn: "host",
+  needs: () => [trust, ...filesIn("certificates")],
   timeoutMs: 30_000,
   title: titleOf,
   effect: (step, now) => withMember(now, step.member, { trustedCas: joinCas(step.cas) }),

@@ -1,6 +1,7 @@
 import { withMember } from "../observe/facts.js";
 import { callDeadline, changeCluster, entryAt } from "./ask-cluster.js";
 import type { StepBase, StepKind } from "./step.js";
+import { peerName } from "./needs.js";
 
 /** Change a member's peer URL in the member list. It keeps its identity and its data. */
 export interface UpdateMember extends StepBase<"update-member"> {
@@ -12,6 +13,7 @@ export const updateMember: StepKind<UpdateMember> = {
   kind: "update-member",
   risk: "membership",
   actsOn: "cluster",
+  needs: () => [peerName],
   guardedBy: ["cluster"],
   vacates: ({ from }) => from,
   timeoutMs: 30_000,

@@ -4,7 +4,7 @@ import type { MemberSpec } from "../../cluster-file/spec.js";
 import { isRepair } from "../../engine/plan/plan.js";
 import { withCrashLoopsAsIn } from "./crash-loops.js";
 import { expectationOf, planOf, type PlanOptions, type Survey } from "./survey.js";
-import { heldForClients } from "../../engine/plan/clients/client-waits.js";
+import { allowancesOf } from "../../engine/plan/allowances.js";
 
 export interface ApplyPlanOptions
   extends
@@ -31,7 +31,7 @@ export async function applyPlan(options: ApplyPlanOptions): Promise<Report> {
     seenClients: survey.observation.clients,
     expected: {
       ...expectationOf(survey, { goal: plan.goal, only: options.only, remove: options.remove }),
-      ...heldForClients(plan),
+      ...allowancesOf(plan),
     },
     async replan(now) {
       const observation = isRepair(plan.goal) ? withCrashLoopsAsIn(survey.observation, now) : now;

@@ -1,6 +1,6 @@
 /** The cluster's lock: its holder, taking it over, and holding it. */
 import { randomUUID } from "node:crypto";
-import { holderOf, takeLock } from "../../engine/apply/lock.js";
+import { holderOf, isWriteFailure, takeLock } from "../../engine/apply/lock.js";
 import type { LockHolder } from "../../adapters/host/host.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import type { World } from "../../world/world.js";
@@ -27,19 +27,23 @@ export async function lockHolders(spec: Spec, world: World): Promise<HeldLock[]>
 export async function stealLock(world: World, held: readonly HeldLock[]): Promise<void> {
   for (const { member } of held) {
     const host = world.host(member);
-    await host.lock(holderOf("quorate unlock --steal", randomUUID(), world.clock.now()), true);
+    const holder = holderOf("quorate unlock --steal", randomUUID(), world.clock.now());
+    await host.lock(holder, true).catch((error: unknown) => {
+      // The holder's session has ended before anything is written, and that frees the lock.
+      if (!isWriteFailure(error)) throw error;
+    });
     await host.unlock();
   }
 }
 
 /**
- * Change the operator's records while the cluster is locked. Hosts that cannot be reached are not locked.
+ * Change the operator's records while the cluster is locked. Hosts that cannot be reached or written are not locked.
  * @throws QuorateError E_LOCKED, and what `work` throws
  */
 export async function whileLocked<T>(spec: Spec, world: World, command: string, work: () => Promise<T>): Promise<T> {
   const looks = await observeHosts(spec, world);
   const hosts = Object.keys(looks).flatMap((name) => (looks[name]?.reach === "reachable" ? [world.host(name)] : []));
-  const lock = await takeLock(hosts, holderOf(command, randomUUID(), world.clock.now()));
+  const lock = await takeLock(hosts, holderOf(command, randomUUID(), world.clock.now()), { writesOn: () => false });
   try {
     return await work();
   } finally {

@@ -8,6 +8,7 @@ import type { HostSite } from "../../world/upkeep-world.js";
 import type { World } from "../../world/world.js";
 import { planComparing, type Planned } from "./compare-before-adding.js";
 import { survey, type PlanOptions, type Survey } from "./survey.js";
+import { withNamesResolved } from "./resolve-names.js";
 
 /** Milliseconds between two surveys while members start or catch up. */
 const pauseMs = 3_000;
@@ -34,7 +35,7 @@ export function settledPlanFrom(
   return untilSettled(world.clock, async () => {
     const found = await closer(unused.pop() ?? (await survey(spec, world, options.goal)));
     const surveyed = { ...found, past: await pastMembers(options.remove ?? [], world.ledger) };
-    return planComparing(surveyed, options, world);
+    return planComparing(await withNamesResolved(surveyed, options, world), options, world);
   });
 }
 

@@ -15,6 +15,7 @@ import type { Restoration } from "../../engine/plan/restoration.js";
 import type { Upkeep } from "../../engine/plan/upkeep.js";
 import type { LaterRun } from "./later-run.js";
 import type { UpgradePath } from "./upgrade.js";
+import type { UnresolvedNames } from "../../engine/plan/hazards/names.js";
 
 export interface Survey<C extends Connection = Spec> {
   /**
@@ -62,6 +63,8 @@ export interface Survey<C extends Connection = Spec> {
   readonly upkeep?: Upkeep | undefined;
   /** The hashes of the voters that a new member may copy; absent unless one is to be added. */
   readonly sources?: HashComparison | undefined;
+  /** The names of members that do not resolve on some hosts; absent unless a step needs one. */
+  readonly unresolved?: UnresolvedNames | undefined;
   /** The certificates that a plan would install; absent where quorate installs none. */
   readonly outlook?: TlsOutlook | undefined;
   /** The members are about to be adopted. */

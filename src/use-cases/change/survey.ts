@@ -19,7 +19,7 @@ import { problemsOf } from "../../engine/conformance/problems.js";
 import { unexpectedMembersIn } from "../../engine/conformance/unexpected-members.js";
 import { clientProblemsAfter } from "../../engine/plan/clients/client-problems.js";
 import { knownClients } from "../export/clients/known-clients.js";
-import { converge } from "../../engine/plan/converge.js";
+import { checkedPlan } from "../../engine/plan/checked-plan.js";
 import { goalFor, goals } from "../../engine/plan/goals/goals.js";
 import { disconnectedMembers } from "../../engine/plan/disconnected.js";
 import { hazards } from "../../engine/plan/hazards.js";
@@ -27,7 +27,6 @@ import { closedPortHazards } from "../../engine/plan/hazards/closed-ports.js";
 import { differingSourceHazards } from "../../engine/plan/hazards/differing-sources.js";
 import { withDropIns } from "../../engine/plan/hazards/drop-ins.js";
 import { strayProcesses } from "../../engine/plan/overridden.js";
-import { hazardsOfSteps } from "../../engine/plan/hazards/of-steps.js";
 import { isEmpty, refused, type Goal, type Plan, type Problem } from "../../engine/plan/plan.js";
 import { withUpkeep } from "../../engine/plan/upkeep.js";
 import { oldestFirst } from "../../base/versions/versions.js";
@@ -42,13 +41,12 @@ import { findUpgradePath } from "./upgrade.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import type { World } from "../../world/world.js";
 import { withUsualRemedies } from "./usual-remedies.js";
-import { planKeepingConnections } from "../../engine/plan/connections/keep-connections.js";
 import { issueMissingClient, surveyTls } from "./tls-outlook.js";
 import type { PlanOptions, Survey } from "./survey-values.js";
 import { observeClients } from "../../engine/observe/clients/observe-clients.js";
 import { listedProblemsAfter } from "../../engine/plan/clients/listed-problems.js";
 import { clientSceneOf } from "../../engine/plan/clients/scene.js";
-import { heldForClients } from "../../engine/plan/clients/client-waits.js";
+import { allowancesOf } from "../../engine/plan/allowances.js";
 
 export type { PlanOptions, Survey };
 
@@ -199,9 +197,7 @@ export function planOf(surveyed: Survey, options: PlanOptions = {}): Plan {
     ...differingSourceHazards(context, surveyed.sources),
     ...(surveyed.deferredEdits ?? []),
   ];
-  const free = planKeepingConnections(context, found);
-  const unfit = [...free.problems, ...hazardsOfSteps({ ...context, ...ownership }, free.plan)];
-  const fit = unfit.length === 0 ? free.plan : converge(free.request, facts, [...found, ...unfit]);
+  const fit = checkedPlan({ ...context, ...ownership, unresolved: surveyed.unresolved }, found);
   const planned = withDropIns(context, fit);
   const later =
     surveyed.later === undefined || planned.stages.length === 0 ? [] : laterRunProblem(spec, surveyed.later);
@@ -218,7 +214,7 @@ export function planOf(surveyed: Survey, options: PlanOptions = {}): Plan {
     unexpectedMembers: unexpectedMembersIn(spec, observation),
     differing: upkeep?.condemned,
   };
-  const deviations = deviationsFrom({ ...expectationOf(surveyed, options), ...heldForClients(plan) }, evidence);
+  const deviations = deviationsFrom({ ...expectationOf(surveyed, options), ...allowancesOf(plan) }, evidence);
   return withUsualRemedies(spec, { ...plan, problems: [...plan.problems, ...problemsOf(deviations, plan.problems)] });
 }
 

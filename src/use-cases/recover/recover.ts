@@ -18,6 +18,7 @@ import { survey, type PlanOptions, type Survey } from "../change/survey.js";
 import { situationOf } from "./situation-of.js";
 import { supposeLoss } from "./suppose-loss.js";
 import { survivorsData } from "../../engine/steps/copy-data.js";
+import { withNamesResolved } from "../change/resolve-names.js";
 
 export interface PlannedRecovery extends Diagnosed {
   readonly surveyed: Survey;
@@ -82,7 +83,7 @@ async function planOnce(found: Survey, world: World, options: PlanningOptions): 
     diagnosis,
     survivors,
     planning,
-    ...(await planComparing(surveyed, planning, world)),
+    ...(await planComparing(await withNamesResolved(surveyed, planning, world), planning, world)),
   });
   const { replaceData = [] } = options;
   if (diagnosis.case === "member-list") return by(found, { goal: "running", remove: members, replaceData });

@@ -49,8 +49,8 @@ export function disksOf(sections: Sections, paths: readonly string[]): Record<st
           ...(missing !== "" && { existing: resolved }),
           mount,
           ...(diskPoint !== mount && { boundFrom: diskPoint }),
-          freeBytes: freeBytes(sizes[index] ?? ""),
-          readOnly: options.includes("ro"),
+          ...freeSpace(sizes[index] ?? ""),
+          readOnly: options.some((option) => readOnlyOptions.has(option)),
           noExec: options.includes("noexec"),
         },
       ];
@@ -58,9 +58,17 @@ export function disksOf(sections: Sections, paths: readonly string[]): Record<st
   );
 }
 
-/** From `FREE-BLOCKS BLOCK-SIZE INODES FREE-INODES`. Without a free inode, no file can be created: 0 bytes are free. */
-function freeBytes(line: string): number {
-  const [blocks = 0, size = 0, inodes = 0, freeInodes = 0] = line.split(" ").map(Number);
-  const free = inodes > 0 && freeInodes === 0 ? 0 : blocks * size;
-  return Number.isFinite(free) ? free : 0;
+/** After an error, ext4 of recent kernels keeps `rw` among its options, and adds `emergency_ro`. */
+const readOnlyOptions: ReadonlySet<string> = new Set(["ro", "emergency_ro"]);
+
+/**
+ * From `FREE-BLOCKS BLOCK-SIZE INODES FREE-INODES FREE-BLOCKS-FOR-ROOT`. Without a free inode, no file can be created:
+ * 0 bytes are free.
+ */
+function freeSpace(line: string): Pick<DiskFact, "freeBytes" | "reservedBytes"> {
+  const [blocks = 0, size = 0, inodes = 0, freeInodes = 0, blocksForRoot = 0] = line.split(" ").map(Number);
+  const freeBytes = blocks * size;
+  if ((inodes > 0 && freeInodes === 0) || !Number.isFinite(freeBytes)) return { freeBytes: 0 };
+  const reservedBytes = (blocksForRoot - blocks) * size;
+  return reservedBytes > 0 && Number.isFinite(reservedBytes) ? { freeBytes, reservedBytes } : { freeBytes };
 }

@@ -19,8 +19,8 @@ import { walFolder } from "./observe-process.js";
 export const textLimit = 262_144;
 
 /** Paths whose disk is observed, in the order of the section "disks". */
-export const diskPaths = ({ data, wal = data, state, stats, releases }: HostQuestion): string[] => [
-  ...new Set([data, wal, state, ...stats, ...releases]),
+export const diskPaths = ({ data, wal = data, state, stats, releases, disks = [] }: HostQuestion): string[] => [
+  ...new Set([data, wal, state, ...stats, ...releases, ...disks]),
 ];
 
 /** Paths whose kind, mode and owner are observed, in the order of their indexes in the output. */

@@ -61,6 +61,17 @@ claim_number() {
   return 0
 }
 
+# Writes the file that becomes the lock. That waits until the lock is known to be free, so that a host which cannot be
+# written still names its holder.
+write_own_file() {
+  own_file=$(mktemp "./.quorate-$$-XXXXXXXXXX") || fail_in_folder "$PWD"
+  trap 'rm -f -- "$own_file"' EXIT
+  # When the disk is full, cat reports that; the shell's own printf may only report "I/O error".
+  printf '%s %s %s\n%s\n' "$$" "$own_start" "$boot_id" "$candidate" | cat >"$own_file" || exit 1
+  chmod 0644 "$own_file"
+}
+
+own_file=
 create_and_enter_folder "$state/lock"
 remove_leftovers
 
@@ -69,11 +80,6 @@ own_start=$process_start
 own_session=$process_session
 [ -n "$own_start" ] || fail "/proc/$$/stat cannot be read"
 read -r boot_id </proc/sys/kernel/random/boot_id
-
-own_file=$(mktemp "./.quorate-$$-XXXXXXXXXX") || fail_in_folder "$PWD"
-trap 'rm -f -- "$own_file"' EXIT
-printf '%s %s %s\n%s\n' "$$" "$own_start" "$boot_id" "$candidate" >"$own_file" || exit 1
-chmod 0644 "$own_file"
 
 for attempt in 1 2 3 4 5 6 7 8; do
   if is_lock_held .; then
@@ -88,6 +94,7 @@ for attempt in 1 2 3 4 5 6 7 8; do
     fi
     kill_session "$holder_session"
   fi
+  [ -n "$own_file" ] || write_own_file
   if claim_number "$((lock_number + 1))"; then
     echo ours
     exit 0

@@ -2,6 +2,7 @@
 # Shows how this host resolves names and an address. It changes nothing.
 #
 # Arguments: ADDRESS NAME...
+#   ADDRESS  empty if only the names matter
 # Output: "resolved", the addresses of each NAME, and the names of ADDRESS; nothing when getent is missing
 # Exit codes: 0
 
@@ -13,4 +14,4 @@ echo resolved
 for name in "$@"; do
   getent ahosts -- "$name" | sed 's/ .*//'
 done
-getent hosts -- "$address" | sed 's/^[^ ]*//'
+[ -z "$address" ] || getent hosts -- "$address" | sed 's/^[^ ]*//'

@@ -71,5 +71,6 @@ export const drilled: GoalKind<"drilled"> = {
         : `${request.only.join()} is not a ${roleFor(request.fault)}, which this fault needs`;
     return begun ? [] : [refuse("E_DRILL", undefined, message)];
   },
+  needsHost: () => true,
   nothingToDo: (cluster) => `Nothing to do: no member of ${cluster} is to get a fault.`,
 };

@@ -14,13 +14,15 @@ export interface GoalKind<N extends string = string, C extends Connection = Spec
   readonly rules: readonly Rule<C>[];
   /** Refusals that make all other checks meaningless. */
   readonly preconditions?: readonly HazardCheck[];
-  /** Checks that run before anything is planned. */
+  /** Checks of the goal's purpose, before anything is planned. What its steps need is checked for every goal. */
   readonly hazards: readonly HazardCheck<C>[];
   /**
    * What a finished plan does not reach, and why.
    * @param begun the plan has stages, so that the run ends as a partial success instead of being refused
    */
   unmetGoals?(request: PlanRequest, after: Facts, begun: boolean, before: Facts): Problem[];
+  /** Whether the plan is refused if the host of this member cannot be written. By default, it goes on without that host. */
+  needsHost?(request: PlanRequest, member: string): boolean;
   /** Absent for a goal that does not even observe the hosts of the listed clients. */
   readonly clients?: ClientCare;
   /** Observed problems that no step of the plan repairs. */

@@ -37,5 +37,6 @@ export const rebuilt: GoalKind<"rebuilt"> = {
     const advice = adviceFor(spec, byHand`run ${quorate(hasClusterFile(spec) ? "up" : "recover")}`);
     return [{ code: "E_NOT_JOINED", member: rebuild, message, severity, ...advice }];
   },
+  needsHost: ({ upkeep }, member) => member === upkeep?.rebuild,
   nothingToDo: () => "Nothing to do: the member has the data that the others have.",
 };

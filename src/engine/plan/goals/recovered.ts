@@ -52,6 +52,7 @@ export const recovered: GoalKind<"recovered"> = {
   ],
   hazards: [diagnosisHazards, sharedFileHazards],
   nothingToDo: (cluster, but) => `Nothing to do: ${cluster} needs no recovery${but}.`,
+  needsHost: ({ diagnosis }, member) => member === diagnosis?.record?.survivor,
   fulfilsFile: true,
   fences: true,
 };

@@ -1,6 +1,6 @@
 import { ownerHazards, unitHazards } from "../hazards/places.js";
 import { reachHazards } from "../hazards/reach.js";
-import { listHazards, tlsOffHazards, trustHazards } from "../hazards/trust.js";
+import { foreignListLeft, tlsOffHazards, trustHazards } from "../hazards/trust.js";
 import { listNext } from "../rules/revoke.js";
 import type { GoalKind } from "./goal.js";
 import type { Rule } from "../request.js";
@@ -30,7 +30,8 @@ export const renewed: GoalKind<"renewed"> = {
   goal: "renewed",
   rules: [renew, listNext],
   clients: { rules: [forClients(updateClients("certificate"))], updates: "certificate" },
-  hazards: [unitHazards, reachHazards, tlsOffHazards, ownerHazards, trustHazards, listHazards],
+  hazards: [unitHazards, reachHazards, tlsOffHazards, ownerHazards, trustHazards],
+  unmended: foreignListLeft,
   nothingToDo: (cluster, but) =>
     `Nothing to do: no certificate of a member of ${cluster} is due${but}; --force renews them anyway.`,
 };

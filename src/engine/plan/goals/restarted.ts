@@ -86,5 +86,6 @@ export const restarted: GoalKind<"restarted"> = {
       const refusal = restartMember.guard?.(stepFor(request, after, member), after);
       return refusal ? [{ ...refusal, member: member.name, severity: begun ? "degraded" : "refuse" }] : [];
     }),
+  needsHost: () => true,
   nothingToDo: (cluster) => `Nothing to do: no member of ${cluster} is to be restarted.`,
 };

@@ -4,10 +4,9 @@ import { machineHazards } from "../hazards/machine.js";
 import { networkHazards } from "../hazards/network.js";
 import { closedHazards, unitHazards } from "../hazards/places.js";
 import { oldClusterHazards, otherDataHazards } from "../hazards/restore-old.js";
-import { continuationHazards, everyHostHazards, roomHazards } from "../hazards/restore.js";
-import { listHazards } from "../hazards/trust.js";
+import { continuationHazards, everyHostHazards } from "../hazards/restore.js";
 import { sharedFileHazards } from "../hazards/shared-files.js";
-import { unlessChecked } from "../restoration.js";
+import { restorationOf, unlessChecked } from "../restoration.js";
 import {
   beginRestore,
   correctCertificates,
@@ -60,15 +59,15 @@ export const restored: GoalKind<"restored"> = {
     otherDataHazards,
     oldClusterHazards,
     machineHazards,
-    roomHazards,
     networkHazards,
     closedHazards,
     sharedFileHazards,
-    listHazards,
     settingsHazards,
     uncomparedPasswordHazards,
   ],
   nothingToDo: (cluster, but) => `Nothing to do: the restore of ${cluster} is finished${but}.`,
+  // The check of the new data needs every member.
+  needsHost: (request) => !restorationOf(request).isChecked,
   fulfilsFile: true,
   fences: true,
 };

@@ -12,7 +12,7 @@ import { closedHazards, ownerHazards, unitHazards } from "../hazards/places.js";
 import { formHazards, reachHazards } from "../hazards/reach.js";
 import { settingsHazards } from "../etcd-settings.js";
 import { circleHazards, hostKindHazards, nameHazards } from "../hazards/swapped.js";
-import { clientHazards, listHazards, tlsHazards, tlsOffHazards, trustHazards } from "../hazards/trust.js";
+import { clientHazards, foreignListLeft, tlsHazards, tlsOffHazards, trustHazards } from "../hazards/trust.js";
 import { writeLimitHazards } from "../hazards/write-limits.js";
 import { sharedFileHazards } from "../hazards/shared-files.js";
 import { auth } from "../rules/auth.js";
@@ -20,7 +20,7 @@ import { adoptCa, forgetCa, proveTrust } from "../rules/change-ca.js";
 import { moveForeignData } from "../rules/move-foreign-data.js";
 import { endDowngrade, downgrade } from "../rules/downgrade.js";
 import { join } from "../rules/add-members.js";
-import { removeLostMembers, forget, removeFormerMembers, retire } from "../rules/remove-members.js";
+import { removeLostMembers, forget, removeFormerMembers, retire, stopLeftAlone } from "../rules/remove-members.js";
 import { checkV2Store, compareAgain, compareMembers } from "../rules/check-before-3.6.js";
 import { mark } from "../rules/mark.js";
 import { prepareInTurn } from "../rules/replace-certificates.js";
@@ -55,6 +55,7 @@ export const running: GoalKind<"running"> = {
     mark,
     removeLostMembers,
     removeFormerMembers,
+    stopLeftAlone,
     retire,
     forget,
     join,
@@ -89,7 +90,6 @@ export const running: GoalKind<"running"> = {
     trustHazards,
     replacementHazards,
     lockedOutHazards,
-    listHazards,
     tlsOffHazards,
     clientHazards,
     tlsHazards,
@@ -112,7 +112,10 @@ export const running: GoalKind<"running"> = {
     updates: "everything",
   },
   unmetGoals,
-  unmended: crashLoopingMembers,
+  unmended: (spec, observation, plan) => [
+    ...crashLoopingMembers(spec, observation, plan),
+    ...foreignListLeft(spec, observation, plan),
+  ],
   nothingToDo: (cluster, but) => `Nothing to do: ${cluster} is as the file says${but}.`,
   fulfilsFile: true,
 };

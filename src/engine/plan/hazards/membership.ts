@@ -116,6 +116,7 @@ export const unexpectedMemberHazards: HazardCheck = ({ facts, goal, request }) =
 export const awayMembers = ({ spec, remove }: PlanRequest, before: Facts, after: Facts): Problem[] =>
   spec.former
     .filter((member) => isGone(after, member.name) && !remove.includes(member.name) && !isMoving(before, member))
+    .filter(({ name }) => before.members[name]?.isLeftAlone !== true)
     .map(({ name }) => ({
       code: "E_FORMER_AWAY",
       member: name,

@@ -2,22 +2,20 @@
 import type { HazardContext } from "../hazards.js";
 import type { Plan, Problem } from "../plan.js";
 import { firstLogHazards } from "./first-log.js";
-import { joinRoomHazards } from "./join-room.js";
 import { loggedInputHazards } from "./logged-input.js";
-import { installHazards } from "./machine.js";
-import { otherCaHazards } from "./other-ca.js";
+import { releaseHazards } from "./machine.js";
+import { unmetNeeds } from "./needs.js";
 import { reconfigHazards } from "./reconfig.js";
 import { startScriptHazards } from "./start-scripts.js";
 import { stopHazards } from "./stop-effects.js";
 import { unreadMetricsHazards } from "./unseen.js";
 
 const checks = [
-  installHazards,
-  otherCaHazards,
+  releaseHazards,
+  unmetNeeds,
   loggedInputHazards,
   stopHazards,
   firstLogHazards,
-  joinRoomHazards,
   unreadMetricsHazards,
   reconfigHazards,
   startScriptHazards,

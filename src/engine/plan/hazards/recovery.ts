@@ -12,7 +12,7 @@ import { machineHazards } from "./machine.js";
 import { networkHazards } from "./network.js";
 import { closedHazards, ownerHazards, placeHazards, unitHazards } from "./places.js";
 import { denials, deniedHosts } from "./reach.js";
-import { listHazards, trustHazards } from "./trust.js";
+import { trustHazards } from "./trust.js";
 import { accessHazards } from "./upkeep.js";
 import { writeLimitHazards } from "./write-limits.js";
 
@@ -24,7 +24,6 @@ const forStarts = [
   ownerHazards,
   closedHazards,
   trustHazards,
-  listHazards,
   settingsHazards,
   writeLimitHazards,
 ];

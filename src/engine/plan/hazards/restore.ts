@@ -1,9 +1,8 @@
 /** What keeps a restore from building the new cluster. */
 import { byHand, quorate, withFile, withoutFile } from "../../../base/errors/advice.js";
 import { adviceFor } from "../../../platforms/of-cluster.js";
-import { roomToRestore } from "../../observe/database.js";
 import { plannedClusterId } from "../../observe/facts-of.js";
-import { reachableHost, servingIn } from "../../observe/observation.js";
+import { servingIn } from "../../observe/observation.js";
 import { latestRestore } from "../../observe/restore-record.js";
 import type { HazardCheck } from "../hazards.js";
 import { refuse, type Problem } from "../plan.js";
@@ -52,17 +51,4 @@ export const continuationHazards: HazardCheck = ({ spec, request, observation, f
   // Without the source of the first command, --anew would restore the newest backup.
   const advice = adviceFor(spec, byHand`repeat the command that began it, with --anew; all data is kept`);
   return reasons.length === 0 ? [] : [refuse("E_UNFINISHED", undefined, message, advice)];
-};
-
-export const roomHazards: HazardCheck = ({ spec, request, observation }) => {
-  const { snapshot } = restorationOf(request);
-  if (snapshot === undefined) return [];
-  return spec.members.flatMap(({ name, host, paths }): Problem[] => {
-    const localMembers = host.kind === "local" ? spec.members.length : undefined;
-    const needed = roomToRestore(snapshot.length, localMembers);
-    const free = reachableHost(observation, name)?.disks[paths.data]?.freeBytes ?? needed;
-    const [has, needs] = [free, needed].map((bytes) => Math.round(bytes / 2 ** 20));
-    const message = `${paths.data} on ${name} has ${has} MiB free; the restore needs ${needs} MiB beside the old data`;
-    return free < needed ? [refuse("E_NO_SPACE", name, message)] : [];
-  });
 };

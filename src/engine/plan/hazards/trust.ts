@@ -3,13 +3,13 @@ import type { Remedy } from "../../../base/errors/remedy.js";
 import { isLocalCluster } from "../../../cluster-file/local-cluster.js";
 import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
 import { adviceFor } from "../../../platforms/of-cluster.js";
-import { reachableHost } from "../../observe/observation.js";
+import { reachableHost, type Observation } from "../../observe/observation.js";
 import { wasFound } from "../../../cluster-file/target.js";
 import type { CertificateCheck } from "../../../adapters/pki/authority.js";
 import { factsAbout, type Facts } from "../../observe/facts.js";
 import { isBehind } from "../rules/roll.js";
 import type { HazardCheck, HazardContext } from "../hazards.js";
-import { type Problem, refuse } from "../plan.js";
+import { type Plan, type Problem, refuse } from "../plan.js";
 import type { PlanRequest } from "../request.js";
 import { inPhase, phaseOf } from "../trust-phase.js";
 import { compareVersions } from "../../../base/versions/versions.js";
@@ -138,12 +138,19 @@ export const clientHazards: HazardCheck = ({ spec, request, observation, facts }
   });
 
 /** An unknown CRL may list revoked certificates that are not in these records. */
-export const listHazards: HazardCheck = ({ spec, observation }) =>
+export const listHazards = ({ spec, observation }: Pick<HazardContext, "spec" | "observation">): Problem[] =>
   spec.members.flatMap(({ name }): Problem[] => {
     if (observation.lists?.[name] !== "foreign") return [];
     const message = `${name} has a CRL that is not in this machine's records`;
     return [{ code: "E_LIST_FOREIGN", member: name, message, severity: "refuse" }];
   });
+
+/** For a goal that keeps the CRL up to date. A plan that only starts or removes members is not held up by it. */
+export function foreignListLeft(spec: Spec, observation: Observation, { stages, problems }: Plan): Problem[] {
+  if (problems.some(({ code }) => code === "E_LIST_FOREIGN")) return [];
+  const severity = stages.length > 0 ? "degraded" : "refuse";
+  return listHazards({ spec, observation }).map((problem) => ({ ...problem, severity }));
+}
 
 const isBeyondUs = ({ state, renewable }: CertificateCheck): boolean => state === "renewal-due" && renewable === false;
 

@@ -16,7 +16,7 @@ import { membershipHazards, unexpectedMemberHazards } from "../hazards/membershi
 import { misplacedHazards } from "../hazards/misplaced.js";
 import { placelessHazards, reachEveryone, reachEveryPlace } from "../hazards/reach.js";
 import { hazardsOfDiagnosis } from "../hazards/recovery.js";
-import { continuationHazards, everyHostHazards, roomHazards } from "../hazards/restore.js";
+import { continuationHazards, everyHostHazards } from "../hazards/restore.js";
 import { oldClusterHazards } from "../hazards/restore-old.js";
 import { unfinishedHazards } from "../hazards/unfinished.js";
 import { accessHazards, rebuildHazards } from "../hazards/upkeep.js";
@@ -155,7 +155,6 @@ const variants: Readonly<Partial<Record<Goal, Variant>>> = {
       continuationHazards,
       replacedDataHazards,
       oldClusterHazards,
-      roomHazards,
       apiServerHazards,
     ],
   },

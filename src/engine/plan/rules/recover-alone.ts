@@ -13,22 +13,25 @@ import type { PlanRequest, Rule } from "../request.js";
 import { prepare } from "./prepare.js";
 import { runAs } from "./restore-open.js";
 import { supervisorOf } from "../../../adapters/host/places/supervisors.js";
+import { stopsOfLeftAlone } from "./stop.js";
 
 /** Steps for those of the members that run, or that a reboot would start. */
 export function disabling({ spec }: PlanRequest, now: Facts, members: readonly MemberSpec[]): Step[] {
   const supervised = supervisorOf(spec).startsAtBoot;
-  return reachable(members, now)
+  const disabled = reachable(members, now)
     .filter(
       (member) =>
         factsAbout(now, member).process !== "stopped" || (supervised && factsAbout(now, member).enabled !== "no"),
     )
-    .map((member) => ({
+    .map((member): Step => ({
       kind: "disable-member",
       member: member.name,
       unit: member.unit,
       bootstrap: bootstrapPath(member),
       supervised,
     }));
+  // As in `disable-member`: without a quorum, etcd would wait for requests that cannot end.
+  return [...disabled, ...stopsOfLeftAlone(members, now).map((step) => ({ ...step, graceSeconds: 0.3 }))];
 }
 
 /** Adopted members get quorate's unit too: their own is disabled, and would not let them join. */

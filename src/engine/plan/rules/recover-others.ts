@@ -8,6 +8,7 @@ import type { PlanRequest, Rule } from "../request.js";
 import { keptOnDisk } from "./move-foreign-data.js";
 import { disabling } from "./recover-alone.js";
 import { runAs } from "./restore-open.js";
+import { crampedLast } from "./start.js";
 
 /** Only after the cluster of one is checked, so that another survivor can be chosen until then. */
 export const setOthersAside: Rule = (request, now) => {
@@ -56,8 +57,8 @@ export const stopOnMisplacedData: Rule = (request, now) => {
 /** With the units that they have, so that a fenced member stays fenced. */
 export const startStopped: Rule = (request, now) => ({
   title: "start a stopped member",
-  steps: named(request, "stopped")
-    .filter((member) => factsAbout(now, member).peer !== "yes")
+  steps: crampedLast(now, named(request, "stopped"))
+    .filter((member) => factsAbout(now, member).peer !== "yes" && factsAbout(now, member).isLeftAlone !== true)
     .slice(0, 1)
     .map(({ name, unit }) => {
       const { config = "", version = request.version } = request.diagnosis?.units?.[name] ?? {};

@@ -12,6 +12,7 @@ import { renamed } from "./move-foreign-data.js";
 import { transferFirst } from "./reliable-members.js";
 import { join } from "node:path";
 import { clientUnitsOf } from "../../../cluster-file/clients/listed-client.js";
+import { stopsOfLeftAlone } from "./stop.js";
 
 /**
  * A member that will not return raises the quorum without contributing to it, so it is removed first. A desired member
@@ -46,6 +47,15 @@ export const removeFormerMembers: Rule = (request, now) => {
   const transfer = transferFirst(request.spec.members, now, name, "before it is removed", () => true);
   return transfer ?? remove(name, member, `remove ${name} from the cluster`);
 };
+
+/** The supervisor would keep starting a removed member whose host cannot be cleaned up. */
+export const stopLeftAlone: Rule = ({ spec }, now) => ({
+  title: "stop the removed members whose hosts cannot be written",
+  steps: stopsOfLeftAlone(
+    spec.former.filter(({ name }) => now.members[name]?.listed === "absent"),
+    now,
+  ),
+});
 
 /** Clean up the hosts of removed members. A unit stays for as long as a listed client needs it. */
 export const retire: Rule = ({ spec, suffix }, now) => {

@@ -14,9 +14,10 @@ import { canBeTold } from "./update-addresses.js";
  */
 export const startFirst: Rule = (request, now) => {
   if (Object.values(now.members).some(isLive)) return undefined;
-  const [first] = request.spec.members
+  const startable = request.spec.members
     .filter((member) => canStart(now, member) && !factsAbout(now, member).learner)
     .sort((a, b) => (a.peer.url < b.peer.url ? -1 : 1));
+  const [first] = crampedLast(now, startable);
   return first && { title: "start the first member", steps: [start(request, now, first)] };
 };
 
@@ -26,7 +27,7 @@ export const startRest: RuleFor = (request, now, members = request.spec.members)
   const startable = members.filter(
     (member) => canStart(now, member) && !canBeTold(now, member) && !(forming && factsAbout(now, member).learner),
   );
-  const together = forming ? startable : startable.slice(0, 1);
+  const together = forming ? startable : crampedLast(now, startable).slice(0, 1);
   return {
     title: forming ? "start the other members together" : "start a stopped member",
     steps: together
@@ -34,6 +35,12 @@ export const startRest: RuleFor = (request, now, members = request.spec.members)
       .map((step) => (forming && step.bootstrap !== undefined ? { ...step, together: true } : step)),
   };
 };
+
+/** A start that fails ends the run, so one that may fail for its disk must not come before the others. */
+export const crampedLast = (now: Facts, members: readonly MemberSpec[]): MemberSpec[] => [
+  ...members.filter((member) => factsAbout(now, member).isCramped !== true),
+  ...members.filter((member) => factsAbout(now, member).isCramped === true),
+];
 
 /** Whether it has its own data, or never had any: a member must not return without writes that it acknowledged. */
 function canStart(now: Facts, member: MemberSpec): boolean {

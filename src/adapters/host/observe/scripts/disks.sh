@@ -21,7 +21,7 @@ for path; do
 done
 
 section disks
-stat -f -c '%a %S %c %d' -- "$@" 2>/dev/null
+stat -f -c '%a %S %c %d %f' -- "$@" 2>/dev/null
 section existing
 printf '%s\n' "$@"
 section real

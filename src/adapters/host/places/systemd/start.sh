@@ -12,9 +12,12 @@ unit=$1
 dependents_file=$2
 
 start_unit "$unit" || exit
-[ -f "$dependents_file" ] || exit 0
-# One that its owner has removed since must not keep etcd down.
-while read -r dependent; do
-  systemctl start --no-block -- "$dependent" || :
-done <"$dependents_file"
-rm -f -- "$dependents_file"
+for file in "$dependents_file" "$(print_spare_file "$dependents_file")"; do
+  [ -f "$file" ] || continue
+  # One that its owner has removed since must not keep etcd down.
+  while read -r dependent; do
+    systemctl start --no-block -- "$dependent" || :
+  done <"$file"
+  # On a read-only disk the file stays, and the next start starts these units once more.
+  rm -f -- "$file" 2>/dev/null || :
+done

@@ -4,12 +4,20 @@
 . ./dependents.sh
 . ./missing-unit.sh
 
+# print_spare_file DEPENDENTS_FILE
+# Prints the file that takes its place while its disk cannot be written. /run is in memory, and a boot starts the units.
+print_spare_file() {
+  printf '/run/quorate%s\n' "$(printf %s "$1" | tr / -)"
+}
+
 # note_dependents DEPENDENTS_FILE UNITS
 # The file names them for start.sh.
 note_dependents() {
-  mkdir -p -- "${1%/*}" || fail "${1%/*} cannot be created"
-  printf '%s\n' "$2" >>"$1" || fail "$1 cannot be written"
-  sync -- "$1"
+  if { mkdir -p -- "${1%/*}" && printf '%s\n' "$2" >>"$1"; } 2>/dev/null; then
+    sync -- "$1"
+  else
+    printf '%s\n' "$2" >>"$(print_spare_file "$1")" || fail "$1 cannot be written"
+  fi
 }
 
 # stop_dependents UNIT DEPENDENTS_FILE IS_FINAL
@@ -18,7 +26,8 @@ note_dependents() {
 stop_dependents() {
   running=$(print_dependents "$1")
   if [ "$3" = 1 ]; then
-    rm -f -- "$2" || fail "$2 cannot be removed"
+    # A file on a read-only disk must not keep etcd running.
+    rm -f -- "$2" "$(print_spare_file "$2")" 2>/dev/null || :
   elif [ -n "$running" ]; then
     note_dependents "$2" "$running"
   fi

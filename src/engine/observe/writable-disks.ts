@@ -1,0 +1,31 @@
+/** Whether the disks of a member can be written, as the observation of its host shows it. Unknown is no fault. */
+import type { DiskFact, Reachable } from "../../adapters/host/host.js";
+import type { MemberSpec } from "../../cluster-file/spec.js";
+import { dataFolders } from "./question.js";
+import { logBytes } from "./database.js";
+
+/** Bytes for a few small files, such as a lock, a journal and a unit. A disk with less counts as full. */
+export const filesRoom: number = 2 ** 20;
+
+/** ext4 keeps a part of a full disk for root, so quorate can often write where etcd cannot. */
+export const freeForQuorate = ({ freeBytes, reservedBytes = 0 }: DiskFact, { root }: Reachable): number =>
+  root ? freeBytes + reservedBytes : freeBytes;
+
+const dataDisks = (member: MemberSpec, host: Reachable | undefined): DiskFact[] =>
+  dataFolders(member).flatMap((path) => host?.disks[path] ?? []);
+
+export const hasReadOnlyData = (member: MemberSpec, host: Reachable | undefined): boolean =>
+  dataDisks(member, host).some(({ readOnly }) => readOnly);
+
+export const hasUnwritableData = (member: MemberSpec, host: Reachable | undefined): boolean =>
+  dataDisks(member, host).some(({ readOnly, freeBytes }) => readOnly || freeBytes < filesRoom);
+
+export const isCramped = (member: MemberSpec, host: Reachable): boolean =>
+  dataDisks(member, host).some(({ freeBytes }) => freeBytes < logBytes);
+
+/** etcd cannot write its data there, or quorate cannot write its own files. */
+export function isUnwritable(member: MemberSpec, host: Reachable | undefined): boolean {
+  const own = host?.disks[member.paths.state];
+  const lacksOwn = host !== undefined && own !== undefined && (own.readOnly || freeForQuorate(own, host) < filesRoom);
+  return lacksOwn || hasUnwritableData(member, host);
+}

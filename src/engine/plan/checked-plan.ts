@@ -1,0 +1,55 @@
+/** A plan, checked for what its steps need. Where a disk is in the way, it is made again without that host. */
+import { planKeepingConnections } from "./connections/keep-connections.js";
+import { converge } from "./converge.js";
+import { goalFor } from "./goals/goals.js";
+import type { HazardContext } from "./hazards.js";
+import { diskProblems } from "./hazards/disks.js";
+import { needsIn } from "./hazards/needs.js";
+import { hazardsOfSteps } from "./hazards/of-steps.js";
+import { leavingAlone, leftAloneProblem } from "./left-alone.js";
+import { refused, type Plan, type Problem } from "./plan.js";
+import type { Step } from "../steps/kinds.js";
+
+interface Checked {
+  readonly plan: Plan;
+  /** One refusal for each host on whose disks the steps could not write. */
+  readonly lacks: readonly Problem[];
+}
+
+/** @param found the problems of the goal's own hazards */
+export function checkedPlan(context: HazardContext, found: readonly Problem[]): Plan {
+  const { plan, lacks } = check(context, found);
+  const isDesired = ({ member = "" }: Problem): boolean => context.facts.members[member]?.membership === "desired";
+  const ofFormer = lacks.filter((lack) => !isDesired(lack));
+  const ofDesired = lacks.filter(isDesired);
+  if (ofDesired.length > 0 && ofDesired.every((lack) => mayGoOnWithout(context, lack))) {
+    const partial = planWithout(context, found, lacks);
+    if (isWorthApplying(partial)) return partial;
+  }
+  return ofFormer.length === 0 ? plan : planWithout(context, found, ofFormer);
+}
+
+function check(context: HazardContext, found: readonly Problem[]): Checked {
+  const free = planKeepingConnections(context, found);
+  const unfit = [...free.problems, ...hazardsOfSteps(context, free.plan)];
+  const lacks = needsIn(context, free.plan).flatMap(
+    (own) => diskProblems(context, own).find(({ severity }) => severity === "refuse") ?? [],
+  );
+  return { plan: unfit.length === 0 ? free.plan : converge(free.request, context.facts, [...found, ...unfit]), lacks };
+}
+
+function planWithout(context: HazardContext, found: readonly Problem[], lacks: readonly Problem[]): Plan {
+  const facts = lacks.map(({ member = "" }) => member).reduce(leavingAlone, context.facts);
+  return check({ ...context, facts }, [...found, ...lacks.map((lack) => leftAloneProblem(context, lack))]).plan;
+}
+
+/** A new cluster has nothing to cure, and its operator can correct the host first. */
+function mayGoOnWithout({ spec, goal, request, facts }: HazardContext, { member = "" }: Problem): boolean {
+  return facts.formed !== "no" && goalFor(spec, goal).needsHost?.(request, member) !== true;
+}
+
+/** These only prepare a change, which needs every host in the end. */
+const preparations: ReadonlySet<Step["kind"]> = new Set(["prepare-host", "install-release", "install-unit"]);
+
+const isWorthApplying = (plan: Plan): boolean =>
+  !refused(plan) && plan.stages.some(({ steps }) => steps.some(({ kind }) => !preparations.has(kind)));

@@ -1,0 +1,39 @@
+/** Members with sound data on a disk that cannot be written. Their data is compared, but nothing can rest on them. */
+import { everyone, type MemberSpec } from "../../cluster-file/spec.js";
+import type { Reachable } from "../../adapters/host/host.js";
+import { judgeCopies } from "../copies/judge-copies.js";
+import { reachableHost } from "../observe/observation.js";
+import { hasReadOnlyData, isUnwritable } from "../observe/writable-disks.js";
+import type { Situation } from "./situation.js";
+import type { Salvageable, Survivor } from "./survivor.js";
+import { isSaidGone } from "./voters.js";
+
+function holds(
+  test: (member: MemberSpec, host: Reachable | undefined) => boolean,
+  { spec, observation }: Situation,
+  name: string,
+): boolean {
+  const member = everyone(spec).find((one) => one.name === name);
+  return member !== undefined && test(member, reachableHost(observation, name));
+}
+
+/** etcd may still start on a full disk, so such a member is given up only when the operator says so. */
+export const cannotStart = (situation: Situation, name: string): boolean =>
+  holds(hasReadOnlyData, situation, name) || (holds(isUnwritable, situation, name) && isSaidGone(situation, name));
+
+/**
+ * A recovery writes on its survivor's host. Another member takes the place of one that cannot be written only if that
+ * loses no key.
+ * @param candidates the most advanced first
+ */
+export function usualSurvivor(
+  situation: Situation,
+  candidates: readonly [Salvageable, ...Salvageable[]],
+  survivors: readonly Survivor[],
+): Salvageable {
+  const [first] = candidates;
+  const isWritable = ({ name }: Salvageable): boolean => !holds(isUnwritable, situation, name);
+  if (isWritable(first)) return first;
+  const copies = judgeCopies(survivors);
+  return candidates.find((one) => isWritable(one) && copies.mayHaveMoreKeys(one).length === 0) ?? first;
+}
