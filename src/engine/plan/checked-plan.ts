@@ -8,7 +8,7 @@ import { needsIn } from "./hazards/needs.js";
 import { hazardsOfSteps } from "./hazards/of-steps.js";
 import { leavingAlone, leftAloneProblem } from "./left-alone.js";
 import { refused, type Plan, type Problem } from "./plan.js";
-import type { Step } from "../steps/kinds.js";
+import { kindOf, type Step } from "../steps/kinds.js";
 
 interface Checked {
   readonly plan: Plan;
@@ -48,8 +48,11 @@ function mayGoOnWithout({ spec, goal, request, facts }: HazardContext, { member 
   return facts.formed !== "no" && goalFor(spec, goal).needsHost?.(request, member) !== true;
 }
 
-/** These only prepare a change, which needs every host in the end. */
-const preparations: ReadonlySet<Step["kind"]> = new Set(["prepare-host", "install-release", "install-unit"]);
+/** An edit of the cluster file needs every host in the end, so it is not begun. What cures or protects goes on. */
+function isWorthApplying(plan: Plan): boolean {
+  const steps = plan.stages.flatMap((stage) => stage.steps);
+  return !refused(plan) && steps.some((step) => plan.goal !== "running" || isUrgent(step));
+}
 
-const isWorthApplying = (plan: Plan): boolean =>
-  !refused(plan) && plan.stages.some(({ steps }) => steps.some(({ kind }) => !preparations.has(kind)));
+const isUrgent = (step: Step): boolean =>
+  kindOf(step).risk === "membership" || ["start-member", "renew-trust", "put-list"].includes(step.kind);
