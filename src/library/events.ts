@@ -16,13 +16,14 @@ import type { SkippedKey } from "../data/coordination/live-writes.js";
 import type { Round } from "../use-cases/backup/backup-round.js";
 import type { HeldLock } from "../use-cases/change/locking.js";
 import type { Survey } from "../use-cases/change/survey.js";
-import type { PastRun } from "../use-cases/change/undo.js";
+import type { LastingRun, PastRun } from "../use-cases/change/undo.js";
 import type { Copy } from "../use-cases/doctor/copy-before-repair.js";
 import type { History } from "../use-cases/drill/history.js";
 import type { MigrationPlan, MigrationStep } from "../use-cases/migrate/report.js";
 import type { PlannedRecovery } from "../use-cases/recover/recover.js";
 import type { ChangeResult } from "./change/result.js";
 import type { Examination } from "./inspect/doctor.js";
+import type { Instructions } from "../base/errors/remedy.js";
 
 /**
  * prepare: the snapshot of a restore is fetched and tried. transfer: a backup is read or written. files: a database on
@@ -47,6 +48,8 @@ export type JobEvent =
   | {
       readonly type: "undoing";
       readonly undone: readonly PastRun[];
+      /** The runs since then whose effects stay, such as a restore. Only their edits of the file are taken back. */
+      readonly staying?: readonly (Omit<LastingRun, "remedy"> & Instructions)[];
       readonly present: string;
       readonly earlier: string;
       readonly usersStay: boolean;

@@ -12,6 +12,7 @@ import type {
 import { digestOf, sha256Of } from "../../src/base/files/digest.js";
 import type { Spec } from "../../src/cluster-file/spec.js";
 import { describeSets, upcomingSets } from "./fake-leaves.js";
+import type { RevokedCertificate } from "../../src/adapters/pki/revocation-record.js";
 
 /** Part of every key. Tests check that no output, plan or journal contains it. */
 export const keyCanary = "CANARY-KEY";
@@ -61,6 +62,7 @@ export class FakeAuthority implements Authority {
   /** CRLs, the newest last. */
   readonly #lists: string[] = [];
   #revoked = 0;
+  readonly #revocations: RevokedCertificate[] = [];
 
   constructor(name = "ours") {
     this.name = name;
@@ -166,10 +168,11 @@ export class FakeAuthority implements Authority {
   }
 
   describe(sets: Readonly<Record<string, InstalledSet>>) {
-    return describeSets(this.#spec, sets, (leaf) => {
+    const described = describeSets(this.#spec, sets, (leaf) => {
       const issuers = [tagOf(issuerIn(leaf))].filter((ca) => this.#expired?.[ca] === undefined);
       return issuerIn(leaf) === "" ? undefined : { names: placesIn(leaf), issuers };
     });
+    return this.#revocations.length === 0 ? described : { ...described, revocations: [...this.#revocations] };
   }
 
   async upcoming(sets: Readonly<Record<string, InstalledSet>>) {
@@ -180,13 +183,14 @@ export class FakeAuthority implements Authority {
     return [...this.complaints];
   }
 
-  /** Revokes one more certificate. */
-  revoke(): void {
+  /** Revokes one more certificate. @param certificate what the records then say of it */
+  revoke(certificate?: RevokedCertificate): void {
     this.#revoked += 1;
+    if (certificate !== undefined) this.#revocations.push(certificate);
   }
 
   revokes(): boolean {
-    return this.#revoked > 0;
+    return this.#spec?.tls?.revocation ?? this.#revoked > 0;
   }
 
   async revocations(): Promise<{ sha256: string; bytes: Uint8Array }> {

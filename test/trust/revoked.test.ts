@@ -128,3 +128,24 @@ describe("a CRL during a change of the CA", () => {
     expect((await attempt(world)).plan?.stages).toEqual([]);
   });
 });
+
+describe("`revocation: false` after a revocation", () => {
+  it("names each certificate that becomes valid again, and none that has expired", async () => {
+    const world = await running();
+    const at = new Date(world.clock.now()).toISOString();
+    world.operator.authority.revoke({ name: "leaked", serial: "0A", reason: "key-compromise", at });
+    world.operator.authority.revoke({ name: "old", serial: "0B", reason: "superseded", at, ends: at });
+    expect((await attempt(world)).plan?.problems).toEqual([]);
+    const spec = { ...world.spec, tls: { ...world.spec.tls!, revocation: false } };
+    const run = await attempt(world, { spec });
+    expect(run.plan?.problems).toMatchObject([
+      {
+        code: "E_CRL_DROPPED",
+        needsPerson: true,
+        message: "the members stop reading the CRL, so this revoked certificate is valid again: leaked (serial 0A)",
+      },
+    ]);
+    expect(restartsIn(run)).toEqual(Array(3).fill("restart it: new settings without the CRL"));
+    expect((await attempt(world, { spec })).plan?.problems).toEqual([]);
+  });
+});

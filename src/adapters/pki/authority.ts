@@ -1,6 +1,7 @@
 import type { LeafCertificate } from "../../base/tls/certificate.js";
 import type { ListedClient } from "../../cluster-file/clients/listed-client.js";
 import { Secret } from "./secret.js";
+import type { RevokedCertificate } from "./revocation-record.js";
 
 /** Issues and checks the certificates of one cluster. The CA key is never copied to a host. */
 export interface Authority {
@@ -118,6 +119,8 @@ export interface InstalledCertificates {
   readonly members: Readonly<Record<string, InstalledLeaves>>;
   /** The serials that the records have as revoked. */
   readonly revoked: readonly string[];
+  /** The same certificates, with their names and dates; absent when there are none. */
+  readonly revocations?: readonly RevokedCertificate[];
 }
 
 /** A certificate that is yet to be signed has no issuers here, since they depend on the stage of the plan. */

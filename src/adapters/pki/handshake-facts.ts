@@ -10,7 +10,7 @@ import { leafIn, readableCertificates } from "./leaf-certificate.js";
 import { withNamesOf, type NextSets } from "./member-sets.js";
 import { fingerprintsOf } from "./pem.js";
 import { rootProfile, type Profile } from "./profile.js";
-import { readRevocations, revokedSerials } from "./revocation-record.js";
+import { readRevocations } from "./revocation-record.js";
 
 type Sets = Readonly<Record<string, InstalledSet>>;
 
@@ -47,7 +47,9 @@ export function handshakeFacts(
         const leaves = { server: leafIn(set.server, known, now), peer: leafIn(set.peer, known, now) };
         return [name, { ...leaves, peerCas: casIn(set.peerCa) }] as const;
       });
-      return { members: Object.fromEntries(members), revoked: [...revokedSerials(folder)] };
+      const { revoked: revocations } = readRevocations(folder);
+      const revoked = [...new Set(revocations.map(({ serial }) => serial))];
+      return { members: Object.fromEntries(members), revoked, ...(revocations.length > 0 && { revocations }) };
     },
     async upcoming(sets, now) {
       const members = spec.members.map(async ({ name }) => [name, await leavesOf(name, sets, now)] as const);

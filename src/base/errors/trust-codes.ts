@@ -119,6 +119,10 @@ export const trustCodes = define({
     title: "a change will refuse clients that are served now",
     next: "give every client a certificate and an https URL first",
   },
+  E_CRL_DROPPED: {
+    title: "a change makes revoked certificates valid again",
+    next: "remove `revocation: false` from the cluster file, or change the CA first",
+  },
   E_CERT_DUE: {
     title: "a certificate expires soon and quorate cannot renew it",
     next: "have its issuer renew it, or put the CA's key in place",

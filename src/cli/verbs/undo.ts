@@ -30,7 +30,10 @@ export const verb: Verb = {
       ["quorate log", "list all runs"],
       ["quorate undo 2026-11-22T10", "undo this run and all later ones"],
     ]);
-    notes(command, "The plan keeps quorum as every plan does. What cannot be undone is reported first.");
+    notes(
+      command,
+      "The plan keeps quorum as every plan does. It takes back edits of the cluster file, and no restore, recovery, new CA or revocation. What stays is reported first.",
+    );
   },
 
   async run(session, [run], options: UndoOptions) {
@@ -42,7 +45,10 @@ export const verb: Verb = {
 
 function printUndone(session: Session, event: JobEvent): void {
   if (event.type !== "undoing") return;
-  session.print("Undoes:", ...event.undone.map(({ run, command }) => `  ${run}  ${command}`), "");
+  const { undone, staying = [] } = event;
+  if (undone.length > 0) session.print("Undoes:", ...undone.map(({ run, command }) => `  ${run}  ${command}`), "");
+  for (const { run, command, text, next } of staying)
+    session.warn(`! Not undone: ${text}.`, `  Run: ${run}  ${command}`, `  Next: ${next}.`, "");
   session.print(...diffLines(unifiedDiff(event.present, event.earlier), "  ", session.layout), "");
   if (event.usersStay) session.warn(...usersStay(session));
 }

@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { parseSpec } from "../../cluster-file/load.js";
 import { demandCurrentFile } from "../../cluster-file/replacements.js";
-import { demandNotKept } from "../../platforms/of-cluster.js";
+import { adviceFor, demandNotKept } from "../../platforms/of-cluster.js";
 import { wayBack } from "../../use-cases/change/undo.js";
 import { obtainConsent } from "../consent.js";
 import type { Context } from "../context.js";
@@ -20,11 +20,12 @@ export async function undo(context: Context, options: UndoOptions = {}): Promise
   const current = await context.readSpec();
   demandNotKept(current, "settings");
   demandCurrentFile(current);
-  const { past, undone } = await context.inWorld({}, (_spec, world) => wayBack(world, options.run ?? ""));
+  const { past, undone, lasting = [] } = await context.inWorld({}, (_spec, world) => wayBack(world, options.run ?? ""));
   const spec = parseSpec(past.file, { file: current.file, cwd: context.cwd, env: context.options.env });
   const present = await readFile(current.file, "utf8");
   const usersStay = current.auth !== undefined && spec.auth === undefined;
-  options.onEvent?.({ type: "undoing", undone, present, earlier: past.file, usersStay });
+  const staying = lasting.map(({ remedy, ...run }) => ({ ...run, ...adviceFor(current, remedy) }));
+  options.onEvent?.({ type: "undoing", undone, staying, present, earlier: past.file, usersStay });
   const result = await context.inWorld({ spec, check: true, newPasswords: options.newPassword }, (_spec, world) => {
     const planning = planningOf(spec, options);
     const change = { spec, world, planning, rewrite: past.file, question: applyQuestion(spec) };

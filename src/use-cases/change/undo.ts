@@ -7,6 +7,7 @@ import { QuorateError } from "../../base/errors/errors.js";
 import type { World } from "../../world/world.js";
 import { applied, runNamed } from "../inspect/log.js";
 import { parseJournal } from "../../engine/apply/journal.js";
+import { lastingEffectOf, revocationEffect, type LastingEffect } from "./lasting-effects.js";
 
 export interface PastRun {
   readonly run: string;
@@ -21,29 +22,80 @@ export interface WayBack {
   readonly past: PastRun;
   /** The runs that this undoes, oldest first. */
   readonly undone: readonly PastRun[];
+  /** The runs since then that have done what no cluster file takes back, oldest first. */
+  readonly lasting?: readonly LastingRun[];
+}
+
+export type LastingRun = Pick<PastRun, "run" | "command"> & LastingEffect;
+
+/** A run that has applied a cluster file. */
+interface Applied {
+  readonly past: PastRun;
+  readonly changesFile: boolean;
+  readonly effect: LastingEffect | undefined;
 }
 
 /**
  * Find the cluster file from before a run. To undo the run, plan and apply that file.
  * @param runName name of the run or the beginning of it; "" for the last run that changed the cluster file
- * @throws QuorateError E_NO_RUN; E_NO_WAY_BACK when the records have no earlier cluster file
+ * @throws QuorateError E_NO_RUN; E_NO_WAY_BACK when the records have no earlier cluster file, or when the run has not
+ * changed the file, and no file takes back what it did
  */
-export async function wayBack({ ledger }: World, runName: string): Promise<WayBack> {
-  const names = await ledger.runs();
-  const all = await Promise.all(names.map(async (run) => pastOf(run, await ledger.read(run))));
-  const pasts = all.filter((past) => past !== undefined);
-  const last = pasts.findLast(({ file }, index) => file !== pasts[index - 1]?.file)?.run;
+export async function wayBack(world: World, runName: string): Promise<WayBack> {
+  const names = await world.ledger.runs();
+  const all = await appliedRuns(world, names);
+  const last = all.findLast(({ changesFile }) => changesFile)?.past.run;
   const name = runNamed(runName === "" ? names.filter((one) => one === last) : names, runName);
-  const before = pasts.filter(({ run }) => run < name).at(-1);
-  if (before !== undefined) return { past: before, undone: pasts.filter(({ run }) => run >= name) };
-  throw new QuorateError("E_NO_WAY_BACK", `no cluster file from before ${name} is on record`, {
-    where: name,
-    remedies: [byHand`change the cluster file by hand, and see ${quorate("plan")}`],
+  const before = all.findLast(({ past }) => past.run < name);
+  if (before === undefined)
+    throw new QuorateError("E_NO_WAY_BACK", `no cluster file from before ${name} is on record`, {
+      where: name,
+      remedies: [byHand`change the cluster file by hand, and see ${quorate("plan")}`],
+    });
+  const since = all.filter(({ past }) => past.run >= name);
+  demandEditOfFile(name, since);
+  const lasting = since.flatMap(({ past: { run, command }, effect }) => (effect ? [{ run, command, ...effect }] : []));
+  const undone = since.filter(({ effect }) => effect === undefined).map(({ past }) => past);
+  return { past: before.past, undone, ...(lasting.length > 0 && { lasting }) };
+}
+
+/** Otherwise the command would revert some other edit of the file, and leave what the operator wants to be rid of. */
+function demandEditOfFile(name: string, since: readonly Applied[]): void {
+  const named = since.find(({ past }) => past.run === name);
+  const cannot = `undo takes back edits of the cluster file, and the run ${name} has made none`;
+  if (named?.effect !== undefined && !named.changesFile)
+    throw new QuorateError("E_NO_WAY_BACK", `${cannot}: ${named.effect.text}`, {
+      where: name,
+      remedies: [named.effect.remedy],
+    });
+  if (named === undefined && !since.some(({ changesFile }) => changesFile))
+    throw new QuorateError("E_NO_WAY_BACK", cannot, {
+      where: name,
+      remedies: [
+        byHand`${quorate("log", name)} shows what it did, and ${quorate("up")} starts members that are stopped`,
+      ],
+    });
+}
+
+async function appliedRuns({ ledger, authority, clock }: World, names: readonly string[]): Promise<Applied[]> {
+  const journals = await Promise.all(names.map((run) => ledger.read(run)));
+  const starts = journals.flatMap((journal, index) => {
+    const [past, begun] = [pastOf(names[index] ?? "", journal), applied(journal)];
+    if (past === undefined || begun === undefined) return [];
+    return [{ past, plan: begun.plan, at: begun.at, hasEnded: hasEnded(journal, past.run) }];
+  });
+  const revocations = authority.describe?.({}, clock.now()).revocations ?? [];
+  return starts.map(({ past, at, ...run }, index): Applied => {
+    const earlier = starts[index - 1];
+    const changesFile = past.file !== earlier?.past.file;
+    // A revocation is recorded first, and the next run takes it to the members.
+    const revoked = revocations.filter((one) => one.at > (earlier?.at ?? "") && one.at <= at);
+    return { past, changesFile, effect: lastingEffectOf({ ...run, changesFile }) ?? revocationEffect(revoked) };
   });
 }
 
 /**
- * The first run since the last one that came to its end. To undo it leads back to a cluster file that has worked.
+ * The first run with another file since the last one that came to its end. To undo it leads back to a cluster file that has worked.
  * @returns undefined when there is none, or when the last run has applied that same file
  */
 export async function firstUnfinishedRun({ ledger }: World): Promise<string | undefined> {
@@ -52,12 +104,16 @@ export async function firstUnfinishedRun({ ledger }: World): Promise<string | un
     const journal = await ledger.read(run);
     const past = pastOf(run, journal);
     if (past === undefined) continue;
-    const end = parseJournal(journal, run).find((event) => event.type === "run-finished");
-    if (end?.outcome === "done" || end?.outcome === "degraded")
-      return past.file === unfinished[0]?.file ? undefined : unfinished.at(-1)?.run;
+    if (hasEnded(journal, run))
+      return past.file === unfinished[0]?.file ? undefined : unfinished.findLast(({ file }) => file !== past.file)?.run;
     unfinished.push(past);
   }
   return undefined;
+}
+
+function hasEnded(journal: string, run: string): boolean {
+  const end = parseJournal(journal, run).find((event) => event.type === "run-finished");
+  return end?.outcome === "done" || end?.outcome === "degraded";
 }
 
 function pastOf(run: string, journal: string): PastRun | undefined {

@@ -26,7 +26,10 @@ function caKeyOf(step: Step, context: TlsContext): Problem | undefined {
     const remedy = byHand`put \`tls.ca\` back, and run ${quorate("up")} for the other changes; then change the CA`;
     return refuse("E_CA_KEY_ABSENT", step.member, message, adviceFor(context.spec, remedy));
   }
-  const next = step.kind === "put-list" ? "put the CA's key in place, or set `tls.revocation` to false" : undefined;
+  const next =
+    step.kind === "put-list"
+      ? "put the CA's key in place, or set `tls.revocation` to false, which makes revoked certificates valid again"
+      : undefined;
   return refuse("E_CA_KEY_ABSENT", step.member, `${needs}, and the CA's key is not on this machine`, next);
 }
 

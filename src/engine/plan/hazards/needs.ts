@@ -11,6 +11,7 @@ import { machineProblems } from "./machine.js";
 import { nameProblems } from "./names.js";
 import { otherCaHazards } from "./other-ca.js";
 import { listHazards } from "./trust.js";
+import { droppedCrlHazards } from "./dropped-crl.js";
 
 /** All that the steps of one member need, with the observation of its host. */
 export interface MemberNeeds {
@@ -39,7 +40,9 @@ export function unmetNeeds(context: HazardContext, plan: Plan): Problem[] {
   return [
     ...withNeed(all, "machine").flatMap((one) => machineProblems(context, one)),
     ...all.flatMap((one) => diskProblems(context, one)),
-    ...(decidesAccess ? [...otherCaHazards(context, plan), ...listHazards(context)] : []),
+    ...(decidesAccess
+      ? [...otherCaHazards(context, plan), ...listHazards(context), ...droppedCrlHazards(context)]
+      : []),
     ...withNeed(all, "peer-name").flatMap(({ member }) => nameProblems(context, member)),
   ];
 }

@@ -78,7 +78,8 @@ function whyRestart(
       ".",
     )[0] === settings;
   const isTls = settings.includes(servesBothWays) !== desiredDigest.includes(servesBothWays);
-  const changed = isTls ? "TLS settings" : spec.tls !== undefined && isCrl(spec.tls) ? "CRL" : "settings";
+  const ofCrl = spec.tls?.revokes === true ? "CRL" : "settings without the CRL";
+  const changed = isTls ? "TLS settings" : spec.tls !== undefined && isCrl(spec.tls) ? ofCrl : "settings";
   const news = [...(settings === desiredDigest ? [] : [changed]), ...(cas === desiredCas ? [] : ["trusted CAs"])];
   return `new ${news.join(" and ")}`;
 }

@@ -1,0 +1,59 @@
+/** What runs have done apart from the cluster file. An earlier file takes none of it back. Pure. */
+import type { RevokedCertificate } from "../../adapters/pki/revocation-record.js";
+import { byHand, quorate, withBlank } from "../../base/errors/advice.js";
+import type { Remedy } from "../../base/errors/remedy.js";
+import type { Plan } from "../../engine/plan/plan.js";
+
+export interface LastingEffect {
+  readonly kind: "restore" | "recovery" | "ca" | "revocation";
+  /** What stays, as a clause. */
+  readonly text: string;
+  /** What the operator can do about it. */
+  readonly remedy: Remedy;
+}
+
+const restoreEarlier = withBlank(quorate("restore", "BACKUP"));
+const issue = withBlank(quorate("certs", "issue", "NAME"));
+
+const restore: LastingEffect = {
+  kind: "restore",
+  text: "the restored data stays",
+  remedy: byHand`for other data, run ${restoreEarlier}; the data from before lies on each host in a directory named *.aside-restore-*`,
+};
+
+const recovery: LastingEffect = {
+  kind: "recovery",
+  text: "the recovered data stays, and the members that it has removed cannot return",
+  remedy: byHand`for other data, run ${restoreEarlier}`,
+};
+
+const ca: LastingEffect = {
+  kind: "ca",
+  text: "the new CA stays",
+  remedy: byHand`give a client that is refused the new ca.pem, and a certificate from ${issue}`,
+};
+
+interface RecordedRun {
+  readonly plan: Plan;
+  /** It has come to its end. A repair that has not is either continued by a later run, or taken back. */
+  readonly hasEnded: boolean;
+  /** Its cluster file differs from that of the run before, and so may have named another CA. */
+  readonly changesFile: boolean;
+}
+
+export function lastingEffectOf({ plan, hasEnded, changesFile }: RecordedRun): LastingEffect | undefined {
+  const kinds = plan.stages.flatMap(({ steps }) => steps.map(({ kind }) => kind));
+  if (hasEnded && plan.goal === "restored") return restore;
+  if (hasEnded && kinds.includes("note-recovery")) return recovery;
+  return !changesFile && kinds.some((kind) => kind === "trust-cas" || kind === "forget-ca") ? ca : undefined;
+}
+
+export function revocationEffect(revoked: readonly RevokedCertificate[]): LastingEffect | undefined {
+  const names = [...new Set(revoked.map(({ name }) => name))];
+  if (names.length === 0) return undefined;
+  return {
+    kind: "revocation",
+    text: `the revoked certificates of ${names.join(", ")} stay revoked`,
+    remedy: byHand`to give a client access again, issue a new certificate with ${issue}`,
+  };
+}
