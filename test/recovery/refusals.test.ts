@@ -9,6 +9,7 @@ import type { Cause } from "../../src/engine/observe/verdict.js";
 import { adoptedNodes } from "../fake/kubeadm/kubeadm-world.js";
 import { recover } from "../fake/kubeadm/repairs.js";
 import { killedIn } from "../fake/restoring.js";
+import { attempt } from "../fake/attempt.js";
 
 const alive: NonNullable<Diagnosed["diagnosis"]["objections"]>[number] = {
   code: "E_QUORUM_ALIVE",
@@ -42,4 +43,19 @@ test("--start-over on recovered data that serves advises to continue, and not to
   await world.wait();
   const { diagnosis } = await planRecovery(world.spec, world.session(), { startOver: true });
   expect(diagnosis.objections).toMatchObject([{ code: "E_QUORUM_ALIVE", commands: [["quorate", "recover"]] }]);
+});
+
+test("a recovery that was killed at its beginning is withdrawn when the quorum returns, and no member stops", async () => {
+  const world = await adoptedNodes();
+  for (const name of ["b", "c"]) world.machine(name).powerOff();
+  await world.wait();
+  const [begun] = await recover(world, { ...killedIn("stop the control plane"), gone: ["b", "c"] });
+  expect(begun?.killed).toBe(true);
+  for (const name of ["b", "c"]) world.machine(name).powerOn();
+  await world.wait();
+  const [{ plan, report } = {}] = await recover(world);
+  const kinds = plan?.stages.flatMap(({ steps }) => steps.map(({ kind }) => kind));
+  expect([report?.outcome, kinds]).toEqual(["done", Array(3).fill("note-recovery")]);
+  expect((await planRecovery(world.spec, world.session())).diagnosis.case).toBe("healthy");
+  expect((await attempt(world)).plan?.problems).toEqual([]);
 });

@@ -91,6 +91,7 @@ describe.each(sicknesses)("a host with $code", ({ code, sicken }) => {
     const run = await restore(world, { spec: without("b") });
     expect([run.error, run.report?.outcome, problemsOf(run)]).toEqual([undefined, "done", [`warn ${code} b`]]);
     expect(world.machine("b").supervisor.process).toBeUndefined();
+    expect(run.plan?.stages.at(-1)?.quorum).toMatch(/^3 of 3 voters /);
   });
 
   it("refuses a restore that names it", async () => {

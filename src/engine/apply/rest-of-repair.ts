@@ -14,6 +14,7 @@ import { refused, type Plan, type Problem } from "../plan/plan.js";
 import type { Step } from "../steps/kinds.js";
 import type { Failure } from "./events.js";
 import { isFenced } from "../observe/recovery-record.js";
+import { recovers } from "../steps/note-recovery.js";
 
 /** What is done, and the one command that does what is left. That command replaces no data, whenever it is run. */
 export interface RestOfRepair extends Instructions {
@@ -36,7 +37,7 @@ export function restOfRepair(spec: Connection, plan: Plan, stage: number): RestO
   const stepsFrom = (first: number): Step[] => plan.stages.slice(first).flatMap(({ steps }) => steps);
   if (refused(plan) || stepsFrom(stage).some(({ kind }) => replacing.includes(kind))) return undefined;
   if (stepsFrom(stage).some(isBehindFence)) return undefined;
-  if (plan.goal === "recovered" && stepsFrom(0).some(({ kind }) => kind === "note-recovery"))
+  if (plan.goal === "recovered" && recovers(stepsFrom(0)))
     return { data: "recovered", ...adviceFor(spec, byHand`run ${quorate("recover")}`) };
   if (plan.goal !== "restored" || stepsFrom(stage + 1).some(opensToClients)) return undefined;
   // A host that was away still records the restore as unfinished, and other commands refuse once it is back.

@@ -37,6 +37,7 @@ export interface Expectation<C extends Connection = Spec> {
     | {
         readonly case: string;
         readonly members: readonly string[];
+        readonly withdrawn?: object;
         readonly record?: Record<"survivor" | "copy" | "revision" | "bumpTo", string> & {
           readonly removes: readonly string[];
         };

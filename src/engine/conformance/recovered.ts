@@ -13,6 +13,11 @@ export function recoveryDeviations(expected: Expectation, { observation }: Evide
   if (which === "old-members") return members.flatMap((name) => stillRuns(name, observation));
   if (which === "data-denied") return members.flatMap((name) => stillDenied(name, observation));
   const serving = servingIn(observation.etcd);
+  // The members that the withdrawn recovery has stopped are the next case.
+  if (recovered?.withdrawn !== undefined)
+    return serving.some(({ status }) => status.leaderId !== "0")
+      ? []
+      : [transient(deviates(undefined, "a leader", "none"))];
   if (which === "stopped")
     return members
       .filter((member) => !serving.some(({ name, status }) => name === member && status.leaderId !== "0"))

@@ -66,6 +66,15 @@ export function recoveringQuorum(facts: Facts): Quorum {
   );
 }
 
+/** The restored data lists only the members of the cluster file, before any member can return that list. */
+export function restoringQuorum(facts: Facts): Quorum {
+  const members = Object.entries(facts.members);
+  const hasNewData = members.some(([, { restore }]) => restore !== undefined && restore.phase !== "begun");
+  if (!hasNewData && facts.found?.restored === undefined) return quorum(facts);
+  const others = members.filter(([, { membership }]) => membership !== "desired").map(([name]) => name);
+  return quorum(others.reduce(without, facts));
+}
+
 /** Whether the other voters are a quorum without this member. */
 export function canSpare(facts: Facts, name: string): boolean {
   const member = facts.members[name];

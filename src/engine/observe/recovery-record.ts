@@ -34,7 +34,17 @@ export interface RecoveryRecord {
   readonly fence?: false;
   /** The operator asked for the data as it was. */
   readonly exact?: true;
+  /** The old quorum returned before any data was exchanged, so the recovery has ended without removing a member. */
+  readonly isWithdrawn?: true;
 }
+
+export const withdrawn = (record: RecoveryRecord): RecoveryRecord => ({
+  ...record,
+  phase: "done",
+  removes: [],
+  bumpTo: "0",
+  isWithdrawn: true,
+});
 
 export const isFenced = ({ fence }: RecoveryRecord): boolean => fence !== false;
 

@@ -4,11 +4,11 @@
  */
 import type { Connection } from "../../cluster-file/connection.js";
 import { invariant } from "../../base/errors/errors.js";
-import { quorum, formatQuorum, recoveringQuorum } from "../observe/quorum.js";
+import { quorum, formatQuorum, recoveringQuorum, restoringQuorum } from "../observe/quorum.js";
 import type { Facts } from "../observe/facts.js";
 import { effectOf } from "../steps/kinds.js";
 import { goalFor } from "./goals/goals.js";
-import { refused, type Plan, type Problem, type Stage } from "./plan.js";
+import { refused, type Goal, type Plan, type Problem, type Stage } from "./plan.js";
 import { inPhase } from "./trust-phase.js";
 import { firstProposed, type Rule, type PlanRequest } from "./request.js";
 import { rulesWithClients, unmetWithClients } from "./clients/with-clients.js";
@@ -17,6 +17,12 @@ import { rulesWithClients, unmetWithClients } from "./clients/with-clients.js";
 const stageLimit = 200;
 /** Each restart of a listed client is a further stage. */
 const stagesPerClient = 8;
+
+/** These goals replace the member list. */
+const quorumsOfRepairs: Partial<Record<Goal, typeof quorum>> = {
+  recovered: recoveringQuorum,
+  restored: restoringQuorum,
+};
 
 /** @param inOrder the rules to apply, in order; tests pass wrong rules to check that they are detected */
 export function converge(
@@ -49,7 +55,7 @@ export function simulate<C extends Connection>(
 ): Plan {
   const stages: Stage[] = [];
   const isRefused = problems.some(({ severity }) => severity === "refuse");
-  const quorumIn = request.goal === "recovered" ? recoveringQuorum : quorum;
+  const quorumIn = quorumsOfRepairs[request.goal] ?? quorum;
   const mostStages = stageLimit + stagesPerClient * Object.keys(before.clients ?? {}).length;
   let now = before;
   if (!isRefused) {

@@ -8,17 +8,17 @@ import { completeAmong, membersOf } from "../copies/rank.js";
 import { healthDeadline } from "../observe/health.js";
 import { servingIn } from "../observe/observation.js";
 import { isLive, isVoter, quorumOf } from "../observe/quorum.js";
-import { isFenced } from "../observe/recovery-record.js";
+import { isFenced, withdrawn, type RecoveryRecord } from "../observe/recovery-record.js";
 import type { World } from "../../world/world.js";
 import { deniedData } from "./denied-data.js";
 import { unclear, type Diagnosed, type Diagnosis, type Objection } from "./diagnosis.js";
 import { askAboutFork } from "./forks.js";
 import { obstacles } from "./obstacles.js";
 import { savedRevision } from "./saved-revision.js";
-import { stopAll, type Situation } from "./situation.js";
+import type { Situation } from "./situation.js";
 import { surveySurvivors, type Surveyed } from "./survey-survivors.js";
 import { isSalvageable, type Survivor } from "./survivor.js";
-import { nameOfEntry, type Voter } from "./voters.js";
+import { isSaidGone, nameOfEntry, type Voter } from "./voters.js";
 import { withQuorum } from "./with-quorum.js";
 import { withoutQuorum } from "./without-quorum.js";
 import { findUnheard } from "../observe/unheard-peers.js";
@@ -111,7 +111,8 @@ function oldMembers({ facts, observation }: Situation): Diagnosis | undefined {
   return { case: "old-members", summary, members, objections };
 }
 
-function unfinished({ spec, facts, hasQuorum, options }: Situation): Diagnosis | undefined {
+function unfinished(situation: Situation): Diagnosis | undefined {
+  const { spec, facts, hasQuorum, options } = situation;
   const { recovery } = facts;
   if (recovery === undefined || recovery.phase === "done") return undefined;
   const summary = `The recovery from ${recovery.survivor} is unfinished.`;
@@ -124,19 +125,37 @@ function unfinished({ spec, facts, hasQuorum, options }: Situation): Diagnosis |
   if (!hasQuorum) return isBeforeStart && options.startOver !== true ? { ...continued, record: recovery } : undefined;
   const voters = Object.values(facts.members).filter(isVoter);
   const isAlone = isFenced(recovery) && voters.length === 1 && facts.members[recovery.survivor]?.leader === true;
-  const objection = {
-    code: "E_QUORUM_ALIVE",
-    member: undefined,
-    ...adviceFor(spec, stopAll(spec), again),
-  } as const;
+  const objection = { code: "E_QUORUM_ALIVE", member: undefined } as const;
   const message = "members have a leader, so no survivor can be chosen";
-  if (recovery.phase === "begun" && !isAlone) return unclear(summary, { ...objection, message });
+  if (recovery.phase === "begun" && !isAlone) return needless(situation, recovery);
   if (options.startOver === true) {
     const finishing = byHand`the data is recovered, and clients may have written to it; ${quorate("recover")} does the rest`;
     return unclear(summary, { ...objection, message, ...adviceFor(spec, finishing) });
   }
   if (voters.filter(({ serving }) => serving === "yes").length < quorumOf(voters.length))
-    return unclear(summary, { ...objection, message: "a member has a leader, but too few answer", passing: true });
+    return unclear(summary, {
+      ...objection,
+      message: "a member has a leader, but too few answer",
+      passing: true,
+      ...adviceFor(spec, byHand`make the members' client ports reachable from here`, again),
+    });
   const skipsBump = isFenced(recovery) && options.bumpRevision === 0n;
   return { ...continued, record: skipsBump ? { ...recovery, bumpTo: "0" } : recovery };
+}
+
+/** The old quorum has returned, and the survivor's own record shows that its data was not exchanged. */
+function needless(situation: Situation, recovery: RecoveryRecord): Diagnosis {
+  const { facts } = situation;
+  const { survivor } = recovery;
+  const found = `A recovery from ${survivor} was begun, and the members have their quorum again.`;
+  if (facts.members[survivor]?.reachable === "yes" || isSaidGone(situation, survivor)) {
+    const summary = `${found} It has changed no data, and is withdrawn.`;
+    return { case: "unfinished", summary, members: [], withdrawn: withdrawn(recovery) };
+  }
+  return unclear(found, {
+    code: "E_MAY_SERVE",
+    member: survivor,
+    message: `the host of ${survivor} cannot be reached, and may serve the recovered data as a second cluster`,
+    next: `bring its host back; or make sure that it is switched off or destroyed, and add --gone ${adviceWord(survivor)}`,
+  });
 }

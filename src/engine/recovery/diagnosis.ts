@@ -51,6 +51,8 @@ export interface Diagnosis {
   readonly coordination?: Coordination | "unread" | undefined;
   /** The record that is begun or continued. */
   readonly record?: RecoveryRecord;
+  /** In place of `record`: the one that ends a recovery which is no longer needed. */
+  readonly withdrawn?: RecoveryRecord;
   /** The survivor's data folders, and where their new and old content lie during the exchange. */
   readonly folders?: readonly RestoreFolder[];
   /** What is only in the data of other members, which the repair moves aside. */

@@ -25,7 +25,7 @@ export const noteRecovery: StepKind<NoteRecovery> = {
   actsOn: "host",
   changes: () => [],
   timeoutMs: 20_000,
-  title: ({ record }) => `note that ${reached[record.phase]}`,
+  title: ({ record }) => `note that ${record.isWithdrawn ? "the recovery is withdrawn" : reached[record.phase]}`,
   effect({ member, record }, now) {
     const isNews = now.recovery === undefined || progressOf(record) > progressOf(now.recovery);
     return withMember(isNews ? { ...now, recovery: record } : now, member, { recoveryNoted: progressOf(record) });
@@ -42,3 +42,9 @@ export const noteRecovery: StepKind<NoteRecovery> = {
     await world.ledger.recordFormed({ ...formed, ...bump, clusterId: record.clusterId, recovery: text });
   },
 };
+
+/** Whether the steps are those of a recovery that replaces data. */
+export const recovers = (steps: readonly { readonly kind: string }[]): boolean =>
+  steps.some((step) => isNote(step) && step.record.isWithdrawn !== true);
+
+const isNote = (step: { readonly kind: string }): step is NoteRecovery => step.kind === "note-recovery";

@@ -3,6 +3,7 @@ import type { RevokedCertificate } from "../../adapters/pki/revocation-record.js
 import { byHand, quorate, withBlank } from "../../base/errors/advice.js";
 import type { Remedy } from "../../base/errors/remedy.js";
 import type { Plan } from "../../engine/plan/plan.js";
+import { recovers } from "../../engine/steps/note-recovery.js";
 
 export interface LastingEffect {
   readonly kind: "restore" | "recovery" | "ca" | "revocation";
@@ -42,10 +43,10 @@ interface RecordedRun {
 }
 
 export function lastingEffectOf({ plan, hasEnded, changesFile }: RecordedRun): LastingEffect | undefined {
-  const kinds = plan.stages.flatMap(({ steps }) => steps.map(({ kind }) => kind));
+  const steps = plan.stages.flatMap((stage) => stage.steps);
   if (hasEnded && plan.goal === "restored") return restore;
-  if (hasEnded && kinds.includes("note-recovery")) return recovery;
-  return !changesFile && kinds.some((kind) => kind === "trust-cas" || kind === "forget-ca") ? ca : undefined;
+  if (hasEnded && recovers(steps)) return recovery;
+  return !changesFile && steps.some(({ kind }) => kind === "trust-cas" || kind === "forget-ca") ? ca : undefined;
 }
 
 export function revocationEffect(revoked: readonly RevokedCertificate[]): LastingEffect | undefined {

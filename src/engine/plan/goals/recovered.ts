@@ -15,11 +15,13 @@ import {
 } from "../rules/recover-alone.js";
 import {
   compareJoined,
+  enableAgain,
   setOthersAside,
   startStopped,
   stopOldMembers,
   stopOnMisplacedData,
   unfence,
+  withdraw,
 } from "../rules/recover-others.js";
 import { retire } from "../rules/remove-members.js";
 import { listNext } from "../rules/revoke.js";
@@ -35,6 +37,8 @@ export const recovered: GoalKind<"recovered"> = {
     stopOldMembers,
     stopOnMisplacedData,
     startStopped,
+    enableAgain,
+    withdraw,
     ...leadingTo("begun", "begin: from here on, the recovery has to be finished", prepareFiles, stageSurvivor),
     ...leadingTo("alone", "record the cluster of one", stopAll, exchangeSurvivor),
     ...leadingTo("checked", "record the check", exchangeSurvivor, prepareSurvivor, startAlone, checkAlone),

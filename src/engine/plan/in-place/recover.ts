@@ -10,6 +10,7 @@ import {
   startStopped,
   stopOldMembers,
   stopOnMisplacedData,
+  withdraw,
 } from "../rules/recover-others.js";
 import { startRest } from "../rules/start.js";
 import { awaitApiServers, startBesideVoters, stopControlPlanes } from "../kubeadm/control-plane.js";
@@ -35,6 +36,7 @@ export const recoveryRules: readonly Rule[] = [
   stopOnMisplacedData,
   stopFounders,
   startStopped,
+  withdraw,
   ...leadingTo("begun", "begin: from here on, the recovery has to be finished", stageSurvivor),
   ...leadingTo("alone", "record the cluster of one", stopEveryControlPlane, stopAll, exchangeSurvivor),
   ...leadingTo("checked", "record the check", exchangeSurvivor, startAlone, checkAlone),

@@ -3,12 +3,13 @@ import { everyone, type MemberSpec } from "../../../cluster-file/spec.js";
 import { factsAbout, type Facts } from "../../observe/facts.js";
 import { isFenced } from "../../observe/recovery-record.js";
 import type { Step } from "../../steps/kinds.js";
-import { reachable, type RecoveryRule } from "../recovery.js";
+import { noting, reachable, type RecoveryRule } from "../recovery.js";
 import type { PlanRequest, Rule } from "../request.js";
 import { keptOnDisk } from "./move-foreign-data.js";
 import { disabling } from "./recover-alone.js";
 import { runAs } from "./restore-open.js";
 import { crampedLast } from "./start.js";
+import { prepare } from "./prepare.js";
 
 /** Only after the cluster of one is checked, so that another survivor can be chosen until then. */
 export const setOthersAside: Rule = (request, now) => {
@@ -65,3 +66,18 @@ export const startStopped: Rule = (request, now) => ({
       return { kind: "start-member", member: name, unit, config, version, bootstrap: undefined };
     }),
 });
+
+/** The run that began the recovery may have disabled the units, so that a reboot would leave their members stopped. */
+export const enableAgain: Rule = (request, now) =>
+  request.diagnosis?.withdrawn && {
+    title: "let the members start at boot again",
+    steps: prepare(request, now)?.steps.filter(({ kind }) => kind === "install-unit") ?? [],
+  };
+
+export const withdraw: Rule = ({ spec, diagnosis }, now) => {
+  const record = diagnosis?.withdrawn;
+  if (record === undefined || now.recovery?.phase !== "begun" || now.recovery.serial !== record.serial)
+    return undefined;
+  const steps = reachable(spec.members, now).map((member) => noting(spec, member, record));
+  return { title: "withdraw the recovery", steps };
+};
