@@ -82,6 +82,14 @@ function printFailure(session: Session, result: ChangeResult, view: View | undef
   session.note("", ...leftLines(members, undone, session.layout.width), `  ${command}`);
 }
 
+/** The plan has named the directories that a move leaves, but its warnings have scrolled away by the end of the run. */
+export function printKept(session: Session, { plan, report }: ChangeResult): void {
+  const kept = plan.problems.filter(({ code }) => code === "E_KEPT");
+  if (kept.length === 0 || (report?.outcome !== "done" && report?.outcome !== "degraded")) return;
+  const lines = kept.map(({ member = "", found = "" }) => `  ${member}: ${found}`);
+  session.note("", ...fitted(["The old files are kept until you remove them:", ...lines], session.layout.width));
+}
+
 export function printWayBack(session: Session, { wayBack }: ChangeResult): void {
   if (wayBack === undefined) return;
   session.event({ type: "way-back", next: wayBack.next });

@@ -40,7 +40,8 @@ export function planLines(plan: Plan, layout: PlanLayout): string[] {
       `Nothing was changed: ${count(plan.problems.filter(refusing).length, "problem")} must be solved first.`,
     ];
   if (isEmpty(plan)) return [...problems, ...wrap(nothingToDo(plan), width)];
-  const head = `${style.bold(plan.cluster)}  etcd ${plan.version} (${layout.versionSource}), ${count(Object.keys(plan.before.members).length, "member")}`;
+  const members = Object.values(plan.before.members).filter(({ isPlace }) => isPlace !== true);
+  const head = `${style.bold(plan.cluster)}  etcd ${plan.version} (${layout.versionSource}), ${count(members.length, "member")}`;
   const quorums = [formatQuorum(observedQuorum(plan.before)), ...plan.stages.map(({ quorum }) => quorum)];
   const now = hanging(`   ${style.dim("now   ")}`, style.dim(quorums[0] ?? ""), width);
   const diffs = memberDiffs(fileIndent, layout);
@@ -132,16 +133,19 @@ function stepLines(step: Step, layout: PlanLayout, shortened: (text: string) => 
   ];
 }
 
-export function summary({ stages }: Plan): string {
+export function summary({ stages, before }: Plan): string {
   const steps = stages.flatMap((stage) => stage.steps);
   const counts = (["restart", "leadership", "pause", "membership", "data", "access"] as const).flatMap((risk) => {
     const some = steps.filter((step) => shownRisk(step) === risk).length;
     return some === 0 ? [] : [`${some} ${sums[risk][some === 1 ? 0 : 1]}`];
   });
   const clients = new Set(steps.filter(isClientStep).map(({ member }) => member)).size;
-  const members = new Set(steps.map(({ member }) => member)).size - clients;
+  const names = [...new Set(steps.map(({ member }) => member))];
+  const places = names.filter((name) => before.members[name]?.isPlace === true).length;
+  const members = names.length - clients - places;
   const touched = [
-    ...(members > 0 || clients === 0 ? [count(members, "member")] : []),
+    ...(members > 0 || clients + places === 0 ? [count(members, "member")] : []),
+    ...(places > 0 ? [count(places, "earlier location")] : []),
     ...(clients > 0 ? [count(clients, "client")] : []),
   ];
   const all = `${count(steps.length, "step")} in ${count(stages.length, "stage")} on ${touched.join(" and ")}`;

@@ -9,6 +9,7 @@ import { placeOf, readIdentity } from "./fake-identity.js";
 import { kubeadmActions, clientActions } from "./fake-kubeadm.js";
 import { certificateActions } from "./fake-certificates.js";
 import type { FakeMachine } from "./fake-machine.js";
+import { moveActions } from "./fake-moves.js";
 import { exchangeData, returnData, unpackSnapshot } from "./fake-restore.js";
 import { Killed } from "./killed.js";
 import { etcdFilesOn, receiveFile } from "./kubeadm/etcd-files.js";
@@ -69,6 +70,7 @@ const actions: { readonly [K in HostAction["do"]]: Perform<K> } = {
   ...certificateActions,
   ...kubeadmActions,
   ...clientActions,
+  ...moveActions,
   ...faultActions((machine, action) => actions[action.do](machine, action as never, new Uint8Array())),
   "stop-control-plane": ({ kubelet }) => kubelet?.stopControlPlane(),
   "start-control-plane": ({ kubelet }) => kubelet?.startControlPlane(),
@@ -113,6 +115,7 @@ const actions: { readonly [K in HostAction["do"]]: Perform<K> } = {
     files.write(path, bytes, { mode, owner: "root", group: "root" });
   },
   "move-aside": (machine, { path, to }) => {
+    machine.demandWritable(path);
     const place = machine.files.place(path);
     const isDone = place !== path && machine.files.stat(to)?.kind === "link";
     if (isDone || machine.files.stat(path) === undefined) return;
@@ -140,7 +143,6 @@ const actions: { readonly [K in HostAction["do"]]: Perform<K> } = {
   "return-data": returnData,
   "put-note": () => undefined,
   "try-note": () => undefined,
-  "own-data": () => undefined,
   "try-own-data": () => undefined,
   "try-exchange": () => undefined,
   "try-stop": () => undefined,

@@ -15,6 +15,7 @@ import type { Clock } from "../../src/base/time/clock.js";
 import { perform } from "./fake-actions.js";
 import { dataFact, dataOwners, openElsewhere } from "./fake-identity.js";
 import type { FakeMachine } from "./fake-machine.js";
+import { contentOf } from "./fake-moves.js";
 import { FakeSupervisor } from "./fake-supervisor.js";
 
 /** Milliseconds of one round trip. */
@@ -181,8 +182,9 @@ export class FakeHost implements Host {
         ...look(question.releases, (path) => sealOf(machine, path)),
       },
       moved: [
-        ...[question.data, ...(question.wal === undefined ? [] : [dirname(question.wal)])].flatMap((path) =>
-          [".aside-", ".removed-"].flatMap((suffix) => pathsIn(machine, dirname(path), `${basename(path)}${suffix}`)),
+        ...[question.data, ...(question.wal === undefined ? [] : [dirname(question.wal), question.wal])].flatMap(
+          (path) =>
+            [".aside-", ".removed-"].flatMap((suffix) => pathsIn(machine, dirname(path), `${basename(path)}${suffix}`)),
         ),
         ...pathsIn(machine, `${question.service.unitPath}.d`, "").filter((path) => path.endsWith(".before-quorate")),
       ],
@@ -192,6 +194,7 @@ export class FakeHost implements Host {
         [question.data, question.state, ...question.stats, ...question.releases, ...(question.disks ?? [])],
         (path) => ({
           ...disk,
+          ...machine.diskAt(path),
           real: files.place(path),
         }),
       ),
@@ -203,6 +206,7 @@ export class FakeHost implements Host {
       ...(question.streams === true && { streamLog: this.#connection.streamLog?.() ?? [] }),
       data: dataFact(files, question),
       dataOwners: dataOwners(files, question),
+      ...(question.contents && { contents: look(question.contents.paths, (path) => contentOf(files, path)) }),
       listeners: [
         ...machine.unexpectedMembers.filter(({ port }) => question.ports.includes(port)),
         ...ownListeners(machine, question),

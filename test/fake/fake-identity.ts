@@ -79,6 +79,8 @@ export function dataFact(files: FakeFiles, place: FakeDataPlace): DataFact {
   if (identity !== undefined) return { kind: "member", clusterId: identity.clusterId, memberId: identity.memberId };
   const folders = [place.data, ...(place.wal === undefined ? [] : [place.wal])].filter((path) => files.isFolder(path));
   if (folders.length === 0) return { kind: "absent" };
-  const found = folders.flatMap((path) => files.names(path)).filter((name) => name !== "lost+found");
+  const found = folders
+    .flatMap((path) => files.names(path))
+    .filter((name) => !["lost+found", ".quorate"].includes(name) && !name.startsWith("member.aside-"));
   return found.length === 0 ? { kind: "empty" } : { kind: "foreign", found };
 }

@@ -61,6 +61,8 @@ export class FakeMachine {
   noExec = false;
   /** DNS names that it cannot resolve. */
   unknownNames: readonly string[] = [];
+  /** Further disks by their mount points. The fields above are about all other paths. */
+  readonly disks = new Map<string, { readonly freeBytes: number; readonly readOnly: boolean }>();
   addresses: readonly string[];
   /** The destination for ssh; for a local member, its data folder. */
   destination: string;
@@ -110,6 +112,16 @@ export class FakeMachine {
 
   get name(): string {
     return this.member.name;
+  }
+
+  /** The further disk that a path is on. */
+  diskAt(path: string): { mount: string; freeBytes: number; readOnly: boolean } | undefined {
+    const found = [...this.disks].findLast(([mount]) => `${path}/`.startsWith(`${mount}/`));
+    return found && { mount: found[0], ...found[1] };
+  }
+
+  demandWritable(path: string): void {
+    if (this.diskAt(path)?.readOnly === true) throw new Error(`${path}: Read-only file system`);
   }
 
   /** Changes the address, which ends existing connections. */

@@ -89,6 +89,7 @@ export class FakeSupervisor {
   /** At least one condition with a "|" must hold. Otherwise systemd skips the start, which is not a failure. */
   #mayStart(): boolean {
     const files = this.#files();
+    if (/^(ConditionPathExists=!\/|exit 1)$/m.test(this.#loaded ?? "")) return false;
     const conditions = [...(this.#loaded ?? "").matchAll(/^Condition(\w+)=\|(.+)$/gm)];
     const holds = ([, kind, path = ""]: RegExpMatchArray): boolean =>
       kind === "DirectoryNotEmpty"

@@ -32,6 +32,10 @@ const actionsIn = (place: string): Readonly<Record<string, HostAction>> => {
     "list-files": { do: "list-files", path: place, answer: nothing },
     "read-part": { do: "read-part", path, offset: 0, length: 9, answer: nothing },
     "copy-folder": { do: "copy-folder", path: place, to: join(place, "copy") },
+    "stage-copy": { do: "stage-copy", path: "/proc/sys", to: join(place, "copy") },
+    "publish-copy": { do: "publish-copy", path: place },
+    "discard-copy": { do: "discard-copy", path: place },
+    "own-sets": { do: "own-sets", path: place, ...me },
     "replace-end": { do: "replace-end", path, offset: 0, bytes: Buffer.from("x") },
     "receive-file": {
       do: "receive-file",

@@ -17,6 +17,7 @@ const tools =
 const faultyInDebian12 = ["cp", "dd", "env", "head", "ls", "mv"];
 
 const files = [
+  "host/copy-data",
   "host/data-elsewhere",
   "host/end-back-off",
   "host/end-pods",

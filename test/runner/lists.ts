@@ -159,6 +159,7 @@ export const slowUnitFiles: readonly string[] = [
   "scenarios/kubeadm/upkeep",
   "scenarios/kubeadm/whose-data",
   "scenarios/lost-host",
+  "scenarios/moved-data",
   "scenarios/not-connected",
   "scenarios/restarted",
   "scenarios/restore",

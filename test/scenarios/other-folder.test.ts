@@ -32,30 +32,31 @@ async function formed(): Promise<FakeWorld> {
 
 describe("another folder for existing data", () => {
   it.each([
-    ["paths.data", elsewhere, "/srv/etcd, and is in /var/lib/etcd"],
-    ["paths.wal", separateLog, "/srv/wal/wal, and is in /var/lib/etcd/member/wal"],
-  ])("is refused before any change: %s", async (field, spec, folders) => {
+    ["paths.data", elsewhere, "/srv/etcd, and it is still in /var/lib/etcd"],
+    ["paths.wal", separateLog, "/srv/wal/wal, and it is still in /var/lib/etcd/member/wal"],
+  ])("keeps a rebuild from looking for the data there: %s", async (field, spec, folders) => {
     for (const isStopped of [false, true]) {
       const world = await formed();
       if (isStopped) await attempt(world, { spec, goal: "stopped" });
       const before = world.machines.map(({ done }) => [...done]);
-      const { plan } = await attempt(world, { spec });
-      expect(plan?.problems.map(({ code }) => code)).toEqual(Array(3).fill("E_DATA_ELSEWHERE"));
-      expect(plan?.problems[0]?.message).toContain(`\`${field}\``);
-      expect(plan?.problems[0]?.message).toContain(folders);
+      const { plan } = await attempt(world, { spec, goal: "rebuilt" });
+      const refusals = plan?.problems.filter(({ code }) => code === "E_DATA_ELSEWHERE");
+      expect(refusals).toMatchObject(["a", "b", "c"].map((member) => ({ member, severity: "refuse" })));
+      expect(refusals?.[0]?.message).toContain(folders);
+      expect(refusals?.[0]?.next).toContain(`\`${field}\``);
+      expect(refusals?.[0]?.commands).toEqual([["quorate", "up"]]);
       expect(world.machines.map(({ done }) => done)).toEqual(before);
     }
   });
 
   it.each([
-    ["paths.data", elsewhere, "/srv/etcd", "/srv/etcd, and is in /var/lib/etcd"],
-    ["paths.wal", separateLog, "/srv/wal/wal", "/srv/wal/wal, and is in /var/lib/etcd/member/wal"],
+    ["paths.data", elsewhere, "/srv/etcd", "/srv/etcd, which is not empty: it has member"],
+    ["paths.wal", separateLog, "/srv/wal/wal", "/srv/wal, which is not empty: it has wal"],
   ])("is refused when it has a copy of the data on which the member runs: %s", async (field, spec, to, folders) => {
     const world = await formed();
     for (const { files } of world.machines) copy(files, field === "paths.data" ? data : `${data}/member/wal`, to);
     const { plan, report } = await attempt(world, { spec });
     expect([report, plan?.problems.map(({ code }) => code)]).toEqual([undefined, Array(3).fill("E_DATA_ELSEWHERE")]);
-    expect(plan?.problems[0]?.message).toContain(`\`${field}\``);
     expect(plan?.problems[0]?.message).toContain(folders);
     expect(plan?.problems[0]?.next).toContain("a copy that was made before is out of date");
   });

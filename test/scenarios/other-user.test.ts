@@ -29,7 +29,7 @@ function changeOwner(files: FakeFiles, path: string, owner: string): void {
 const [data, keys] = ["/var/lib/etcd", "/etc/etcd/certificates/tutorial"];
 
 describe("another user for existing data", () => {
-  it.each(["running", "renewed", "rebuilt"] as const)("is refused before any change: %s", async (goal) => {
+  it.each(["renewed", "rebuilt"] as const)("is refused before any change: %s", async (goal) => {
     const world = await formed();
     const before = world.machines.map(({ done }) => [...done]);
     const { plan, report } = await attempt(world, { spec: as("store"), goal });
@@ -38,7 +38,7 @@ describe("another user for existing data", () => {
       { code: "E_DATA_OWNER", expected: "store", found: "etcd on a, etcd on b, etcd on c" },
     ]);
     expect(refusals?.[0]?.message).toContain("`service.user`");
-    expect(refusals?.[0]?.next).toContain(`\`quorate stop\`, then \`chown -RH store:store ${data} ${keys}`);
+    expect(refusals?.[0]?.next).toContain("`quorate up` first");
     expect(report).toBeUndefined();
     expect(world.machines.map(({ done }) => done)).toEqual(before);
   });
@@ -48,7 +48,7 @@ describe("another user for existing data", () => {
     const spec = as("store");
     expect((await attempt(world, { spec, goal: "stopped" })).report?.outcome).toBe("done");
     for (const { files } of world.machines) changeOwner(files, data, "store");
-    expect((await attempt(world, { spec })).plan?.problems).toMatchObject([
+    expect((await attempt(world, { spec, goal: "renewed" })).plan?.problems).toMatchObject([
       { code: "E_DATA_OWNER", severity: "refuse" },
     ]);
     for (const { files } of world.machines) changeOwner(files, keys, "store");
@@ -58,16 +58,15 @@ describe("another user for existing data", () => {
     expect(world.etcd.amnesia).toEqual([]);
   });
 
-  it("does not require a stop of the cluster when only a stopped member is affected", async () => {
+  it("is corrected for a stopped member, and the others keep running", async () => {
     const world = await formed();
     const { files, supervisor } = world.machine("c");
     supervisor.stop();
     changeOwner(files, data, "root");
-    const [problem] = (await attempt(world)).plan?.problems ?? [];
-    expect(problem).toMatchObject({ code: "E_DATA_OWNER", severity: "refuse", found: "root on c" });
-    expect(problem?.next).not.toContain("quorate stop");
-    changeOwner(files, data, "etcd");
-    expect((await attempt(world)).report?.outcome).toBe("done");
+    const { plan, report } = await attempt(world);
+    expect(report?.outcome).toBe("done");
+    expect(plan?.stages.flatMap(({ steps }) => steps).filter(({ member }) => member !== "c")).toEqual([]);
+    expect(files.stat(`${data}/member`)?.owner).toBe("etcd");
   });
 
   it("does not prevent destroy", async () => {

@@ -90,6 +90,14 @@ export type HostAction =
     }
   /** The copy gets its name when it is complete and synced. Does nothing when a folder has that name. */
   | { readonly do: "copy-folder"; readonly path: string; readonly to: string }
+  /** Copy a stopped member's files to `TO/.quorate`, sync them, and compare them by content. `to` must have no files. */
+  | { readonly do: "stage-copy"; readonly path: string; readonly to: string }
+  /** Put what "stage-copy" has copied to `path` in place. Fails when neither that copy nor its files are there. */
+  | { readonly do: "publish-copy"; readonly path: string }
+  /** Remove what "stage-copy" has made in `path`. */
+  | { readonly do: "discard-copy"; readonly path: string }
+  /** As root, give the sets of certificates and keys in this directory to the owner. */
+  | (Owner & { readonly do: "own-sets"; readonly path: string })
   /** Copy a file of the operator's machine to `STAGED/new/NAME`, for "exchange-data". Another machine checks `sha256`. */
   | (Owner & {
       readonly do: "receive-file";

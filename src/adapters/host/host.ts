@@ -104,6 +104,17 @@ export interface HostQuestion {
   readonly certificates?: readonly string[];
   /** A binary of etcd whose version is returned. It is run as this user, with `--version` alone. */
   readonly binary?: { readonly path: string; readonly user: string };
+  /** Directories whose content is described. For the digests, the host reads all their files. */
+  readonly contents?: { readonly paths: readonly string[]; readonly withDigests?: boolean };
+}
+
+export interface DirectoryContent {
+  /** At most 200. */
+  readonly names: readonly string[];
+  /** Of the files in it and in its subdirectories. */
+  readonly bytes: number;
+  /** Equal for directories with the same files of etcd; absent when it was not asked for, or a file cannot be read. */
+  readonly digest?: string;
 }
 
 /** Path of the member marker. It is defined here because every observation of a host reads the marker. */
@@ -200,6 +211,10 @@ export interface Reachable {
   readonly certificates?: Readonly<Record<string, string>>;
   /** Of the binary in the question; left out when it does not run, or prints none. */
   readonly binaryVersion?: string;
+  /** Of the directories in the question; those that do not exist have no entry. */
+  readonly contents?: Readonly<Record<string, DirectoryContent>>;
+  /** The same host, asked about the directories in the member's unit; only where the cluster file names others. */
+  readonly source?: Reachable;
 }
 
 /** A unit file or drop-in that names the binaries folder, or a process whose executable lies there. */

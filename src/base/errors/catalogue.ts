@@ -71,7 +71,7 @@ export const catalogue = define({
   E_DATA_MOUNT: { title: "a member's data cannot be renamed, since a disk is mounted there", ...step(byHand`empty the directory by hand, and run ${withBlank(quorate("up", "--replace-data", "MEMBER"))}`) },
   E_DATA_LOST: { title: "a member is in the member list, but its data is gone", ...step(byHand`mount its disk and run the same command again; a member must not start empty under its old identity. If the data is lost, run ${quorate("recover")}`) },
   E_MEMBERSHIP: { title: "the running cluster has a member that is not in the cluster file", ...orWithoutFile(byHand`add it to the cluster file, or remove it with ${withBlank(quorate("up", "--remove", "NAME"))}`) },
-  E_KEPT: { title: "something on a host is kept when the cluster is destroyed", next: "remove it by hand when it is no longer needed" },
+  E_KEPT: { title: "something is kept on a host", next: "remove it by hand when it is no longer needed" },
   E_NOT_AS_WANTED: { title: "the cluster is not in the desired state, and no step of a plan can repair it", ...step(byHand`look for the cause with ${quorate("doctor")}, correct it, and run the same command again`) },
   E_NO_SPARE: { title: "no voter can be taken down without losing quorum", next: "bring back any member that does not serve, or add one, and run the same command again" },
   E_NOT_JOINED: { title: "a member is not a voter of the cluster yet", next: "bring its host and the cluster's quorum back, and run the same command again" },

@@ -87,9 +87,10 @@ export const withOutcome = ({ code, message, details }: QuorateError, outcome: s
  * the earlier unit belongs to a package: it applies again once quorate's unit is removed.
  */
 async function unitBefore(
-  { member, version, file, before }: RestartWithUnit,
+  { member, version, file, before, relocation }: RestartWithUnit,
   { watcher }: HostStageContext,
 ): Promise<{ readonly text: string | undefined } | { readonly reason: string }> {
+  if (relocation !== undefined) return { reason: "they do not fit the new place or owner of its files" };
   if (before === undefined) return { reason: "this change cannot be reverted" };
   await watcher.look(member, "host");
   const host = watcher.host(member);

@@ -42,6 +42,8 @@ const wordings: Readonly<Partial<Record<Field, Wording>>> = {
   unit: "its unit or manifest is not the expected one",
   enabled: whether("enabled", "it is not set to start at boot", "it is still set to start at boot"),
   data: "its data directory is not as expected",
+  move: "its data has not moved",
+  otherOwner: "its data or keys still belong to another user",
   directories: "its directories are missing, or have another owner or mode",
   releases: "etcd's programs on its host are not the expected ones",
   trust: "its certificates are not the expected ones",

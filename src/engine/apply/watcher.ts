@@ -27,6 +27,7 @@ import type { ClientsObservation, SeenClient } from "../observe/clients/client-o
 import { clientNamed, isApiServer, type ListedClient } from "../../cluster-file/clients/listed-client.js";
 import { observeClientAgain } from "../observe/clients/observe-client.js";
 import { observeExternal } from "../observe/clients/observe-clients.js";
+import { withSource } from "../observe/observe-source.js";
 import type { Step } from "../steps/kinds.js";
 import { ClientStarts } from "./client-starts.js";
 
@@ -298,7 +299,8 @@ export class Watcher {
       const known = this.host(name);
       const only = known?.reach === "reachable" ? parts : undefined;
       const question = { ...questionFor(spec, member, this.#context.versions), ...(only && { only }) };
-      const host = withAnswer(known, await world.host(name).observe(question), question);
+      const answer = withAnswer(known, await world.host(name).observe(question), question);
+      const host = await withSource(spec, world, name, answer);
       const hosts = { ...this.#observation.hosts, [name]: host };
       const trust = await observeTrust(spec, world, hosts, world.clock.now());
       this.#observation = { ...this.#observation, hosts: { ...this.#observation.hosts, [name]: host }, ...trust };

@@ -13,6 +13,7 @@ import type { ListedMember, MemberStatus } from "../../adapters/etcd/cluster.js"
 import { isOccupied, otherUsers } from "./leftovers.js";
 import { isMarkedElsewhere, mountsOf } from "./marked-disks.js";
 import { awaitedMembers, listFacts, readListing, type Listing } from "./member-list.js";
+import { moveFacts } from "./move-facts.js";
 import { newNodeFacts } from "./new-node.js";
 import { nodeFacts } from "./node-facts.js";
 import { tlsRefusalOf } from "./failed-request.js";
@@ -177,6 +178,8 @@ type HostFacts = Pick<
   | "sharedWith"
   | "occupied"
   | "dataDenied"
+  | "move"
+  | "otherOwner"
   | "mount"
   | "mountPoints"
   | "isCramped"
@@ -198,6 +201,10 @@ function reachableFacts(context: FactsContext, member: MemberSpec, host: Reachab
   const others = otherUsers(spec, observation, member);
   const unitText = host.texts[member.paths.unit] ?? (host.definition && JSON.stringify(host.definition));
   const up = host.service.state === "running" || host.service.state === "starting";
+  const listedId = listing.entries.get(member.name)?.id;
+  const isOwnData = (observed: Reachable): boolean =>
+    dataFact(observed, up, clusterId, listing) === "ours" &&
+    (listedId === undefined || (observed.data.kind === "member" && observed.data.memberId === listedId));
   return {
     arch: host.arch,
     user: host.userExists ? "yes" : "no",
@@ -216,6 +223,7 @@ function reachableFacts(context: FactsContext, member: MemberSpec, host: Reachab
     ...configFacts(context, member, host, up),
     setAside: readMarker(host.marker)?.adopted?.dropIns,
     data: isFounder(observation.etcd[member.name]) ? "foreign" : dataFact(host, up, clusterId, listing),
+    ...moveFacts(spec, member, host, isOwnData),
     ...(isOccupied(member, host, clusterId, isFormed) && { occupied: true }),
     ...(host.deniedPath !== undefined && { dataDenied: true }),
     mount: mountsOf(member, host).mount,

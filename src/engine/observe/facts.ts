@@ -4,6 +4,8 @@
  */
 import { invariant } from "../../base/errors/errors.js";
 import type { CrlCheck } from "../../adapters/pki/authority.js";
+import type { DataLayout } from "./data-layout.js";
+import type { MoveRecord } from "./held-unit.js";
 import type { PhasedRecord } from "./restore-record.js";
 import type { RecoveryRecord } from "./recovery-record.js";
 import type { ClientFacts } from "./clients/client-facts.js";
@@ -99,6 +101,8 @@ export interface MemberFacts {
    * unexpected: only etcd's member list has the member, so nothing is known of its host.
    */
   readonly membership: "desired" | "former" | "unexpected";
+  /** Not a member, but paths that one has used before; only when the cluster is destroyed. */
+  readonly isPlace?: true | undefined;
   /** Whether the host answers. If not, all other facts about the host are unknown. */
   readonly reachable: TriState;
   /** Only in a plan: the host answers, but cannot be written, so the rules see it as one that is off. It can be stopped. */
@@ -152,6 +156,10 @@ export interface MemberFacts {
   /** Drop-ins of the adopted unit, which quorate sets aside when it installs its own; absent when there were none. */
   readonly setAside?: readonly string[] | undefined;
   readonly data: "absent" | "ours" | "foreign" | "unknown";
+  /** Its data is sound, and has yet to move to the directories of the cluster file, which `data` is about. */
+  readonly move?: DataMove | undefined;
+  /** Its data or keys are not those of `service.user`, and quorate can change that: the account in its present unit. */
+  readonly otherOwner?: { readonly owner: string; readonly group: string } | undefined;
   /** In a container, another user owns files of its data, so that etcd cannot open them; else absent. */
   readonly dataDenied?: true | undefined;
   /** With foreign data: the other member whose data that is. */
@@ -217,6 +225,15 @@ export interface MemberFacts {
   readonly listedPeerUrl: string;
   /** The member was added to an existing cluster and has never started: it gets the member list from the others. */
   readonly added?: true | undefined;
+}
+
+export interface DataMove {
+  /** Where the data is. After an interrupted move, these may be the directories of the cluster file. */
+  readonly from: DataLayout;
+  /** The directories that it leaves, each with the beginning of its new name. One on a read-only disk gets none. */
+  readonly leaves: readonly { readonly path: string; readonly name?: string }[];
+  /** The record of an interrupted move. Until that is settled, the member's unit starts nothing. */
+  readonly unfinished?: MoveRecord;
 }
 
 /** Unit and configuration of an adopted member, accepted in place of quorate's own until either of them changes. */

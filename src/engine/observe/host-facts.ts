@@ -63,7 +63,14 @@ export function placeFacts(
   place: MemberSpec,
 ): [string, MemberFacts][] {
   const host = reachableHost(observation, place.name);
-  const nothing = { ...silent, learner: false, peer: "unknown", listed: "absent", listedPeerUrl: "" } as const;
+  const nothing = {
+    ...silent,
+    isPlace: true,
+    learner: false,
+    peer: "unknown",
+    listed: "absent",
+    listedPeerUrl: "",
+  } as const;
   if (host === undefined) return [[place.name, { membership: "former", reachable: "no", ...unknownHost, ...nothing }]];
   if (belongsToOtherCluster(host, clusterId)) return [];
   const hasData = host.data.kind === "empty" || host.data.kind === "member";

@@ -17,6 +17,8 @@ export interface MemberMarker {
   readonly mount?: string | undefined;
   /** The same for a WAL that has its own directory. */
   readonly walMount?: string | undefined;
+  /** Directories with old data that a move could not rename. The member never starts on them. */
+  readonly outdated?: readonly string[] | undefined;
   readonly adopted?: AdoptedMarker | undefined;
   /** Only in a cluster of one, where no other member shows that the data was replaced. */
   readonly history?: StoredHistory | undefined;
@@ -44,12 +46,13 @@ export function readMarker(text: string | undefined): Omit<MemberMarker, "member
   if (text === undefined) return undefined;
   const marker = parseRecord("member.json", text).value;
   if (!isMapping(marker) || typeof marker["clusterId"] !== "string") return undefined;
-  const { clusterId, adopted, mount, walMount } = marker;
+  const { clusterId, adopted, mount, walMount, outdated } = marker;
   const history = historyShape.safeParse(marker["history"]).data;
   return {
     clusterId,
     ...(typeof mount === "string" && { mount }),
     ...(typeof walMount === "string" && { walMount }),
+    ...(isTexts(outdated) && { outdated }),
     ...(history !== undefined && { history }),
     adopted: isAdopted(adopted) ? adopted : undefined,
   };

@@ -18,6 +18,7 @@ import { withLineage } from "./founded-anew.js";
 import { refuseNewerHostRecords } from "./host-records.js";
 import { readListing } from "./member-list.js";
 import { reachableHost, type EndpointObservation, type Observation } from "./observation.js";
+import { withSource } from "./observe-source.js";
 import { otherClientUrls, questionFor, trustPaths } from "./question.js";
 import { withFollowing } from "./following.js";
 import { installedSets } from "./member-tls.js";
@@ -52,8 +53,15 @@ export async function completed(
   answered: Pick<Observation, "at" | "hosts" | "etcd">,
 ): Promise<Observation> {
   refuseNewerHostRecords(spec, answered);
-  const trust = await observeTrust(spec, world, answered.hosts, answered.at);
-  const observation = await withPublished(spec, world, { ...answered, ...trust });
+  const hosts = Object.fromEntries(
+    await Promise.all(
+      Object.entries(answered.hosts).map(
+        async ([name, host]) => [name, await withSource(spec, world, name, host)] as const,
+      ),
+    ),
+  );
+  const trust = await observeTrust(spec, world, hosts, answered.at);
+  const observation = await withPublished(spec, world, { ...answered, hosts, ...trust });
   return withAuth(spec, world, await withLinks(spec, world, observation));
 }
 

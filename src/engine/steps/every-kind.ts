@@ -23,6 +23,7 @@ export { isolateMember } from "./isolate-member.js";
 export { killMember } from "./kill-member.js";
 export { markMember } from "./mark-member.js";
 export { moveAside } from "./move-aside.js";
+export { moveData } from "./move-data.js";
 export { moveLeader } from "./move-leader.js";
 export { ownData } from "./own-data.js";
 export { pauseClient } from "./pause-client.js";

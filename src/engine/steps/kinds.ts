@@ -1,5 +1,6 @@
 /** The steps that a plan can have: the kinds of `every-kind.ts`, by name. */
 import * as everyKind from "./every-kind.js";
+import type { Relocation } from "./relocation.js";
 import type { RequestKind, StepKind } from "./step.js";
 import { equal, type Facts } from "../observe/facts.js";
 import { filesIn, type StepNeed } from "./needs.js";
@@ -30,6 +31,9 @@ export const effectOf = (step: Step, now: Facts): Facts => kindOf(step).effect(s
 export const isDone = (step: Step, now: Facts): boolean => equal(effectOf(step, now), now);
 
 export const startsProcess = (step: Step): boolean => ["starts", "restarts"].includes(kindOf(step).process ?? "");
+
+export const relocationIn = (step: Step): Relocation | undefined =>
+  step.kind === "restart-member" || step.kind === "move-data" ? step.relocation : undefined;
 
 export type CertificateStep = Extract<Step, { kind: "install-trust" | "renew-trust" }>;
 

@@ -17,7 +17,7 @@ import type { StepBase, StepContext, StepKind } from "./step.js";
  * empty one day, the member is not mistaken for one that never started.
  */
 export interface MarkMember
-  extends StepBase<"mark-member">, Owner, Omit<MemberMarker, "member" | "history" | "walMount"> {
+  extends StepBase<"mark-member">, Owner, Omit<MemberMarker, "member" | "history" | "walMount" | "outdated"> {
   readonly state: string;
   /** A static pod is adopted, which need not serve. */
   readonly asItIs?: true | undefined;
@@ -55,10 +55,11 @@ export const markMember: StepKind<MarkMember> = {
     const { spec, world, hostOf } = context;
     const { member, clusterId, mount } = step;
     const host = hostOf(member);
-    const adopted = step.adopted ?? (host?.reach === "reachable" ? readMarker(host.marker)?.adopted : undefined);
+    const earlier = host?.reach === "reachable" ? readMarker(host.marker) : undefined;
+    const adopted = step.adopted ?? earlier?.adopted;
     const history = spec.members.length === 1 ? await historyOf(member, context) : undefined;
     const { walMount } = mountsOf(memberNamed(spec, member), host);
-    const text = markerText({ member, clusterId, mount, walMount, adopted, history });
+    const text = markerText({ member, clusterId, mount, walMount, outdated: earlier?.outdated, adopted, history });
     const noted = world.host(step.member).act([putText({ ...step, path: markerPath(step.state), mode: "0644", text })]);
     await Promise.all([noted, record(world, clusterId)]);
   },

@@ -5,6 +5,7 @@ import { digestOf } from "../../base/files/digest.js";
 import { configIn } from "../observe/unit-command.js";
 import { installing, withUnit, type UnitFile } from "./install-unit.js";
 import { putText } from "./put-text.js";
+import { relocate, relocated, relocationText, type Relocation } from "./relocation.js";
 import { withReadyApiServer } from "./start-control-plane.js";
 import type { StepBase, StepKind } from "./step.js";
 import { clientUnitsOf } from "../../cluster-file/clients/listed-client.js";
@@ -39,6 +40,8 @@ export interface RestartMember extends StepBase<"restart-member"> {
   readonly keepsDigest?: true | undefined;
   /** How to restore the member if it fails; absent when it cannot be restored. */
   readonly before?: Before | undefined;
+  /** Its files move, or get another owner, while it is stopped. Only with `file`; such a restart is never reverted. */
+  readonly relocation?: Relocation | undefined;
   /** The operator accepts that the cluster is unavailable meanwhile. */
   readonly downtime: boolean;
   /**
@@ -65,8 +68,12 @@ export const restartMember: StepKind<RestartMember> = {
   restart: (step) => (step.file === undefined ? undefined : { ...step, file: step.file }),
   writes: ({ file }) => (file === undefined ? [] : [file]),
   removes: ({ file }) => file?.dropIns ?? [],
-  title: ({ why, file, withControlPlane }) =>
-    `restart it${withControlPlane === true ? " and the control plane" : ""}: ${why}${(file?.dropIns ?? []).length > 0 ? " (drop-ins set aside)" : ""}`,
+  title({ why, file, withControlPlane, relocation }) {
+    const what = withControlPlane === true ? "it and the control plane" : "it";
+    const dropIns = (file?.dropIns ?? []).length > 0 ? " (drop-ins set aside)" : "";
+    const meanwhile = relocation === undefined ? "" : `; while it is stopped, ${relocationText(relocation)}`;
+    return `restart ${what}: ${why}${dropIns}${meanwhile}`;
+  },
   guard(step, now) {
     if (step.downtime) return undefined;
     const unhealthy = Object.entries(byMetricsAlone(now).members).find(
@@ -109,8 +116,15 @@ export const restartMember: StepKind<RestartMember> = {
       // The members elect the next leader. Who leads is known only in a cluster of one.
       leader: now.members[step.member]?.leader ?? false,
     }),
-  run: (step, { spec, world, hostOf }) =>
-    world
+  async run(step, context) {
+    const { spec, world, hostOf } = context;
+    const { member, unit, file, relocation } = step;
+    if (file !== undefined && relocation !== undefined) {
+      const start = { do: "start", unit } as const;
+      await relocate({ member, file, relocation }, context, { stop: [briefStop(unit, spec)], resume: [start] });
+      return world.host(member).act([...installing(unit, file), start]);
+    }
+    return world
       .host(step.member)
       .act([
         ...keepUnit(step, hostOf(step.member)),
@@ -118,7 +132,8 @@ export const restartMember: StepKind<RestartMember> = {
         ...(step.withControlPlane === true ? [{ do: "stop-control-plane" as const }] : []),
         ...stopAndStart(step.unit, spec),
         ...(step.withControlPlane === true ? [{ do: "start-control-plane" as const }] : []),
-      ]),
+      ]);
+  },
 };
 
 /** A member on a full disk might not come back. Only the first unit of an adopted member is new to its machine. */
@@ -128,14 +143,21 @@ function needsOfRestart({ file }: RestartMember): StepNeed[] {
 }
 
 /** The member has half a minute for transferring leadership and closing its files. */
-export const stopAndStart = (unit: string, spec: Spec): HostAction[] => [
-  { do: "stop", unit, graceSeconds: 30, isBrief: true, clientUnits: clientUnitsOf(spec) },
-  { do: "start", unit },
-];
+const briefStop = (unit: string, spec: Spec): HostAction => ({
+  do: "stop",
+  unit,
+  graceSeconds: 30,
+  isBrief: true,
+  clientUnits: clientUnitsOf(spec),
+});
+
+export const stopAndStart = (unit: string, spec: Spec): HostAction[] => [briefStop(unit, spec), { do: "start", unit }];
 
 /** The facts with the new unit. Without a new digest, nothing but this run shows that the member was restarted. */
-function renewed({ member, file, keepsDigest }: RestartMember, now: Facts): Facts {
-  const installed = file === undefined ? now : withUnit(member, file, now);
+function renewed({ member, file, keepsDigest, relocation }: RestartMember, now: Facts): Facts {
+  const moved =
+    relocation === undefined ? now : withMember(relocated(member, relocation, now), member, { data: "ours" });
+  const installed = file === undefined ? moved : withUnit(member, file, moved);
   if (file !== undefined && keepsDigest !== true) return installed;
   return withFindings(installed, { restarted: [...new Set([...(now.found?.restarted ?? []), member])].sort() });
 }

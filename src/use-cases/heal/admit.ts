@@ -6,7 +6,7 @@ import { losesWrites } from "../../engine/copies/judge-copies.js";
 import type { SetAside } from "../../engine/copies/set-aside.js";
 import { reachableHost } from "../../engine/observe/observation.js";
 import { isOverride, type Plan } from "../../engine/plan/plan.js";
-import { kindOf, type Step } from "../../engine/steps/kinds.js";
+import { kindOf, relocationIn, type Step } from "../../engine/steps/kinds.js";
 import type { Survey } from "../change/survey.js";
 import { leave, wait, type HealAction, type Hold } from "./decision.js";
 import { holdFor, signOn } from "./host-signs.js";
@@ -42,7 +42,7 @@ export function objectionToPlan(action: HealAction, plan: Plan, survey: Survey):
 
 function isMeant(step: Step, action: HealAction, { before }: Plan): boolean {
   if (step.kind === "retire-member" || kindOf(step).risk === "none") return true;
-  if (action.kind === "retire") return false;
+  if (action.kind === "retire" || relocationIn(step) !== undefined) return false;
   if (action.kind === "remove-learner")
     return step.kind === "remove-member" && before.members[step.member]?.learner === true;
   return step.member === action.member || step.member === subjectOf(action);

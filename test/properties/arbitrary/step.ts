@@ -274,6 +274,17 @@ const makers: { readonly [K in Step["kind"]]: Make<K> } = {
   "enable-auth": () => ({ self: "root" }),
   "disable-auth": () => ({}),
   "stop-member": (_, member) => ({ unit: member.unit }),
+  "move-data": (spec, member) => ({
+    unit: member.unit,
+    file: { ...desired(spec, member).unit, ...stateOwnerOf(spec) },
+    hasData: true,
+    relocation: {
+      from: { data: "/srv/before" },
+      to: { data: member.paths.data, walDir: member.paths.walDir },
+      kept: [{ path: "/srv/before", to: "/srv/before.aside-1" }],
+      directories: desired(spec, member).directories.filter(({ mode }) => mode === "0700"),
+    },
+  }),
   "move-aside": (_, { paths: { data, wal } }) => ({
     moves: [data, ...(wal === undefined ? [] : [wal])].map((path) => ({ path, to: `${path}.aside-1` })),
   }),

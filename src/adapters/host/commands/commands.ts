@@ -1,7 +1,16 @@
 /** Turns host actions into commands. Pure; values reach a script only through quote.ts. */
 import { posix } from "node:path";
 import type { Command } from "./command.js";
-import { copyFolder, listFiles, putNote, readPart, replaceEnd, unpackPrograms } from "./data-commands.js";
+import {
+  copyFolder,
+  listFiles,
+  putNote,
+  readPart,
+  replaceEnd,
+  settleCopy,
+  stageCopy,
+  unpackPrograms,
+} from "./data-commands.js";
 import type { HostAction } from "../host.js";
 import {
   appendText,
@@ -27,7 +36,7 @@ import { receiveChanges, receiveFile } from "../receive-file.js";
 import { exchangeData, returnData, tryExchange, unpackSnapshot } from "./restore-commands.js";
 import { findFirewall, holdPort, probeRoutes, releasePort, resolveNames } from "./route-commands.js";
 import { makeKey } from "./key-command.js";
-import { ownData } from "./owner-command.js";
+import { ownData, ownSets } from "./owner-command.js";
 import { makeUser } from "./user-command.js";
 import { checkV2Store, replaceRaftSnapshot } from "./v2-commands.js";
 import { supervisorCommand, type SupervisedMember } from "./supervisor-commands.js";
@@ -112,6 +121,13 @@ function commandFor(
       return unpackPrograms(action);
     case "copy-folder":
       return copyFolder(action);
+    case "stage-copy":
+      return stageCopy(action);
+    case "publish-copy":
+    case "discard-copy":
+      return settleCopy(action);
+    case "own-sets":
+      return ownSets(action);
     case "receive-file":
       return receiveFile(action, isLocal);
     case "receive-changes":

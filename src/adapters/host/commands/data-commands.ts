@@ -1,7 +1,7 @@
 /** Commands that read, copy and change a member's data. The service user owns it, so no link in it is followed. */
 import type { Command } from "./command.js";
 import type { HostAction } from "../host.js";
-import { quote, quotePath } from "../quote.js";
+import { quote, quoteOwnPath, quotePath } from "../quote.js";
 import { shellScript } from "../shell-script.js";
 
 type Action<K extends HostAction["do"]> = Extract<HostAction, { do: K }>;
@@ -33,6 +33,22 @@ export const copyFolder = ({ path, to }: Action<"copy-folder">): Command => ({
   script: shellScript("host/scripts/copy-folder.sh", [quotePath(path), quotePath(to)]),
   timeoutMs: 1_800_000,
 });
+
+export const stageCopy = ({ path, to }: Action<"stage-copy">): Command => ({
+  intent: `copy ${path} to ${to}`,
+  script: shellScript("host/scripts/stage-copy.sh", [quotePath(path), quoteOwnPath(to)]),
+  // The disk that a member leaves is often a slow one, and it is read twice.
+  timeoutMs: 7_200_000,
+});
+
+export function settleCopy(action: Action<"publish-copy" | "discard-copy">): Command {
+  const publishes = action.do === "publish-copy";
+  const args = [quoteOwnPath(action.path), quote(publishes ? "publish" : "discard")];
+  return {
+    intent: publishes ? `put the copy in ${action.path} in place` : `remove the copy in ${action.path}`,
+    script: shellScript("host/scripts/settle-copy.sh", args),
+  };
+}
 
 export const replaceEnd = ({ path, offset, bytes }: Action<"replace-end">): Command => ({
   intent: `replace the end of ${path}`,

@@ -11,3 +11,8 @@ export function ownData(action: Extract<HostAction, { do: "own-data" | "try-own-
   const args = [quoteOwnPath(path), ownership, quoteEntries(action), Number(action.do === "try-own-data")];
   return { intent: `give ${path} to the user ${user}`, script: shellScript("host/scripts/own-data.sh", args) };
 }
+
+export const ownSets = (action: Extract<HostAction, { do: "own-sets" }>): Command => ({
+  intent: `give the keys in ${action.path} to the user ${action.owner}`,
+  script: shellScript("host/scripts/own-sets.sh", [quoteOwnPath(action.path), quoteOwnership(action)]),
+});

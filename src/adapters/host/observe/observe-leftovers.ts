@@ -7,8 +7,9 @@ import type { Sections } from "./observe-sections.js";
 import { quoteOptionalPath, quotePath } from "../quote.js";
 import { shellScript } from "../shell-script.js";
 
-export function leftoversScript({ binaries, data, folders = [data], service }: HostQuestion): string[] {
-  const args = [quotePath(service.unitPath), quoteOptionalPath(binaries), ...folders.map(quotePath)];
+export function leftoversScript({ binaries, data, wal, folders = [data], service }: HostQuestion): string[] {
+  const places = new Set(wal === undefined ? folders : [...folders, wal]);
+  const args = [quotePath(service.unitPath), quoteOptionalPath(binaries), ...[...places].map(quotePath)];
   return [shellScript("host/scripts/observe-leftovers.sh", args)];
 }
 

@@ -4,6 +4,7 @@ import { jsonIn } from "../../../base/files/json.js";
 import type { DataFact, HostQuestion, LockHolder, Reachable } from "../host.js";
 import { judgeRelease } from "../manifest.js";
 import { claimsIn } from "./observe-claims.js";
+import { contentsIn } from "./observe-contents.js";
 import { disksOf, statsOf } from "./observe-disk.js";
 import { binaryUsersOf } from "./observe-leftovers.js";
 import { addressesOf, listenersOf } from "./observe-network.js";
@@ -77,6 +78,7 @@ export function parseObservation(
     ...(/^[1-9]\d{0,11}$/.test(born) && { dataMadeAt: Number(born) * 1_000 }),
     ...(group !== undefined && user !== undefined && { dataIds: { user, group } }),
     ...(question.noteDirectories && { besideData: besideDataIn(sections, question.noteDirectories) }),
+    ...(question.contents && { contents: contentsIn(sections, question.contents.paths) }),
     ...claimsIn(sections),
     listeners,
     ...(sections.has("listeners") && freePorts.length > 0 && { freePorts }),

@@ -32,7 +32,7 @@ const part = (name: string, args: readonly Argument[]): string => shellScript(`h
 export function observeScript(question: HostQuestion, nonce: string): string {
   const { user, group = user, data, wal, folders = [], binaries, ports } = question;
   const places = binaries === undefined ? folders : [...folders, binaries];
-  const { only } = question;
+  const { only, contents } = question;
   const ofWhole = (...scripts: string[]): string[] => (only === undefined ? scripts : []);
   const of = (wanted: HostPart, ...scripts: string[]): string[] => (only?.includes(wanted) === false ? [] : scripts);
   return [
@@ -50,6 +50,9 @@ export function observeScript(question: HostQuestion, nonce: string): string {
     ...(question.noteDirectories === undefined
       ? []
       : of("data", part("notes", question.noteDirectories.map(quotePath)))),
+    ...(contents === undefined
+      ? []
+      : [part("contents", [Number(contents.withDigests === true), ...contents.paths.map(quotePath)])]),
     ...ofWhole(...leftoversScript(question)),
     ...(ports.length === 0 ? [] : of("process", part("listeners", ports.map(hexadecimalPort)))),
     ...ofWhole(...certificatesScript(question), ...processesScript(question), ...binaryVersionScript(question)),

@@ -13,7 +13,26 @@ user=$1
 group=$2
 home=$3
 
-if id -u -- "$user" >/dev/null 2>&1; then exit 0; fi
+# lacks_group
+# A number needs no entry, and without getent nothing shows that the group is missing.
+lacks_group() {
+  case $group in
+    *[!0-9]*) command -v getent >/dev/null 2>&1 && ! getent group "$group" >/dev/null 2>&1 ;;
+    *) return 1 ;;
+  esac
+}
+
+if id -u -- "$user" >/dev/null 2>&1; then
+  if ! is_root || ! lacks_group; then exit 0; fi
+  if command -v groupadd >/dev/null 2>&1; then
+    groupadd --system "$group"
+  elif command -v systemd-sysusers >/dev/null 2>&1; then
+    printf 'g %s -\n' "$group" | systemd-sysusers -
+  else
+    fail_missing_program "neither groupadd nor systemd-sysusers is installed"
+  fi
+  exit 0
+fi
 is_root || fail "only root can create a user"
 if command -v useradd >/dev/null 2>&1; then
   getent group "$group" >/dev/null 2>&1 || groupadd --system "$group"

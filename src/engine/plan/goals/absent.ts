@@ -4,6 +4,7 @@ import { reachEveryPlace } from "../hazards/reach.js";
 import { stopAll } from "../rules/stop.js";
 import type { GoalKind } from "./goal.js";
 import { quote } from "../../../adapters/host/quote.js";
+import { isWithin } from "../../observe/data-layout.js";
 import { otherUsers, supersededDropIns } from "../../observe/leftovers.js";
 import { reachableHost } from "../../observe/observation.js";
 import { everyPlace, everyone, type MemberSpec, type Spec } from "../../../cluster-file/spec.js";
@@ -63,9 +64,10 @@ function leftovers(spec: Spec, member: MemberSpec, facts: MemberFacts): boolean 
 }
 
 /** What remains on the hosts when a cluster is destroyed: data that was moved aside, and binaries that others use. */
-const keptHazards: HazardCheck = ({ spec, observation }) => {
+const keptHazards: HazardCheck = ({ spec, observation, facts }) => {
   // Two places on one machine may have the same folders.
   const reported = new Set<string>();
+  const named = new Set<string>();
   return everyPlace(spec).flatMap((member) => {
     const host = reachableHost(observation, member.name);
     if (host === undefined) return [];
@@ -84,7 +86,16 @@ const keptHazards: HazardCheck = ({ spec, observation }) => {
             },
           ];
     // Drop-ins are put back when the unit is removed.
-    const moved = host.moved.filter((path) => !path.startsWith(`${member.paths.unit}.d/`));
+    const aside = host.moved.filter((path) => !path.startsWith(`${member.paths.unit}.d/`));
+    // What lies inside a data directory is removed with it.
+    const removed = everyPlace(spec)
+      .filter((place) => onSameMachine(place, member))
+      .flatMap((place) =>
+        dataFolders(place).filter((path) => facts.members[place.name]?.directories[path] !== undefined),
+      );
+    const keyOf = (path: string): string => `${host.machineId || member.address}\n${path}`;
+    const moved = aside.filter((path) => !named.has(keyOf(path)) && !removed.some((one) => isWithin(path, one)));
+    for (const path of moved) named.add(keyOf(path));
     const users = otherUsers(spec, observation, member);
     return [
       ...kept(

@@ -53,7 +53,9 @@ export const asItIs: HazardCheck = (context) =>
     const text = host?.texts[paths.unit] ?? "";
     const [data, wal] = foldersOf(member, host);
     const hasFoldersOfFile = data === paths.data && wal === paths.walDir;
-    const moved = hasFoldersOfFile ? elsewhere(context, member, factsAbout(facts, member)) : [];
+    // A held unit would not start the member again.
+    const isHeld = factsAbout(facts, member).move?.unfinished !== undefined;
+    const moved = hasFoldersOfFile || isHeld ? elsewhere(context, member, factsAbout(facts, member)) : [];
     if (moved.length > 0) return moved;
     const isEdited = config === drifted || (host !== undefined && pendingChanges(host, context.version).length > 0);
     const isSameUnit = adopted === undefined ? configIn(text) === config : adopted.unit === unit;

@@ -18,6 +18,7 @@ import { sharedFileHazards } from "../hazards/shared-files.js";
 import { auth } from "../rules/auth.js";
 import { adoptCa, forgetCa, proveTrust } from "../rules/change-ca.js";
 import { moveForeignData } from "../rules/move-foreign-data.js";
+import { moveStoppedData } from "../rules/move-data.js";
 import { endDowngrade, downgrade } from "../rules/downgrade.js";
 import { join } from "../rules/add-members.js";
 import { removeLostMembers, forget, removeFormerMembers, retire, stopLeftAlone } from "../rules/remove-members.js";
@@ -50,6 +51,7 @@ export const running: GoalKind<"running"> = {
     prepareInTurn,
     listNext,
     stopStranded,
+    moveStoppedData,
     startFirst,
     startRest,
     mark,

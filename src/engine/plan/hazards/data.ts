@@ -12,6 +12,7 @@ import { reachableHost } from "../../observe/observation.js";
 import type { MemberSpec } from "../../../cluster-file/spec.js";
 import type { HazardCheck, HazardContext } from "../hazards.js";
 import { type Problem, refuse } from "../plan.js";
+import { relocationOf } from "../rules/move-data.js";
 import { isGivenUp } from "../rules/remove-members.js";
 import { misplacedData } from "./misplaced.js";
 import { markerAdvice } from "./ownership.js";
@@ -25,6 +26,8 @@ export const dataHazards: HazardCheck = (context) =>
     const now = factsAbout(context.facts, member);
     const moved = elsewhere(context, member, now);
     if (moved.length > 0) return moved;
+    // The other facts are about the directories to which the data moves, and these have their own check.
+    if (now.move !== undefined && relocationOf(context.request, context.facts, member) !== undefined) return [];
     const misplaced = misplacedData(context, member);
     if (misplaced.length > 0) return misplaced;
     if (now.data === "foreign") return foreignData(context, member, now);
@@ -122,7 +125,8 @@ const beginAnew = (invocation: Invocation): Remedy[] => [
 /** Enough members have their data to make a quorum, which then lists the members that have started. */
 function canServeWithout({ members }: Facts): boolean {
   const all = Object.values(members);
-  return all.filter(({ process, data }) => process === "up" || data === "ours").length >= quorumOf(all.length);
+  const withData = all.filter(({ process, data, move }) => process === "up" || data === "ours" || move !== undefined);
+  return withData.length >= quorumOf(all.length);
 }
 
 function describeForeign({ spec, observation, clusterId }: HazardContext, member: MemberSpec): Problem {

@@ -4,6 +4,7 @@ import type { Plan, Problem } from "../plan.js";
 import { firstLogHazards } from "./first-log.js";
 import { loggedInputHazards } from "./logged-input.js";
 import { releaseHazards } from "./machine.js";
+import { moveHazards } from "./move-target.js";
 import { unmetNeeds } from "./needs.js";
 import { reconfigHazards } from "./reconfig.js";
 import { startScriptHazards } from "./start-scripts.js";
@@ -16,6 +17,7 @@ const checks = [
   loggedInputHazards,
   stopHazards,
   firstLogHazards,
+  moveHazards,
   unreadMetricsHazards,
   reconfigHazards,
   startScriptHazards,

@@ -1,15 +1,19 @@
 /** Data, units and owners that differ from the cluster file: a member started as the file says would not find its data. */
 import { join } from "node:path";
-import type { DataFact } from "../../../adapters/host/host.js";
+import type { DataFact, Reachable } from "../../../adapters/host/host.js";
 import { adviceWord, byHand, command, joined, quorate, withFile, withoutFile } from "../../../base/errors/advice.js";
 import { adviceFor } from "../../../platforms/of-cluster.js";
-import { factsAbout, type MemberFacts } from "../../observe/facts.js";
+import { isWithin, snapOf, walOf } from "../../observe/data-layout.js";
+import { readMarker } from "../../observe/member-marker.js";
+import { hasFilesIn } from "../../observe/move-facts.js";
+import { factsAbout, type DataMove, type MemberFacts } from "../../observe/facts.js";
 import { isInPlace } from "../../observe/in-place.js";
 import { reachableHost } from "../../observe/observation.js";
 import { dataFolders, trustPaths, trustRoot } from "../../observe/question.js";
 import { everyone, type MemberSpec } from "../../../cluster-file/spec.js";
 import type { HazardCheck, HazardContext } from "../hazards.js";
-import type { Problem } from "../plan.js";
+import { refuse, type Problem } from "../plan.js";
+import { beginsAnew, relocationOf } from "../rules/move-data.js";
 import { isBehind } from "../rules/roll.js";
 import { supervisorOf } from "../../../adapters/host/places/supervisors.js";
 import { foldersOf } from "../../observe/member-start.js";
@@ -56,15 +60,22 @@ export const ownerHazards: HazardCheck = ({ spec, request, observation, facts })
     const folders = [...dataFolders(member), trustRoot(spec, member)].filter((path) => stats[path] !== undefined);
     const isUp = now.process === "up";
     const starts = !isUp || isBehind(request, facts, member);
-    return [...others].map((owner) => ({ owner: `${owner} on ${member.name}`, folders, isUp, starts }));
+    // The plan changes the owner between the member's stop and its start.
+    if (starts && relocationOf(request, facts, member) !== undefined) return [];
+    const byUp = starts && now.otherOwner !== undefined;
+    return [...others].map((owner) => ({ owner: `${owner} on ${member.name}`, folders, isUp, starts, byUp }));
   });
   // A plain process runs as the user who logs in, whatever the file says.
   if (found[0] === undefined || !supervisorOf(spec).switchesUser) return [];
   const message = `\`service.user\` is ${user}, but data or keys of members belong to another user`;
   const give = command("chown", "-RH", `${user}:${group}`, ...found[0].folders);
-  const changeOwner = found.some(({ isUp }) => isUp)
+  const onHosts = found.some(({ isUp }) => isUp)
     ? byHand`or run ${quorate("stop")}, then ${give} as root on each of these hosts, and ${quorate("up")}`
     : byHand`or run ${give} as root on each of these hosts, and ${quorate("up")}`;
+  const changeOwner =
+    request.goal !== "running" && found.every(({ byUp }) => byUp)
+      ? byHand`or run ${quorate("up")} first, which changes the owner on one member at a time`
+      : onHosts;
   const advice = adviceFor(spec, byHand`put \`service.user\` back if it was changed`, joined("; ", changeOwner));
   const severity = found.some(({ starts }) => starts) ? "refuse" : "warn";
   const owners = { expected: user, found: found.map(({ owner }) => owner).join(", ") };
@@ -92,15 +103,26 @@ export function elsewhere(context: HazardContext, member: MemberSpec, now: Membe
   const host = reachableHost(observation, name);
   // The paths of a manifest are those of its container, and have their own check.
   if (isInPlace(host)) return [];
+  if (beginsAnew({ ...request, moveAside }, member, now)) return [];
+  if (now.move !== undefined) return request.goal === "running" ? [] : [notMovedYet(context, member, now.move)];
+  const outdated = outdatedTarget(member, host);
+  if (outdated !== undefined) {
+    const message = `${outdated} on ${name} has old data that an earlier move has left, and ${name} must not start on it`;
+    const next =
+      "put `paths.data` and `paths.wal` back as they were, and mount their disks; to move back, empty that directory first";
+    return [refuse("E_DATA_ELSEWHERE", name, message, next)];
+  }
   // What lies where the file says may be a copy of the data that the process uses.
   const open = host?.data.kind === "denied" ? undefined : host?.service.elsewhere;
   const flags = open ? [open.data ?? paths.data, open.wal] : foldersOf(member, host);
   // A unit that quorate did not write may contain a variable instead of a path, or leave the folders to another file.
   const [data, wal] = flags[0]?.startsWith("/") === true ? flags : unnamedFolders(member, now, host?.data);
-  if ((now.data === "ours" && open === undefined) || data === undefined) return [];
+  // The WAL identifies the data, and it may be in its place while the database is not.
+  const database = snapOf(paths);
+  const lacksDatabase = host?.source !== undefined && data !== paths.data && !hasFilesIn(host.source, database);
+  if ((now.data === "ours" && open === undefined && !lacksDatabase) || data === undefined) return [];
   const hasHadData = now.process === "up" || now.marker === "yes" || now.listed === "started";
-  const isGivenUp = now.process !== "up" && [...moveAside, ...(request.replaceData ?? [])].includes(name);
-  if (!hasHadData || isGivenUp) return [];
+  if (!hasHadData) return [];
   const inData = (folder: string): string => join(folder, "member", "wal");
   const [what, inFile, found] =
     open?.data !== undefined || data !== paths.data
@@ -109,14 +131,40 @@ export function elsewhere(context: HazardContext, member: MemberSpec, now: Membe
   if (inFile === found && open === undefined) return [];
   // A link, or a disk that was mounted later, can hide the folder that a process uses.
   const message = `${what} of ${name} is to be in ${inFile}, and is in ${inFile === found ? "another directory of that name" : found}`;
+  const isGone = host?.source !== undefined && now.process !== "up" && host.source.data.kind !== "denied";
   const advice = adviceFor(
     context.spec,
     withFile(
-      byHand`put the field or its link back as it was; or run ${quorate("stop")}, move the directory on each host (a copy that was made before is out of date), and run ${quorate("up")}`,
+      isGone
+        ? byHand`the data of ${name} was not found whole in either place: mount its disk, or finish moving it, and run the same command again; if it is gone for good, run ${quorate("up", "--replace-data", name)}`
+        : byHand`put the field or its link back as it was; or run ${quorate("stop")}, move the directory on each host (a copy that was made before is out of date), and run ${quorate("up")}`,
     ),
     withoutFile(byHand`start ${name} with the directory that has its data`),
   );
   return [{ code: "E_DATA_ELSEWHERE", member: name, message, severity: "refuse", ...advice }];
+}
+
+/** Only `quorate up` moves data. Any other goal would look for it in the directories of the cluster file. */
+function notMovedYet({ spec }: HazardContext, member: MemberSpec, { from, unfinished }: DataMove): Problem {
+  const { name, paths } = member;
+  if (unfinished !== undefined) {
+    const message = `a move of the files of ${name} was interrupted, and its unit starts nothing until that is settled`;
+    return refuse("E_UNFINISHED", name, message, adviceFor(spec, byHand`run ${quorate("up")}, which continues it`));
+  }
+  const message =
+    from.data === paths.data
+      ? `the cluster file has the WAL of ${name} in ${walOf(paths)}, and it is still in ${walOf(from)}`
+      : `the cluster file has the data of ${name} in ${paths.data}, and it is still in ${from.data}`;
+  const remedy = byHand`run ${quorate("up")} first, which moves it; or put \`paths.data\` and \`paths.wal\` back as they were`;
+  return refuse("E_DATA_ELSEWHERE", name, message, adviceFor(spec, remedy));
+}
+
+/** A directory to which the cluster file returns, and whose old data a move could not rename. */
+function outdatedTarget({ paths }: MemberSpec, host: Reachable | undefined): string | undefined {
+  const source = host?.source;
+  if (source === undefined) return undefined;
+  const withFiles = [snapOf(paths), walOf(paths)].filter((path) => hasFilesIn(source, path));
+  return readMarker(source.marker)?.outdated?.find((old) => withFiles.some((path) => isWithin(path, old)));
 }
 
 /** Where the data and the log of an adopted member are, as far as the folders of the cluster file show it. */

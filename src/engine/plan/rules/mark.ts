@@ -6,8 +6,9 @@ import type { Rule } from "../request.js";
 export const mark: Rule = ({ spec, clusterId }, now) => {
   const steps = spec.members
     .filter((member) => {
-      const { process, marker, markedElsewhere } = factsAbout(now, member);
-      return process === "up" && (marker !== "yes" || markedElsewhere === true);
+      const { process, marker, markedElsewhere, move } = factsAbout(now, member);
+      // The observed disk is that of the cluster file, where the data is only after its move.
+      return process === "up" && move === undefined && (marker !== "yes" || markedElsewhere === true);
     })
     .map((member) => ({
       kind: "mark-member" as const,

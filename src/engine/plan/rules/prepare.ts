@@ -1,13 +1,16 @@
 import { factsAbout, type Facts, type MemberFacts } from "../../observe/facts.js";
-import { currentLink, releasePath } from "../../observe/question.js";
+import { isWithin, walOf } from "../../observe/data-layout.js";
+import { currentLink, dataFolders, releasePath } from "../../observe/question.js";
 import type { MemberSpec } from "../../../cluster-file/spec.js";
 import { inPlaceOf } from "../../steps/install-unit.js";
 import type { Step } from "../../steps/kinds.js";
+import type { Relocation } from "../../steps/relocation.js";
 import type { OwnedPath } from "../../../adapters/host/host.js";
 import type { Desired } from "../desired.js";
 import { digestOf } from "../../../base/files/digest.js";
 import type { Rule, PlanRequest } from "../request.js";
 import { desiredNext } from "../goal-version.js";
+import { relocationOf } from "./move-data.js";
 import { isBehind } from "./roll.js";
 import { sharedFileSteps } from "./shared-files.js";
 import { caSteps, trustSteps } from "./trust.js";
@@ -32,7 +35,9 @@ function prepareMember(request: PlanRequest, now: Facts, member: MemberSpec, fac
     // A rotation that was undone before its restart has left the other CA in a set that it does not use yet.
     return facts.trustedCas === undefined ? [] : caSteps(spec, member, facts);
   const steps: Step[] = [];
-  if (facts.user !== "yes" || desired.directories.some((directory) => isAmiss(directory, member, facts))) {
+  const relocation = relocationOf(request, now, member);
+  const directories = desired.directories.filter((directory) => !waitsForStop(directory, member, facts, relocation));
+  if (facts.user !== "yes" || directories.some((directory) => isAmiss(directory, member, facts))) {
     const { user, group } = spec.service;
     steps.push({
       kind: "prepare-host",
@@ -41,7 +46,7 @@ function prepareMember(request: PlanRequest, now: Facts, member: MemberSpec, fac
       newUser: facts.user !== "yes",
       group,
       home: member.paths.data,
-      directories: desired.directories,
+      directories,
     });
   }
   if (facts.releases[version] !== "sealed") {
@@ -57,7 +62,9 @@ function prepareMember(request: PlanRequest, now: Facts, member: MemberSpec, fac
     });
   }
   steps.push(...trustSteps(spec, member, facts), ...sharedFileSteps(request, member, facts, version));
-  if (!isBehind(request, now, member) && (facts.unit !== digestOf(desired.unit.text) || facts.enabled !== "yes")) {
+  // The unit is all that says where the data is, so the step that moves the data replaces it.
+  const getsUnitLater = isBehind(request, now, member) || (relocation !== undefined && facts.process !== "up");
+  if (!getsUnitLater && (facts.unit !== digestOf(desired.unit.text) || facts.enabled !== "yes")) {
     steps.push({
       kind: "install-unit",
       member: member.name,
@@ -68,6 +75,19 @@ function prepareMember(request: PlanRequest, now: Facts, member: MemberSpec, fac
     });
   }
   return steps;
+}
+
+/** A directory with data keeps its owner while the old user needs it. An interrupted move is settled first, too. */
+function waitsForStop(
+  { path, owner }: OwnedPath,
+  member: MemberSpec,
+  { otherOwner }: MemberFacts,
+  relocation: Relocation | undefined,
+): boolean {
+  if (relocation === undefined || !dataFolders(member).includes(path)) return false;
+  if (relocation.unfinished !== undefined) return true;
+  const isInUse = [relocation.from.data, walOf(relocation.from)].some((used) => isWithin(used, path));
+  return isInUse && otherOwner !== undefined && otherOwner.owner !== owner;
 }
 
 /** An adopted member stays as it is until the file asks for something else or its unit changes. */

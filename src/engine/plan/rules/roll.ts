@@ -8,6 +8,7 @@ import type { RestartMember } from "../../steps/restart-member.js";
 import { desiredOf, servesBothWays } from "../desired.js";
 import { isComplete, desiredNext } from "../goal-version.js";
 import type { Rule, PlanRequest } from "../request.js";
+import { relocationOf } from "./move-data.js";
 import { transferFirst, leaderLast } from "./reliable-members.js";
 
 /**
@@ -46,6 +47,7 @@ export const roll: Rule = (request, now) => {
 export function restartOf(request: PlanRequest, now: Facts, member: MemberSpec, why: string): RestartMember {
   const { unit, owner, config, version } = desiredNext(request, now, member);
   const { adopted } = factsAbout(now, member);
+  const relocation = relocationOf(request, now, member);
   return {
     kind: "restart-member",
     member: member.name,
@@ -54,6 +56,7 @@ export function restartOf(request: PlanRequest, now: Facts, member: MemberSpec, 
     config,
     version,
     why,
+    ...(relocation !== undefined && { relocation }),
     downtime: request.downtime && !canSpare(now, member.name),
     ...(strayOf(request, now, member) !== undefined && { keepsDigest: true }),
   };

@@ -22,7 +22,7 @@ export const getsNewKeys = ({ tls }: Spec, { otherKeys, trust }: MemberFacts): b
 export function trustSteps(spec: Spec, member: MemberSpec, facts: MemberFacts): Step[] {
   const { tls } = spec;
   if (tls === undefined) return [];
-  const where = placeOfSets(spec, member);
+  const where = placeOfSets(spec, member, facts);
   const { phase } = tls;
   const isSupplied = tls.supplied?.[member.name] !== undefined;
   const install = (why: string): Step[] => [
@@ -45,15 +45,22 @@ export function trustSteps(spec: Spec, member: MemberSpec, facts: MemberFacts): 
 }
 
 /** The step that corrects the member's file of trusted CAs, if one is needed. */
-export function caSteps(spec: Spec, member: MemberSpec, { trustedCas }: MemberFacts): Step[] {
+export function caSteps(spec: Spec, member: MemberSpec, facts: MemberFacts): Step[] {
+  const { trustedCas } = facts;
   const cas = spec.tls?.phase?.cas;
   if (cas === undefined || trustedCas === joinCas(cas)) return [];
-  return [{ kind: "trust-cas", ...placeOfSets(spec, member), cas, from: casIn(trustedCas) }];
+  return [{ kind: "trust-cas", ...placeOfSets(spec, member, facts), cas, from: casIn(trustedCas) }];
 }
 
-const placeOfSets = (spec: Spec, member: MemberSpec): Record<"member" | "path" | "owner" | "group", string> => ({
+/** A process reads its certificates at each handshake, so they stay its user's until its restart changes the owner. */
+const placeOfSets = (
+  spec: Spec,
+  member: MemberSpec,
+  { process, otherOwner }: MemberFacts,
+): Record<"member" | "path" | "owner" | "group", string> => ({
   member: member.name,
   path: trustRoot(spec, member),
   owner: spec.service.user,
   group: spec.service.group,
+  ...(process === "up" && otherOwner),
 });

@@ -57,7 +57,8 @@ const updateAddress = (now: Facts, member: MemberSpec): UpdateMember => ({
  * started after the update, so that the others find it.
  */
 export function canBeTold(now: Facts, member: MemberSpec): boolean {
-  const { listedPeerUrl, data, learner } = factsAbout(now, member);
+  const { listedPeerUrl, data, move, learner } = factsAbout(now, member);
   const isFree = Object.values(now.members).every((other) => other.listedPeerUrl !== member.peer.url);
-  return isFree && listedPeerUrl !== "" && data === "ours" && !learner && answeringQuorum(now).spare >= 0;
+  const hasData = data === "ours" || move !== undefined;
+  return isFree && listedPeerUrl !== "" && hasData && !learner && answeringQuorum(now).spare >= 0;
 }

@@ -1,0 +1,37 @@
+import { clientUnitsOf } from "../../cluster-file/clients/listed-client.js";
+import { withMember } from "../observe/facts.js";
+import { installing, withUnit } from "./install-unit.js";
+import { filesIn } from "./needs.js";
+import { relocate, relocated, relocationText, type Relocating } from "./relocation.js";
+import type { StepBase, StepKind } from "./step.js";
+
+/**
+ * Move the data of a member that does not run, or give it to another user, and install the unit that fits it. For a
+ * member that runs, its restart does the same.
+ */
+export interface MoveData extends StepBase<"move-data">, Relocating {
+  readonly unit: string;
+  /** False when only its keys change their owner, as for a member that has yet to join. */
+  readonly hasData: boolean;
+}
+
+export const moveData: StepKind<MoveData> = {
+  kind: "move-data",
+  risk: "data",
+  actsOn: "host",
+  needs: () => filesIn("unit"),
+  timeoutMs: 60_000,
+  disturbs: () => ({ kind: "stop" }),
+  writes: ({ file }) => [file],
+  title: ({ relocation }) => relocationText(relocation),
+  effect(step, now) {
+    const moved = withUnit(step.member, step.file, relocated(step.member, step.relocation, now));
+    return step.hasData ? withMember(moved, step.member, { data: "ours" }) : moved;
+  },
+  async run(step, context) {
+    // A member that crash-loops is between two starts.
+    const stop = { do: "stop", unit: step.unit, graceSeconds: 30, clientUnits: clientUnitsOf(context.spec) } as const;
+    await relocate(step, context, { stop: [stop], resume: [] });
+    await context.world.host(step.member).act(installing(step.unit, step.file));
+  },
+};
