@@ -1,6 +1,8 @@
 /** The end of a job that changes a cluster: what is printed, and the exit code. */
 import { adviceWord } from "../base/errors/advice.js";
 import { isOfClient } from "../engine/plan/clients/client-problems.js";
+import { relocationIn } from "../engine/steps/kinds.js";
+import { keptBy } from "../engine/steps/relocation.js";
 import type { ChangeResult } from "../library/change/result.js";
 import {
   failureLines,
@@ -84,9 +86,14 @@ function printFailure(session: Session, result: ChangeResult, view: View | undef
 
 /** The plan has named the directories that a move leaves, but its warnings have scrolled away by the end of the run. */
 export function printKept(session: Session, { plan, report }: ChangeResult): void {
-  const kept = plan.problems.filter(({ code }) => code === "E_KEPT");
-  if (kept.length === 0 || (report?.outcome !== "done" && report?.outcome !== "degraded")) return;
-  const lines = kept.map(({ member = "", found = "" }) => `  ${member}: ${found}`);
+  if (report?.outcome !== "done" && report?.outcome !== "degraded") return;
+  const lines = plan.stages
+    .flatMap(({ steps }) => steps)
+    .flatMap((step) => {
+      const relocation = relocationIn(step);
+      return relocation === undefined ? [] : keptBy(relocation).map((path) => `  ${step.member}: ${path}`);
+    });
+  if (lines.length === 0) return;
   session.note("", ...fitted(["The old files are kept until you remove them:", ...lines], session.layout.width));
 }
 

@@ -2,7 +2,7 @@ import { settingsHazards } from "../etcd-settings.js";
 import { uncomparedPasswordHazards } from "../hazards/auth.js";
 import { machineHazards } from "../hazards/machine.js";
 import { networkHazards } from "../hazards/network.js";
-import { closedHazards, unitHazards } from "../hazards/places.js";
+import { closedHazards, keyOwnerHazards, unitHazards } from "../hazards/places.js";
 import { oldClusterHazards, otherDataHazards } from "../hazards/restore-old.js";
 import { continuationHazards, everyHostHazards } from "../hazards/restore.js";
 import { sharedFileHazards } from "../hazards/shared-files.js";
@@ -61,6 +61,7 @@ export const restored: GoalKind<"restored"> = {
     machineHazards,
     networkHazards,
     closedHazards,
+    keyOwnerHazards,
     sharedFileHazards,
     settingsHazards,
     uncomparedPasswordHazards,

@@ -82,6 +82,18 @@ export const ownerHazards: HazardCheck = ({ spec, request, observation, facts })
   return [{ code: "E_DATA_OWNER", member: undefined, message, severity, ...owners, ...advice }];
 };
 
+/** A restore gives its new data to `service.user`, but leaves the keys that a member has to their owner. */
+export const keyOwnerHazards: HazardCheck = ({ spec, observation, facts }) =>
+  spec.members.flatMap((member): Problem[] => {
+    const { user } = spec.service;
+    const before = factsAbout(facts, member).otherOwner?.owner ?? user;
+    const stats = reachableHost(observation, member.name)?.stats;
+    if (before === user || !trustPaths(spec, member).keys.some((path) => stats?.[path]?.owner === before)) return [];
+    const message = `\`service.user\` is ${user}, but the keys of ${member.name} still belong to ${before}`;
+    const remedy = byHand`set \`service.user\` back to ${before} for the restore; afterwards, change it again and run ${quorate("up")}`;
+    return [refuse("E_DATA_OWNER", member.name, message, adviceFor(spec, remedy))];
+  });
+
 /** Folders above those of a member that its user may not enter. In quorate's unit, root has no capabilities. */
 export const closedHazards: HazardCheck = ({ spec, request, observation, facts }) =>
   spec.members.flatMap((member): Problem[] => {

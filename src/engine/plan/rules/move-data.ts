@@ -36,7 +36,7 @@ export function relocationOf(request: PlanRequest, now: Facts, member: MemberSpe
   const { spec, goal, suffix } = request;
   const facts = factsAbout(now, member);
   const move = beginsAnew(request, member, facts) ? undefined : facts.move;
-  if (goal !== "running" || (move ?? facts.otherOwner) === undefined) return undefined;
+  if (goal !== "running" || facts.reachable !== "yes" || (move ?? facts.otherOwner) === undefined) return undefined;
   // Data that is not the member's gets no new owner, and a hazard has reported it.
   if (move === undefined && facts.data !== "ours" && facts.data !== "absent") return undefined;
   const to = layoutInFile(member);
