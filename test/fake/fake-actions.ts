@@ -115,7 +115,7 @@ const actions: { readonly [K in HostAction["do"]]: Perform<K> } = {
     files.write(path, bytes, { mode, owner: "root", group: "root" });
   },
   "move-aside": (machine, { path, to }) => {
-    machine.demandWritable(path);
+    machine.demandWritableAt(path);
     const place = machine.files.place(path);
     const isDone = place !== path && machine.files.stat(to)?.kind === "link";
     if (isDone || machine.files.stat(path) === undefined) return;

@@ -120,7 +120,7 @@ export class FakeMachine {
     return found && { mount: found[0], ...found[1] };
   }
 
-  demandWritable(path: string): void {
+  demandWritableAt(path: string): void {
     if (this.diskAt(path)?.readOnly === true) throw new Error(`${path}: Read-only file system`);
   }
 

@@ -20,7 +20,7 @@ export const moveActions: {
       throw new QuorateError("E_HOST_IN_THE_WAY", `${name}: etcd runs on this data`);
     if (entriesOf(files, to).length > 0) throw new QuorateError("E_HOST_IN_THE_WAY", `${name}: ${to} is not empty`);
     if (!files.isFolder(path)) throw new Error(`${path}: No such file or directory`);
-    machine.demandWritable(to);
+    machine.demandWritableAt(to);
     files.remove(`${to}/.quorate`);
     files.makeFolder(`${to}/.quorate`, "0700", "root", "root");
     for (const entry of entriesOf(files, path)) {

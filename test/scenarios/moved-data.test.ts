@@ -7,6 +7,7 @@ import { summary } from "../../src/render/plan-text.js";
 import { attempt, type Attempt, type AttemptOptions } from "../fake/attempt.js";
 import type { FakeMachine } from "../fake/fake-machine.js";
 import { FakeWorld } from "../fake/fake-world.js";
+import { restore, running } from "../fake/restoring.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 import { spreadPoints } from "../support/matrix.js";
 import { killedAtAction } from "./killed-at-action.js";
@@ -91,14 +92,14 @@ const edits: readonly (readonly [string, Spec, Spec])[] = [
 describe.each(edits)("an edit of %s", (_, before, after) => {
   it("is rolled with one member down at a time, and can be taken back", async () => {
     const world = await formed(before);
-    const running: number[] = [];
+    const counts: number[] = [];
     for (const machine of world.machines)
-      machine.beforeAction = () => running.push(world.machines.filter(({ supervisor }) => supervisor.process).length);
+      machine.beforeAction = () => counts.push(world.machines.filter(({ supervisor }) => supervisor.process).length);
     const run = await reach(world, after);
     for (const path of keptIn(run, "b")) expect(world.machine("b").files.names(path), path).not.toEqual([]);
     world.clock.advance(60_000);
     await reach(world, { ...before, etcd: after.etcd });
-    expect(Math.min(...running)).toBe(2);
+    expect(Math.min(...counts)).toBe(2);
   });
 
   it("is made on a stopped cluster", async () => {
@@ -287,6 +288,12 @@ it("a member whose WAL stays does not start without its database", async () => {
   supervisor.stop();
   files.rename(old, "/var/lib/unmounted");
   expect(await refusalsOf(world, { spec: at({ data: "/srv/etcd" }, ownWal, "c") })).toEqual(["E_DATA_ELSEWHERE c"]);
+});
+
+it("a restore is refused while the keys wait for their new user", async () => {
+  const { plan } = await restore(await running(), { spec: as("store") });
+  const refusals = plan?.problems.filter(({ severity }) => severity === "refuse");
+  expect(refusals).toMatchObject(["a", "b", "c"].map((member) => ({ code: "E_DATA_OWNER", member })));
 });
 
 it("destroy counts three members after moves, and names exactly what it leaves", async () => {

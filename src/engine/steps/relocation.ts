@@ -132,6 +132,11 @@ async function finish(record: MoveRecord, marker: Marker, step: Relocating, cont
   const parts = movingParts(record.from, record.to);
   await host.act(parts.map(({ to }): HostAction => ({ do: "publish-copy", path: to })));
 
+  const isCopy = snapOf(record.from) !== snapOf(record.to);
+  const [ofData] = step.relocation.directories;
+  if (isCopy && ofData !== undefined)
+    await host.act([{ do: "make-directory", ...ofData, path: join(record.to.data, "member") }]);
+
   // A sick disk must not stop the move away from it. The marker guards what could not be renamed.
   const outdated = (marker?.outdated ?? []).filter((path) => parts.every(({ to }) => !isWithin(to, path)));
   for (const { path, to } of record.kept) {
@@ -141,7 +146,6 @@ async function finish(record: MoveRecord, marker: Marker, step: Relocating, cont
   }
   if (marker === undefined) return undefined;
   // A cluster of one knows its directory by the time of its creation, which no copy has.
-  const isCopy = snapOf(record.from) !== snapOf(record.to);
   const updated = {
     ...marker,
     history: marker.history && isCopy ? { ...marker.history, madeAt: undefined } : marker.history,

@@ -6,9 +6,10 @@ import type { GoalKind } from "./goal.js";
 import { quote } from "../../../adapters/host/quote.js";
 import { isWithin } from "../../observe/data-layout.js";
 import { otherUsers, supersededDropIns } from "../../observe/leftovers.js";
+import { readMarker } from "../../observe/member-marker.js";
 import { reachableHost } from "../../observe/observation.js";
 import { everyPlace, everyone, type MemberSpec, type Spec } from "../../../cluster-file/spec.js";
-import type { HazardCheck } from "../hazards.js";
+import type { HazardCheck, HazardContext } from "../hazards.js";
 import type { Problem } from "../plan.js";
 import type { MemberFacts } from "../../observe/facts.js";
 import { currentLink, dataFolders, releasePath, trustRoot } from "../../observe/question.js";
@@ -63,8 +64,19 @@ function leftovers(spec: Spec, member: MemberSpec, facts: MemberFacts): boolean 
   return kept || facts.unit !== "absent" || facts.data !== "absent" || facts.trust !== "none" || facts.marker === "yes";
 }
 
+/** Whether the path lies in a data directory that the plan removes from the member's machine. */
+const goesWithData = ({ spec, facts }: HazardContext, member: MemberSpec, path: string): boolean =>
+  everyPlace(spec)
+    .filter((place) => onSameMachine(place, member))
+    .some((place) =>
+      dataFolders(place).some(
+        (one) => isWithin(path, one) && facts.members[place.name]?.directories[one] !== undefined,
+      ),
+    );
+
 /** What remains on the hosts when a cluster is destroyed: data that was moved aside, and binaries that others use. */
-const keptHazards: HazardCheck = ({ spec, observation, facts }) => {
+const keptHazards: HazardCheck = (context) => {
+  const { spec, observation } = context;
   // Two places on one machine may have the same folders.
   const reported = new Set<string>();
   const named = new Set<string>();
@@ -87,14 +99,9 @@ const keptHazards: HazardCheck = ({ spec, observation, facts }) => {
           ];
     // Drop-ins are put back when the unit is removed.
     const aside = host.moved.filter((path) => !path.startsWith(`${member.paths.unit}.d/`));
-    // What lies inside a data directory is removed with it.
-    const removed = everyPlace(spec)
-      .filter((place) => onSameMachine(place, member))
-      .flatMap((place) =>
-        dataFolders(place).filter((path) => facts.members[place.name]?.directories[path] !== undefined),
-      );
+    const old = [...aside, ...(readMarker(host.marker)?.outdated ?? [])];
     const keyOf = (path: string): string => `${host.machineId || member.address}\n${path}`;
-    const moved = aside.filter((path) => !named.has(keyOf(path)) && !removed.some((one) => isWithin(path, one)));
+    const moved = old.filter((path) => !named.has(keyOf(path)) && !goesWithData(context, member, path));
     for (const path of moved) named.add(keyOf(path));
     const users = otherUsers(spec, observation, member);
     return [

@@ -76,8 +76,6 @@ function unfitTarget({ spec }: HazardContext, copy: Copy, all: readonly Copy[]):
   if (kind === "link") return refuse("E_HOST_LINK", name, `${intent}, which is a link that quorate does not follow`);
   if (kind !== "dir")
     return refuse("E_DATA_ELSEWHERE", name, `${intent}, which is not a directory`, "name another directory");
-  if (host.disks[target]?.readOnly === true)
-    return refuse("E_READ_ONLY", name, `${intent}, whose disk is read-only`, "mount it writable, or name another one");
 
   const found = foreignNames(copy);
   if (found.length === 0) return undefined;
