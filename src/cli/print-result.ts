@@ -45,6 +45,7 @@ export function printResult(session: Session, result: ChangeResult, view?: View)
     session.note(`Stopped after the current stage.${report.rest ? "" : " Run the same command again to continue."}`);
   else if (outcome === "failed") printFailure(session, result, view);
   if (report !== undefined) printClients(session, result);
+  printKept(session, result);
   printSideEffects(session, result);
   if (result.members === undefined) printRest(session, result);
 }
@@ -85,7 +86,7 @@ function printFailure(session: Session, result: ChangeResult, view: View | undef
 }
 
 /** The plan has named the directories that a move leaves, but its warnings have scrolled away by the end of the run. */
-export function printKept(session: Session, { plan, report }: ChangeResult): void {
+function printKept(session: Session, { plan, report }: ChangeResult): void {
   if (report?.outcome !== "done" && report?.outcome !== "degraded") return;
   const lines = plan.stages
     .flatMap(({ steps }) => steps)

@@ -8,7 +8,7 @@ import { printProof } from "../prove.js";
 import { demandSavedPlan } from "../saved-plan.js";
 import { declareChange, examples, notes, type ChangeOptions, type Verb } from "../verb.js";
 import { contextOf } from "../world.js";
-import { printKept, printWayBack } from "../print-result.js";
+import { printWayBack } from "../print-result.js";
 
 interface UpOptions extends PlanningFlags, ChangeOptions {
   readonly plan?: string;
@@ -47,7 +47,6 @@ export const verb: Verb = {
     }
     const confirm = saved === undefined ? following.confirm : (question: Question) => confirmSaved(saved, question);
     const result = await up(context, { ...options, ...following, confirm });
-    printKept(session, result);
     printWayBack(session, result);
     return printProof(session, result);
   },
