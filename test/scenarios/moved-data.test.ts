@@ -105,7 +105,8 @@ describe.each(edits)("an edit of %s", (_, before, after) => {
   it("is made on a stopped cluster", async () => {
     const world = await formed(before);
     await attempt(world, { goal: "stopped" });
-    await reach(world, { ...after, etcd: before.etcd });
+    const { plan } = await reach(world, { ...after, etcd: before.etcd });
+    expect(plan?.stages.flatMap(({ steps }) => steps).map(({ kind }) => kind)).toContain("move-data");
   });
 });
 

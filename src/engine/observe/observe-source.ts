@@ -11,8 +11,8 @@ import { configIn } from "./unit-command.js";
 
 /** Whether quorate has written the member's unit, and has started its process if one runs. */
 export function runsByOwnUnit({ paths }: MemberSpec, host: Reachable): boolean {
-  const isOthersProcess = host.service.pid !== undefined && host.service.config === undefined;
-  return !isInPlace(host) && !isOthersProcess && configIn(host.texts[paths.unit] ?? "") !== undefined;
+  if (configIn(host.texts[paths.unit] ?? "") === undefined || isInPlace(host)) return false;
+  return host.service.pid === undefined || host.service.config !== undefined;
 }
 
 /** Where quorate's own unit has the data; undefined for any other unit. */
