@@ -4,8 +4,9 @@ import { dirname, join } from "node:path";
 import { Option, type Command } from "commander";
 import { demandLinux } from "../base/files/demand-linux.js";
 import { ownCommand } from "../base/files/package-file.js";
+import { confinementOf, likelyDenials } from "../adapters/schedule/confinement.js";
 import { inheritedFrom } from "../adapters/schedule/environment.js";
-import { unitsOf, type Job } from "../adapters/schedule/unit-text.js";
+import { unitsOf, variableFilesOf, type Job } from "../adapters/schedule/unit-text.js";
 import { installJob, jobState, removeJob, unitFolder } from "../adapters/schedule/units.js";
 import { exit, type Session } from "./session.js";
 
@@ -71,10 +72,11 @@ export async function runJobVerb(session: Session, request: JobRequest, options:
   session.print(
     `${unit} is ${enabled ? "" : "not "}enabled and ${active ? "" : "not "}active.`,
     ...files.map((path) => `  unit       ${path}`),
-    `  variables  ${job.environmentFile} (optional)`,
+    ...variableFilesOf(job).map((path) => `  variables  ${path} (optional)`),
     ...(lastRun === undefined ? [] : [`  last run   ${lastRun.at}: ${lastRun.result}, exit ${lastRun.exitCode}`]),
     `  log        journalctl -u ${name}` + (job.scope === "user" ? " --user" : ""),
   );
+  for (const denial of likelyDenials(job, await confinementOf(job))) session.note(`! ${denial}`);
   if (state.needsLogin) session.note("! It runs only while you are logged in; `loginctl enable-linger` changes that.");
   return enabled && active && (lastRun?.result ?? "success") === "success" ? exit.done : exit.degraded;
 }

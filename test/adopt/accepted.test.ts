@@ -392,7 +392,7 @@ describe("the host of an adopted member", () => {
       { disks: { "/opt/etcd": { ...disk, noExec: true } } },
     ],
     ["has a read-only folder of binaries", "E_READ_ONLY", { disks: { "/opt/etcd": { ...disk, readOnly: true } } }],
-    ["has an old systemd", "E_NO_SYSTEMD", { systemd: 239 }],
+    ["has an old systemd", "E_NO_SYSTEMD", { systemd: 238 }],
   ])("%s: needs no changes, but fails with %s before the first restart", (_, code, fault) => {
     const withFault = adoptedSurvey((__, name) => (name === "b" ? fault : {}));
     expect(codesOf(planOf(withFault))).toEqual([]);

@@ -30,6 +30,13 @@ export interface Job {
 
 export const firstLineOf = ({ file }: Job): string => `# Written by quorate for ${unitLine(file)}`;
 
+/**
+ * The optional files with more variables; the last one wins. Under SELinux, systemd may not read a home directory, and
+ * skips such a file without a word. So a system unit has a second one below /etc.
+ */
+export const variableFilesOf = ({ scope, name, environmentFile }: Job): string[] =>
+  scope === "system" ? [environmentFile, `/etc/quorate/${name}.env`] : [environmentFile];
+
 /** @returns the text of the file NAME.secrets; undefined when the job needs none */
 export function secretsText({ secrets = {} }: Job): string | undefined {
   const escaped = (value: Secret): string => value.reveal().replaceAll(/["\\`$]/g, "\\$&");
@@ -50,7 +57,8 @@ export function unitsOf(job: Job): Record<string, string> {
     ...Object.entries(job.environment).map(([variable, value]) => `Environment=${unitAssignment(variable, value)}`),
     // %E is /etc, or the user's directory for configuration.
     ...(secretsText(job) === undefined ? [] : [`EnvironmentFile=%E/systemd/${scope}/${name}.secrets`]),
-    ...[`EnvironmentFile=-${unitLine(job.environmentFile)}`, `SyslogIdentifier=${name}`, "NoNewPrivileges=yes"],
+    ...variableFilesOf(job).map((path) => `EnvironmentFile=-${unitLine(path)}`),
+    ...[`SyslogIdentifier=${name}`, "NoNewPrivileges=yes"],
   ];
   const install = (target: string): string[] => ["", "[Install]", `WantedBy=${target}.target`];
   if (everyMs === undefined) {

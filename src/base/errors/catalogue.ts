@@ -97,7 +97,7 @@ export const catalogue = define({
   E_NO_SPACE: { title: "too little free disk space", next: "free some space or name another directory in the cluster file" },
   E_READ_ONLY: { title: "a disk is read-only", next: "remount it or name another directory in the cluster file" },
   E_NOEXEC: { title: "binaries cannot be run from this disk", next: "name another `paths.binaries` in the cluster file" },
-  E_NO_SYSTEMD: { title: "the host does not run systemd", next: "use a host with systemd 240 or newer" },
+  E_NO_SYSTEMD: { title: "the host has no systemd that quorate can use", next: "use a host with systemd 239 or newer" },
   E_NOT_ROOT: { title: "quorate cannot act as root on a host", next: "log in as root or set `ssh.become: sudo`" },
   E_ARCH: { title: "there is no etcd for this machine's architecture", next: "use amd64, arm64, ppc64le or s390x hosts" },
   E_MEMORY: { title: "a host has little memory", next: "give it more: etcd maps its database into memory" },

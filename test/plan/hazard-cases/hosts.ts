@@ -29,7 +29,7 @@ export const hostHazards: Readonly<Record<string, Situation>> = {
   "two of three hosts of a cluster do not answer": { hosts: { ...noHost(), b: noHost()?.["c"] ?? {} } },
   "little memory where a member is to start": { ...down, hosts: { c: { memoryTotal: 2 ** 29 - 1 } } },
   "just enough memory": { ...down, hosts: { c: { memoryTotal: 2 ** 29 } } },
-  "systemd is just new enough": { ...down, hosts: { c: { systemd: 240 } } },
+  "systemd is just new enough": { ...down, hosts: { c: { systemd: 239 } } },
   "clocks that differ by the tolerance": { ...fresh, hosts: { b: { clockSkew: 3_000 }, c: { clockSkew: -3_000 } } },
   "clocks that differ by more than the tolerance": {
     ...fresh,

@@ -7,8 +7,11 @@ import { controls } from "./controls.js";
 import { factsIn, observationScripts } from "./observe.js";
 import { unitText } from "./render.js";
 
-/** Oldest supported systemd version. It ignores hardening directives that are newer, such as ProtectClock=. */
-const oldestVersion = 240;
+/**
+ * Oldest supported systemd version, which RHEL 8 has. It is the first with the system call group @system-service, and
+ * ignores hardening directives that are newer, such as ProtectClock=.
+ */
+const oldestVersion = 239;
 
 export const systemd: Supervisor = {
   switchesUser: true,
