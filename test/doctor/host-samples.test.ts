@@ -190,14 +190,33 @@ it("gives up a host that hangs", async () => {
 it("waits beyond the deadline for a host that keeps answering, but not for ever", async () => {
   vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "performance"] });
   onTestFinished(() => void vi.useRealTimers());
-  const act = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 4_000));
+  const act = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 7_000));
   const host = hostWithDeadline({ name: "a", act } as unknown as Host);
   let answers = 0;
   async function askOnAndOn(): Promise<void> {
     for (; answers < 99; answers += 1) await host.act([]);
   }
   const ended = askOnAndOn().catch((error: unknown) => error);
-  await vi.advanceTimersByTimeAsync(60_000);
-  expect(await ended).toMatchObject({ code: "E_HOST_SILENT" });
-  expect(answers).toBe(7);
+  await vi.advanceTimersByTimeAsync(200_000);
+  expect(await ended).toMatchObject({ code: "E_HOST_SILENT", message: expect.stringContaining("cut off after 120 s") });
+  expect(answers).toBe(17);
+});
+
+it.each([
+  [true, "answered"],
+  [false, "a: its host has not answered within 11 s"],
+])("a first answer after 100 s, from a host whose login is accepted: %s", async (hasLogin, outcome) => {
+  const { host: real } = await localHost();
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "performance"] });
+  onTestFinished(() => void vi.useRealTimers());
+  const act = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 100_000));
+  const slow: Host = Object.assign(Object.create(real), { name: "a", act, hasAnswered: () => hasLogin });
+  const ended = hostWithDeadline(slow)
+    .act([])
+    .then(
+      () => "answered",
+      (error: Error) => error.message,
+    );
+  await vi.advanceTimersByTimeAsync(200_000);
+  expect(await ended).toBe(outcome);
 });

@@ -79,10 +79,8 @@ describe("one member paused, one killed and one cut off from it", () => {
       const evidence = await evidenceBy(operator, args);
       expect(evidence.members).toHaveLength(3);
       expect(memberOf(evidence, 0)?.host?.state).toBe("unreachable");
-      expect(memberOf(evidence, 1)?.host).toEqual({
-        state: "unreachable",
-        why: "its host has not answered within 11 s",
-      });
+      // It has accepted the login, so it gets the whole time of a login.
+      expect(memberOf(evidence, 1)?.host).toEqual({ state: "unreachable", why: expect.stringContaining("shell") });
       expect(memberOf(evidence, 2)?.host).toMatchObject({ process: { state: "running" } });
       expect(evidence.sources).toContainEqual(expect.objectContaining({ kind: "host", state: "failed" }));
     }

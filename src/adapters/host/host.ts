@@ -38,6 +38,8 @@ export interface Host {
   unlock(): Promise<void>;
   /** Number of round trips to the host so far, for benchmarks and tests. */
   readonly roundTrips: number;
+  /** Whether it has let quorate log in. Such a host may be slow, but it is not down. */
+  hasAnswered?(): boolean;
   /** Nobody waits for its answers any more, so `close` does not wait either. */
   abandon?(): void;
   close(): Promise<void>;
@@ -254,6 +256,8 @@ export interface DiskFact {
   /** What only root can use, besides `freeBytes`; left out when there is none. */
   readonly reservedBytes?: number;
   readonly readOnly: boolean;
+  /** quorate sees every disk read-only, as in the unit of `serve`. So `readOnly` says nothing about the member. */
+  readonly isInSandbox?: true;
   readonly noExec: boolean;
 }
 

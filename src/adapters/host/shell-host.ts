@@ -18,6 +18,8 @@ export interface ShellHostOptions {
   readonly service?: SupervisedMember["service"];
   /** Reads cluster and member ID from the first 512 bytes of a write-ahead log. */
   readonly readIdentity: ReadIdentity;
+  /** Whether the host has accepted a login, which may be long before its shell is ready. */
+  readonly hasLogin?: () => boolean;
 }
 
 export class ShellHost implements Host {
@@ -78,6 +80,10 @@ export class ShellHost implements Host {
       if (held === undefined || held.ended !== undefined) return;
       await this.run({ intent: "release the lock", script: unlockScript(this.options.state) });
     });
+  }
+
+  hasAnswered(): boolean {
+    return this.shell?.pid !== undefined || this.options.hasLogin?.() === true;
   }
 
   abandon(): void {

@@ -74,7 +74,8 @@ interface Pending {
   stderr?: string;
 }
 
-const usualPatience = 60_000;
+/** ssh notices a dead host by its keepalives, so only a host that still answers them gets this long. */
+const usualPatience = 120_000;
 /** The slowest upload that is accepted. */
 const bytesPerMillisecond = 16;
 

@@ -5,7 +5,7 @@ import type { Host } from "../host.js";
 import { ShellHost, type ShellHostOptions } from "../shell-host.js";
 import { remoteCommand } from "../shell-loop.js";
 import { Shell } from "../shell.js";
-import { noteLogin } from "./recent-logins.js";
+import { hasRecentLogin, noteLogin } from "./recent-logins.js";
 import { sharedLogin, type Session } from "./shared-login.js";
 import { cipherOptions, effectiveConfig, sessionOptions, sshLimits } from "./ssh-config.js";
 import { loginTimeoutMs, sshDestination, type SshOptions, type SshTarget } from "./ssh-target.js";
@@ -19,7 +19,8 @@ import { isThisMachine, shellWithoutSsh } from "./without-ssh.js";
 export function openSshHost(name: string, target: SshTarget, options: ShellHostOptions & SshOptions): Host {
   if (!isThisMachine(target)) sshDestination(target, options.environment);
   const open = (): Shell => shellWithoutSsh(name, target, options) ?? openSshShell(name, target, options);
-  return new ShellHost(name, open, options);
+  const hasLogin = (): boolean => !isThisMachine(target) && hasRecentLogin(target, options);
+  return new ShellHost(name, open, { ...options, hasLogin });
 }
 
 /**

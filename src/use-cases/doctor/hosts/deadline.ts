@@ -8,42 +8,41 @@ import type { World } from "../../../world/world.js";
 /** With the start of quorate and the judging, the answer comes within 15 s. */
 export const hostDeadlineMs = 11_000;
 
-export interface Grace {
-  /** How long after its last answer the next one may come. */
-  readonly perAnswerMs: number;
-  readonly mostMs: number;
-}
+/** An overloaded host is slow, and has the evidence that is needed. So a host that answers gets two minutes in all. */
+const usualGraceMs = 120_000 - hostDeadlineMs;
 
-/** An overloaded host is slow, and has the evidence that is needed. A step may take 3 s of sampling and 4 s of dials. */
-const usualGrace: Grace = { perAnswerMs: 7_000, mostMs: 19_000 };
-
-export const noGrace: Grace = { perAnswerMs: 0, mostMs: 0 };
+export const noGrace = 0;
 
 const expired = Symbol("expired");
 
-/** @param ms counted from now @param grace the time after the deadline for a host that keeps answering */
-export function hostWithDeadline(host: Host, ms: number = hostDeadlineMs, grace: Grace = usualGrace): Host {
-  const message = `${host.name}: its host has not answered within ${Math.round(ms / 1_000)} s`;
-  const late = new QuorateError("E_HOST_SILENT", message, { where: host.name });
-  let end = performance.now() + ms;
-  const latestEnd = end + grace.mostMs;
+/** @param ms counted from now @param graceMs the time after that for a host that has answered at all */
+export function hostWithDeadline(host: Host, ms: number = hostDeadlineMs, graceMs: number = usualGraceMs): Host {
+  const begun = performance.now();
+  let hasAnswered = false;
+  let late: QuorateError | undefined;
+  function limitMs(): number {
+    hasAnswered ||= host.hasAnswered?.() === true;
+    return hasAnswered ? ms + graceMs : ms;
+  }
+  const leftMs = (): number => begun + limitMs() - performance.now();
   async function inTime<T>(ask: () => Promise<T>): Promise<T> {
     let asking: Promise<T> | undefined;
-    // The answer to another request may have moved the end.
-    while (performance.now() < end) {
-      const answer = await within(end - performance.now(), (asking ??= ask()), expired);
+    // A sign of life may have moved the end meanwhile.
+    while (late === undefined && leftMs() > 0) {
+      const answer = await within(leftMs(), (asking ??= ask()), expired);
       if (answer === expired) continue;
-      end = Math.min(latestEnd, Math.max(end, performance.now() + grace.perAnswerMs));
+      hasAnswered ||= !isUnreachable(answer);
       return answer;
     }
     host.abandon?.();
+    late ??= tooLate(host.name, limitMs(), hasAnswered);
     throw late;
   }
   return {
     name: host.name,
     observe: (question) =>
       inTime(() => host.observe(question)).catch((error: unknown) => {
-        if (error !== late) throw error;
+        if (late === undefined || error !== late) throw error;
         return { reach: "unreachable", error: late };
       }),
     act: (actions, progress) => inTime(() => host.act(actions, progress)),
@@ -52,9 +51,22 @@ export function hostWithDeadline(host: Host, ms: number = hostDeadlineMs, grace:
     get roundTrips() {
       return host.roundTrips;
     },
+    hasAnswered: () => host.hasAnswered?.() === true,
     abandon: () => host.abandon?.(),
     close: () => host.close(),
   };
+}
+
+/** An observation reports a failed connection as a value. */
+const isUnreachable = (answer: unknown): boolean =>
+  typeof answer === "object" && answer !== null && "reach" in answer && answer.reach === "unreachable";
+
+function tooLate(name: string, limitMs: number, hasAnswered: boolean): QuorateError {
+  const limit = `${Math.round(limitMs / 1_000)} s`;
+  const why = hasAnswered
+    ? `its host answers, but reading it was cut off after ${limit}`
+    : `its host has not answered within ${limit}`;
+  return new QuorateError("E_HOST_SILENT", `${name}: ${why}`, { where: name });
 }
 
 /** A person needs time to type sudo's password. */

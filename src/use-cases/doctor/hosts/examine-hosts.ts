@@ -13,7 +13,7 @@ import { startWithDropIns } from "./with-drop-ins.js";
 
 /**
  * All hosts in parallel, with three round trips each, and more for the files of a member that is down. Changes nothing.
- * @returns one entry per member; never rejects because of a host, and waits for no silent one beyond `hostDeadlineMs`
+ * @returns one entry per member; never rejects because of a host, and waits for none beyond its deadline
  */
 export function examineHosts(spec: Spec, world: World, options: HostOptions = {}): Promise<ExaminedHost[]> {
   const bounded = withHostDeadline(spec, world);
