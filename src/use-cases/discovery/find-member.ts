@@ -7,6 +7,7 @@ import type {
   ProcessFact,
   Reachable,
 } from "../../adapters/host/host.js";
+import { namesText } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { Flags } from "../../engine/observe/flags.js";
 import { valueOf, type Chosen, type DiscoveredMember } from "./discovered-member.js";
@@ -32,6 +33,18 @@ export interface FoundMember {
  */
 export async function findMember(host: Host, target: Target, unit: string | undefined): Promise<FoundMember> {
   const runners = { ...(await findRunners(host)), namedUnit: unit };
+  try {
+    return await findAmong(runners, host, target);
+  } catch (error) {
+    if (runners.cut === undefined || !(error instanceof QuorateError) || error.code !== "E_ADOPT_NONE") throw error;
+    const message = `${host.name}: a time limit has cut off the list of its ${namesText(runners.cut)}, so etcd was not found`;
+    const next = "see why systemd or the container engine is slow there, and run the same command again";
+    throw new QuorateError("E_HOST_COMMAND", message, { where: host.name, next, cause: error });
+  }
+}
+
+async function findAmong(runners: EtcdRunners, host: Host, target: Target): Promise<FoundMember> {
+  const unit = runners.namedUnit;
   const names = (runners.engineUnits ?? []).filter((name) => (unit === undefined ? isOfMember(name) : name === unit));
   const searches = names.slice(0, mostUnits).map((name) => findInContainerUnit(host, target, name, runners));
   const inUnits = (await Promise.all(searches)).filter((found) => found !== undefined);

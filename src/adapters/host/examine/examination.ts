@@ -43,6 +43,8 @@ export type ExamineAction =
     };
 
 export interface EtcdRunners {
+  /** The lists that a time limit has cut off, such as "units" or "containers"; absent when all are whole. */
+  readonly cut?: readonly string[];
   /** systemd's services with "etcd" in their names, without .service. */
   readonly units: readonly string[];
   /** Of docker and podman, the newest first. */
@@ -114,6 +116,10 @@ export interface HostLogs {
   readonly lines: readonly string[];
   /** There may be earlier ones. */
   readonly isCut: boolean;
+  /** What a time limit has cut off; absent when nothing. Of each, only the newest lines are kept, or none. */
+  readonly cutByTime?: readonly LogPart[] | undefined;
+  /** SELinux's denials in the audit log that name etcd. */
+  readonly denials?: readonly HostLine[] | undefined;
   /** The first lines of the last start, which may be among `lines` too. */
   readonly start: readonly string[];
   readonly supervisor: readonly HostLine[];
@@ -123,6 +129,8 @@ export interface HostLogs {
   readonly lastPid: number | undefined;
   readonly memoryLimitBytes: number | undefined;
 }
+
+export type LogPart = "log" | "start" | "supervisor" | "kernel" | "denials";
 
 export interface HostLine {
   /** Milliseconds since the epoch, by the host's clock. */

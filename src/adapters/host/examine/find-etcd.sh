@@ -4,36 +4,38 @@
 #
 # Arguments: none
 # Output: the section units with a name on each line; for each runtime the sections containers and volumes with JSON;
-#   a section engine-unit for each unit that may run such a container, and a section script for what it starts
+#   a section engine-unit for each unit that may run such a container, and a section script for what it starts; the
+#   section cut
 # Exit codes: 0
 
 . ./runtimes.sh
+. ./time-limit.sh
 
-patience_seconds=3
+patience_seconds=10
 
 # A unit that starts a container by its name need not say what runs in it. A name counts only as a whole word.
 signs='[eE][tT][cC][dD]'
 
 # print_containers RUNTIME
 print_containers() {
-  listed=$(timeout "$patience_seconds" "$1" ps --all --no-trunc --format '{{.ID}} {{.Names}} {{.Image}} {{.Command}}' |
-    grep etcd | head -n 16)
+  listed=$(limited "$patience_seconds" containers "$1" ps --all --no-trunc \
+    --format '{{.ID}} {{.Names}} {{.Image}} {{.Command}}' | grep etcd | head -n 16)
   [ -n "$listed" ] || return 0
   names=$(printf '%s\n' "$listed" | cut -d ' ' -f 2 | tr '\n' '|')
   signs="$signs|(^|[^[:alnum:]])(${names%|})([^[:alnum:]]|\$)"
   section containers "$1"
   # shellcheck disable=SC2046 # split into IDs on purpose
-  timeout "$patience_seconds" "$1" inspect $(printf '%s\n' "$listed" | cut -d ' ' -f 1) | head -c 1048576
+  limited "$patience_seconds" containers "$1" inspect $(printf '%s\n' "$listed" | cut -d ' ' -f 1) | head -c 1048576
 }
 
 # print_volumes RUNTIME
 # Only those with a name of their own.
 print_volumes() {
-  volumes=$(timeout "$patience_seconds" "$1" volume ls --quiet | grep -vE '^[0-9a-f]{64}$' | head -n 500)
+  volumes=$(limited "$patience_seconds" volumes "$1" volume ls --quiet | grep -vE '^[0-9a-f]{64}$' | head -n 500)
   [ -n "$volumes" ] || return 0
   section volumes "$1"
   # shellcheck disable=SC2086 # split into names on purpose
-  timeout "$patience_seconds" "$1" volume inspect $volumes | head -c 1048576
+  limited "$patience_seconds" volumes "$1" volume inspect $volumes | head -c 1048576
 }
 
 # print_starts
@@ -59,8 +61,8 @@ print_units() {
   done <<STARTS
 $(print_starts)
 STARTS
-  timeout "$patience_seconds" systemctl list-units --all --plain --no-legend -- "$@"
-  timeout "$patience_seconds" systemctl list-unit-files --no-legend -- "$@"
+  limited "$patience_seconds" units systemctl list-units --all --plain --no-legend -- "$@"
+  limited "$patience_seconds" units systemctl list-unit-files --no-legend -- "$@"
 }
 
 # print_engine_units
@@ -78,20 +80,24 @@ print_engine_units() {
   done
 }
 
-if [ -d /run/systemd/system ]; then
-  section units
-  print_units 2>/dev/null | sed -n '/ not-found /d; s/\.service .*//p'
-fi
+print_runners() {
+  if [ -d /run/systemd/system ]; then
+    section units
+    print_units 2>/dev/null | sed -n '/ not-found /d; s/\.service .*//p'
+  fi
 
-for runtime in docker podman; do
-  if runtime_is_used "$runtime"; then print_containers "$runtime" 2>/dev/null; fi
-done
-
-engine_units=
-if [ -d /run/systemd/system ]; then engine_units=$(print_engine_units 2>/dev/null); fi
-if [ -n "$engine_units" ]; then
-  printf '%s\n' "$engine_units"
   for runtime in docker podman; do
-    if runtime_is_used "$runtime"; then print_volumes "$runtime" 2>/dev/null; fi
+    if runtime_is_used "$runtime"; then print_containers "$runtime" 2>/dev/null; fi
   done
-fi
+
+  engine_units=
+  if [ -d /run/systemd/system ]; then engine_units=$(print_engine_units 2>/dev/null); fi
+  if [ -n "$engine_units" ]; then
+    printf '%s\n' "$engine_units"
+    for runtime in docker podman; do
+      if runtime_is_used "$runtime"; then print_volumes "$runtime" 2>/dev/null; fi
+    done
+  fi
+}
+
+noting_cuts print_runners

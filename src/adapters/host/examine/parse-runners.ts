@@ -17,7 +17,9 @@ export function runnersIn(sections: Sections): EtcdRunners {
   const listed = (name: string): unknown[] => sections.all(name).flatMap(({ body }) => listIn(body));
   const engineUnits = sections.all("engine-unit").map(({ words }) => words.join(" "));
   const scripts = sections.all("script").map(({ words, body }) => [words.join(" "), body.toString("utf8")] as const);
+  const cut = [...new Set(sections.lines("cut"))];
   return {
+    ...(cut.length > 0 && { cut }),
     units: namesAmong(sections.lines("units")),
     containers: listed("containers").flatMap(containerOf),
     ...(engineUnits.length > 0 && {

@@ -15,6 +15,8 @@ export interface ReachedHost {
   readonly supervisor?: SupervisorEvidence | undefined;
   /** Lines of the kernel's log about memory, disks and file systems. */
   readonly kernelLog?: readonly TimedLine[] | undefined;
+  /** SELinux's denials in the audit log that name etcd. Without auditd, they are in the kernel's log. */
+  readonly denials?: readonly TimedLine[] | undefined;
   /** Shares of the interval, from 0 to 1, in which some task waited. */
   readonly pressure?: { readonly cpu?: number; readonly io?: number; readonly memory?: number } | undefined;
   /** `busy` and `steal` are shares of the interval, from 0 to 1. */

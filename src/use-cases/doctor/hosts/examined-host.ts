@@ -1,5 +1,7 @@
 /** Turns the answers of a host into evidence. Pure. */
-import type { Reachable, Route } from "../../../adapters/host/host.js";
+import type { LogPart, Reachable, Route } from "../../../adapters/host/host.js";
+import { namesText } from "../../../base/errors/advice.js";
+import { count } from "../../../base/errors/count.js";
 import type { SourceReport } from "../../../engine/diagnosis/evidence/cluster-evidence.js";
 import type {
   DialEvidence,
@@ -24,6 +26,7 @@ export function examinedHostOf(subject: HostSubject, answers: Answers, windowMs:
   const flags = running ?? subject.flags;
   const path = start && configurationFileOf(start.arguments, start.environment);
   const log = logs && logWindow(logs, windowMs, pid === undefined ? undefined : now + (observed.clockSkew ?? 0));
+  const cut = logs?.cutByTime ?? [];
   return {
     name,
     host: reachedHostOf(subject, answers),
@@ -32,16 +35,36 @@ export function examinedHostOf(subject: HostSubject, answers: Answers, windowMs:
     ...((path !== undefined || areFromFile(flags)) && { configFile: { path } }),
     logLines: log?.lines.length === 0 ? undefined : log?.lines,
     sources: [
-      { kind: "host", of: name, state: "read", why: failure },
-      { kind: "log", of: name, ...logReport(log, failure) },
+      { kind: "host", of: name, state: "read", why: failure ?? cutOnHost(cut) },
+      { kind: "log", of: name, ...logReport(log, cut, failure) },
     ],
   };
 }
 
-function logReport(log: LogWindow | undefined, failure: string | undefined): Pick<SourceReport, "state" | "why"> {
+function logReport(
+  log: LogWindow | undefined,
+  cut: readonly LogPart[],
+  failure: string | undefined,
+): Pick<SourceReport, "state" | "why"> {
   if (log === undefined) return { state: "failed", why: failure };
-  if (log.lines.length === 0) return { state: "failed", why: "no log of it was found on its host" };
-  return { state: "read", why: log.isCut ? `only its last ${log.lines.length} lines were read` : undefined };
+  const { length } = log.lines;
+  if (cut.includes("log") && length === 0) return { state: "failed", why: "a time limit has cut off all of it" };
+  if (cut.includes("log"))
+    return { state: "read", why: `a time limit has cut it off after its newest ${count(length, "line")}` };
+  if (length === 0) return { state: "failed", why: "no log of it was found on its host" };
+  if (cut.includes("start")) return { state: "read", why: "a time limit has cut off the search for its last start" };
+  return { state: "read", why: log.isCut ? `only its last ${length} lines were read` : undefined };
+}
+
+const hostLogs: Readonly<Partial<Record<LogPart, string>>> = {
+  supervisor: "the supervisor's log",
+  kernel: "the kernel's log",
+  denials: "the audit log",
+};
+
+function cutOnHost(cut: readonly LogPart[]): string | undefined {
+  const names = cut.flatMap((part) => hostLogs[part] ?? []);
+  return names.length === 0 ? undefined : `a time limit has cut off ${namesText(names)}`;
 }
 
 function reachedHostOf(subject: HostSubject, { logs, first, second, routes }: Answers): ReachedHost {
@@ -60,6 +83,7 @@ function reachedHostOf(subject: HostSubject, { logs, first, second, routes }: An
     process: pid === undefined || samples === undefined ? unsampled : processOf(pid, samples),
     supervisor: supervisor && { ...supervisor, log: logs?.supervisor ?? [] },
     kernelLog: logs?.kernel,
+    ...(logs?.denials !== undefined && { denials: logs.denials }),
     limits: (samples && limitsOf(samples)) ?? subject.limits ?? limitsOfUnit(supervisor?.unit, logs?.memoryLimitBytes),
     disk: disk && diskOf(disk, samples),
     walDisk: walDisk === undefined || walDisk.mount === disk?.mount ? undefined : diskOf(walDisk, samples),

@@ -31,10 +31,12 @@ export interface LogWindow {
  * @param end of the window, by the host's clock; undefined for the log's own end, as for a member that is down
  */
 export function logWindow(
-  logs: Pick<HostLogs, "lines" | "start" | "isCut">,
+  logs: Pick<HostLogs, "lines" | "start" | "isCut" | "cutByTime">,
   windowMs: number,
   end: number | undefined,
 ): LogWindow {
+  // A start alone would pass for a process that has not come further.
+  if (logs.lines.length === 0 && logs.cutByTime?.includes("log") === true) return { lines: [], isCut: true };
   const tail = withTimes(logs.lines);
   const from = (end ?? tail.at(-1)?.at ?? 0) - windowMs;
   const isRecent = ({ at = from }: TimedText): boolean => at >= from;
