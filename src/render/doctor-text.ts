@@ -75,13 +75,15 @@ function linesIn(room: Room, diagnosis: Diagnosis, evidence: ClusterEvidence, la
     const isSaid = index === 0 ? leads : earlier.at(-1)?.symptom === finding.symptom;
     const label = isSaid && index > 0 && finding.certainty === "possible" ? "or" : undefined;
     return [
-      ...(isSaid ? [] : labelled("also", finding.symptom, layout)),
+      ...(isSaid ? [] : labelled(index === 0 ? "found" : "also", finding.symptom, layout)),
       ...findingLines(withoutRepeats(finding, earlier), room, layout, label),
     ];
   });
+  // A finding may be the cause also where signs are left open, so it never stands below "cause not known".
+  const hasBlocks = blocks.length > 0;
   const unknown = [
-    ...(diagnosis.state === "not-known" ? labelled("cause", "not known", layout) : []),
-    ...list(leads ? "not known" : "evidence", unexplained, Math.max(room.evidence, room.others)),
+    ...(diagnosis.state === "not-known" && !hasBlocks ? labelled("cause", "not known", layout) : []),
+    ...list(hasBlocks ? "not known" : "evidence", unexplained, Math.max(room.evidence, room.others)),
     ...labelled("do", next, layout),
   ];
   // Without a fault, a note that takes several steps may be what the operator came for.
@@ -101,7 +103,7 @@ function linesIn(room: Room, diagnosis: Diagnosis, evidence: ClusterEvidence, la
     ...list("not seen", notSeenClauses(diagnosis, evidence), room.others + 1),
   ];
   const hindered = obstacles.map((obstacle) => findingLines(obstacle, room, layout, "no access"));
-  const parts = leads ? [...blocks, ...hindered, unknown] : [...hindered, unknown, ...blocks];
+  const parts = [...blocks, ...hindered, unknown];
   const filled = parts.filter(({ length }) => length > 0);
   const paragraphs = filled.length === 1 ? [[...filled.flat(), ...rest]] : [...filled, rest];
   const head = hanging("", layout.style.bold(headline(diagnosis, evidence)), layout.width);

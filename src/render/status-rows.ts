@@ -16,6 +16,7 @@ import type { ApiServerFact } from "../adapters/host/node.js";
 import type { CrlCheck } from "../adapters/pki/authority.js";
 import { specBehind, type Connection, type MemberEndpoint } from "../cluster-file/connection.js";
 import { unseenText } from "../engine/diagnosis/verdict/members.js";
+import type { DisksByMember, MemberDisk } from "../engine/observe/member-disk.js";
 
 type OwnStatus = "memberId" | "version" | "dbSize" | "dbSizeInUse" | "revision" | "raftTerm" | "raftIndex";
 
@@ -49,6 +50,8 @@ export interface StatusRow extends Partial<Pick<MemberStatus, OwnStatus>> {
   readonly unit: { readonly state: string; readonly enabled: boolean; readonly restarts: number } | undefined;
   /** Only on a node of kubeadm that was observed, and has a control plane: whether its API server is ready. */
   readonly apiServer?: ApiServerFact | undefined;
+  /** The disk of its data, and that of its WAL if it is another; absent when its host was not read. */
+  readonly disks?: readonly MemberDisk[] | undefined;
   /** Why the host could not be observed; undefined when it was. */
   readonly host: string | undefined;
 }
@@ -67,11 +70,12 @@ export const unexpectedRows = (connection: Connection, observation: Observation)
     started: clientUrls.length > 0,
   }));
 
-export function statusRows(connection: Connection, observation: Observation): StatusRow[] {
+export function statusRows(connection: Connection, observation: Observation, disks: DisksByMember = {}): StatusRow[] {
   const newest = highest(servingIn(observation.etcd).map(({ status }) => status.raftIndex));
   return connection.members.map((member) => ({
     ...endpointPart(connection, member, observation, newest),
     ...hostPart(member, observation),
+    ...(Object.hasOwn(disks, member.name) && { disks: disks[member.name] }),
   }));
 }
 

@@ -9,6 +9,7 @@ import type { StatusRow, UnexpectedRow } from "./status-rows.js";
 import { titledTable } from "./table.js";
 import { fitted } from "./wrap.js";
 import type { Invocation } from "../base/errors/advised-command.js";
+import { diskRemarks, freeDiskCell } from "./disk-text.js";
 
 const paint = {
   leader: "green",
@@ -32,11 +33,14 @@ export function statusTable(
   invocation: Invocation = {},
 ): string[] {
   const { style, width } = layout;
+  // The column for the disks takes its room.
+  const certificateTitle = hasDisks(rows) && !wide ? "CERTS" : "CERTIFICATE";
   const cells = rows.map((row) => ({
     MEMBER: row.member,
     ROLE: roleCell(row, style),
     VERSION: row.version ?? "-",
     "DB SIZE": row.dbSize === undefined ? "-" : size(row.dbSize),
+    ...(hasDisks(rows) && { FREE: freeDiskCell(row, style) }),
     ...(wide && {
       "IN USE": inUseCell(row),
       "OF QUOTA": quotaCell(row),
@@ -49,7 +53,7 @@ export function statusTable(
     ALARMS: row.alarms.length === 0 ? "-" : style.red(row.alarms.join(" ")),
     ...(arePods
       ? { CERTS: certificateCell(row, now), POD: podCell(row), API: apiCell(row, style) }
-      : { CERTIFICATE: certificateCell(row, now), UNIT: unitCell(row) }),
+      : { [certificateTitle]: certificateCell(row, now), UNIT: unitCell(row) }),
   }));
   return [
     ...titledTable(cells, layout),
@@ -76,22 +80,28 @@ export function membersTable(
     ROLE: row.unseen !== undefined && row.role === "unknown" ? "not seen" : roleCell(row, style),
     VERSION: row.version ?? "-",
     "DB SIZE": row.dbSize === undefined ? "-" : size(row.dbSize),
+    ...(hasDisks(rows) && { FREE: freeDiskCell(row, style) }),
     ...(wide && { "IN USE": inUseCell(row), "OF QUOTA": quotaCell(row) }),
-    ...(!wide && { QUOTA: row.dbSizeQuota === undefined ? "-" : size(row.dbSizeQuota) }),
+    // The column for the disks takes its room.
+    ...(!wide && !hasDisks(rows) && { QUOTA: row.dbSizeQuota === undefined ? "-" : size(row.dbSizeQuota) }),
     ...(wide && { REVISION: row.revision?.toString() ?? "-", INDEX: row.raftIndex?.toString() ?? "-" }),
     LAG: row.lag?.toString() ?? "-",
     ...(wide && { RTT: row.rttMilliseconds === undefined ? "-" : elapsed(row.rttMilliseconds) }),
     ALARMS: row.alarms.length === 0 ? "-" : style.red(row.alarms.join(" ")),
     ...(wide && { URL: row.url || "-" }),
   }));
-  const notes = [...rows.flatMap((row) => remarks(row, cluster)), style.dim(uncheckedIn(cluster))];
+  const notes = [...rows.flatMap((row) => remarks(row, cluster)), style.dim(uncheckedIn(cluster, rows))];
   return [...titledTable(cells, layout, ["URL"]), ...fitted(notes, width)];
 }
 
-const uncheckedIn = (cluster: Connection): string =>
-  cluster.workload === undefined
-    ? "Not checked: units, disks and logs, which need a cluster file and its hosts."
-    : `Not checked: volumes and logs, which ${quorateText(cluster, "doctor")} reads.`;
+const hasDisks = (rows: readonly StatusRow[]): boolean => rows.some(({ disks }) => disks !== undefined);
+
+function uncheckedIn(cluster: Connection, rows: readonly StatusRow[]): string {
+  const doctor = quorateText(cluster, "doctor");
+  if (cluster.workload !== undefined) return `Not checked: volumes and logs, which ${doctor} reads.`;
+  if (hasDisks(rows)) return `Not checked: units and logs, which ${doctor} reads.`;
+  return "Not checked: units, disks and logs, which need a cluster file and its hosts.";
+}
 
 const inUseCell = ({ dbSize, dbSizeInUse }: StatusRow): string =>
   dbSize === undefined || dbSizeInUse === undefined ? "-" : share(dbSizeInUse, dbSize);
@@ -137,7 +147,7 @@ const listRemarks = (invocation: Invocation) => ({
 });
 
 function remarks(
-  { member, why, host, certificate, fragmented, revocations, apiServer }: StatusRow,
+  { member, why, host, certificate, fragmented, revocations, apiServer, disks }: StatusRow,
   invocation: Invocation = {},
 ): string[] {
   const unasked = apiServer?.ready === "unknown" ? `its API server cannot be asked: ${apiServer.why}` : undefined;
@@ -146,10 +156,11 @@ function remarks(
     : undefined;
   const list = revocations === undefined ? undefined : listRemarks(invocation)[revocations];
   const texts = [why, host, unasked, loose, list, ...(certificate?.state === "wrong" ? certificate.reasons : [])];
-  return texts.flatMap((text) => {
+  const own = texts.flatMap((text) => {
     if (text === undefined) return [];
     return [text.startsWith(`${member}: `) ? text : `${member}: ${text}`];
   });
+  return [...own, ...diskRemarks({ member, disks }, quorateText(invocation, "doctor"))];
 }
 
 export const unexpectedLines = (rows: readonly UnexpectedRow[]): string[] =>

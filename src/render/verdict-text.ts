@@ -14,17 +14,20 @@ const looks = {
 
 const indent = 11;
 
+/** @param warnings clauses for the headline about what leaves the state as it is, such as a full disk */
 export function verdictLines(
   cluster: string,
   verdict: ClusterVerdict,
   layout: TextLayout,
   invocation: Invocation = {},
+  warnings: readonly string[] = [],
 ): string[] {
   const { state, causes, next } = verdict;
-  const { sign, colour } = looks[state];
+  const { sign, colour } = looks[state === "healthy" && warnings.length > 0 ? "degraded" : state];
+  const head = [verdictHead(cluster, verdict), ...warnings].join("; ");
   const lacksCause = causes.length === 0 && verdict.members.some((one) => ["silent", "failing"].includes(one.state));
   return [
-    ...hanging(`${layout.style[colour](sign)} `, layout.style.bold(verdictHead(cluster, verdict)), layout.width),
+    ...hanging(`${layout.style[colour](sign)} `, layout.style.bold(head), layout.width),
     ...(lacksCause ? labelled("cause", "not known", layout) : []),
     ...causes.flatMap(({ what, evidence, next: own }) => [
       ...labelled("cause", what, layout),

@@ -19,6 +19,7 @@ export const hostWith = (memberId: string, service: Partial<ServiceFact> = {}, m
     reach: "reachable",
     addresses: [],
     texts: {},
+    disks: {},
     listeners: [],
     clockSkew: 0,
     marker: "{}",

@@ -83,6 +83,18 @@ const status = {
       unseen: unseen.optional(),
       unit: z.strictObject({ state: text, enabled: z.boolean(), restarts: z.number() }).optional(),
       apiServer: z.strictObject({ ready: z.enum(["yes", "no", "unknown"]), why: text.optional() }).optional(),
+      disks: z
+        .array(
+          z.strictObject({
+            holds: z.enum(["data", "wal"]),
+            mount: text,
+            freeBytes: z.number(),
+            wantedBytes: z.number(),
+            state: z.enum(["enough", "low", "full", "read-only"]),
+          }),
+        )
+        .describe("The disk of the data, and that of the WAL if it is another. Absent when the host was not read.")
+        .optional(),
     }),
   ),
   verdict,

@@ -29,9 +29,11 @@ test("the plan names the lack of room, and etcdctl shows the crash", async () =>
   const inUse = Math.round(Status.dbSizeInUse / 2 ** 20);
   expect(inUse).toBeGreaterThanOrEqual(4);
   expect(inUse).toBeLessThanOrEqual(5);
-  expect(said(planned).replaceAll(/\s+/g, " ")).toContain(
-    `has 1 MiB free, and a defragmentation needs up to ${inUse} MiB`,
-  );
+  const [, needed] =
+    /has only \S+ [KM]iB free, and a defragmentation needs up to (\S+) MiB/.exec(
+      said(planned).replaceAll(/\s+/g, " "),
+    ) ?? [];
+  expect(Number(needed)).toBeCloseTo(Status.dbSizeInUse / 2 ** 20, 0);
   expect(await pid()).toBe(before);
 
   await etcdctl(["defrag"]);

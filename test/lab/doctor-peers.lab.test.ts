@@ -102,7 +102,7 @@ runTrials([
         ...scene,
         atFault: [host.name],
         async follow({ next }) {
-          expect(next).toContain("have 512 MiB free in /var/lib/etcd");
+          expect(next).toContain("free at least 512 MiB on the disk of etcd-host2 (see `df -h /var/lib/etcd`");
           await host.must("mount -o remount,size=750m /var/lib/etcd");
           await runAdvice(scene.shell, next);
         },

@@ -54,7 +54,12 @@ test.each<[string, Part]>([
   ["member-behind", member({ lag: 6_000 })],
   ["learner-stuck", member({ learnerSince: -4_000_000 })],
   ["database-full", member({ dbBytes: 81, quotaBytes: 100 })],
-  ["disk-full", member({ dbBytes: 81, host: { reachable: true, diskFreeBytes: 0 } })],
+  [
+    "disk-full",
+    member({
+      host: { reachable: true, disks: [{ holds: "wal", mount: "/", freeBytes: 0, wantedBytes: 9, state: "full" }] },
+    }),
+  ],
   ["bad-version", member({ versionVerdict: "refused" })],
   ["alarm", { alarms: [{ member: "a", kind: "NOSPACE" }] }],
   ["data-differs", { hashes: { verdict: "differ", odd: ["a"] } }],

@@ -21,6 +21,22 @@ describe("statusRows", () => {
     expect((await rows()).map(({ role }) => role).sort()).toEqual(["follower", "follower", "leader"]);
   });
 
+  it("has the free space only of the disks that were read, and says when it is too little", async () => {
+    const disk = { holds: "data", mount: "/data", wantedBytes: 2 ** 29 } as const;
+    const disks = {
+      a: [{ ...disk, freeBytes: 2 ** 33, state: "enough" }],
+      b: [{ ...disk, freeBytes: 0, state: "full" }],
+    } as const;
+    const withDisks = statusRows(world.spec, await observe(world.spec, world.session(), []), disks);
+    expect(withDisks[2]).not.toHaveProperty("disks");
+    const [heading = "", ...lines] = statusTable(withDisks, world.clock.now(), { ...layout, width: 200 });
+    const cellOf = (line: string): string | undefined => line.slice(heading.indexOf("FREE")).split("  ")[0];
+    expect(lines.slice(0, 3).map(cellOf)).toEqual(["8 GiB", "0 B", "-"]);
+    expect(lines.slice(3)).toEqual([
+      "b: its data disk (/data) has no free space, and etcd crashes when its files must grow; free at least 512 MiB there",
+    ]);
+  });
+
   it("reports the member when only its host is unreachable", async () => {
     world.machine("b").reachable = false;
     const [, b] = await rows();

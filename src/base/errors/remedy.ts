@@ -42,6 +42,17 @@ export type Action =
   | { readonly kind: "raise-memory"; readonly member: string; readonly limitBytes?: number | undefined }
   /** The member runs, and is restarted only where its platform needs that. */
   | { readonly kind: "raise-cpu"; readonly member: string; readonly limitCores: number }
+  /** At least `bytes` must become free on the disk at `path` of each member. `path` is absent where it is unknown. */
+  | {
+      readonly kind: "free-space";
+      readonly members: readonly string[];
+      readonly bytes: number;
+      readonly path?: string | undefined;
+    }
+  /** The member keeps its host and its data, and gets another disk for its data directory or its WAL. */
+  | { readonly kind: "replace-disk"; readonly member: string; readonly holds: "data" | "wal" }
+  /** A new member on another host takes its place. That needs a quorum of the others. */
+  | { readonly kind: "replace-host"; readonly member: string }
   | { readonly kind: "read-log"; readonly member: string }
   /** Both need the member to be stopped, and delete nothing. */
   | { readonly kind: "set-data-aside" | "copy-data"; readonly member: string }

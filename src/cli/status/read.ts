@@ -28,7 +28,7 @@ export async function readStatus(session: Session, flags: StatusFlags): Promise<
   const { verdict, observation, backup, healing, members } = found;
   const given = await context.readConnection();
   const connection = members === undefined ? given : { ...given, members };
-  const rows = statusRows(connection, observation);
+  const rows = statusRows(connection, observation, found.disks);
   const unexpected = unexpectedRows(connection, observation);
   const serving = Object.values(observation.etcd).find((endpoint) => endpoint.state === "serving");
   const json = {

@@ -9,10 +9,13 @@ import { clusterFilesAt } from "../../serve/monitor/cluster-files.js";
 import { flagTarget } from "../connection/target.js";
 import { exit, type Session } from "../session.js";
 import { codeOfStatus, readStatus, type StatusFlags } from "./read.js";
+import { diskWarnings } from "../../render/disk-text.js";
 
 interface Line {
   readonly code: number;
   readonly text: string;
+  /** It has a warning that changes no exit code. */
+  readonly warns?: boolean;
   readonly json: object;
 }
 
@@ -23,8 +26,8 @@ export async function printSeveral(session: Session, paths: readonly string[], f
   const widest = Math.max(...files.map(({ length }) => length));
   const lines: Line[] = [];
   for (const file of files) {
-    const { code, text, json } = await lineOf({ ...session, file, fileFrom: "flag" }, flags);
-    const sign = code === exit.done ? style.green("✓") : code === exit.degraded ? style.yellow("!") : style.red("✗");
+    const { code, text, json, warns } = await lineOf({ ...session, file, fileFrom: "flag" }, flags);
+    const sign = signOf(code, warns === true, style);
     // Scripts read one line for each cluster.
     session.print(
       ...hanging(`${sign} ${file.padEnd(widest)}  `, text, session.terminal.interactive ? width : Infinity),
@@ -35,6 +38,11 @@ export async function printSeveral(session: Session, paths: readonly string[], f
   const worst = [exit.trouble, exit.degraded].find((code) => lines.some((line) => line.code === code));
   if (worst !== undefined) session.note("`quorate status -f FILE` shows the cause and the next step.");
   return worst ?? exit.done;
+}
+
+function signOf(code: number, warns: boolean, style: Session["layout"]["style"]): string {
+  if (code === exit.done && !warns) return style.green("✓");
+  return code === exit.done || code === exit.degraded ? style.yellow("!") : style.red("✗");
 }
 
 /** @throws QuorateError E_USAGE */
@@ -57,9 +65,11 @@ async function lineOf(session: Session, flags: StatusFlags): Promise<Line> {
     const clients = (report.clients?.problems.length ?? 0) > 0 ? "; its clients need attention" : "";
     const isOverridden = report.overrides?.some(({ severity }) => severity !== "warn") === true;
     const overrides = isOverridden ? "; a member's settings override its file" : "";
+    const disks = diskWarnings(report.rows);
     return {
       code: codeOfStatus(report),
-      text: verdictHead(report.connection.name, report.verdict) + backups + clients + overrides,
+      warns: disks.length > 0,
+      text: [verdictHead(report.connection.name, report.verdict), ...disks].join("; ") + backups + clients + overrides,
       json: report.json,
     };
   } catch (error) {

@@ -12,6 +12,7 @@ import { declareConnection } from "../connection/flags.js";
 import { declareSecrets } from "../secrets.js";
 import { codeOfStatus, readStatus, type StatusFlags } from "../status/read.js";
 import { examples, notes, type Verb } from "../verb.js";
+import { diskWarnings } from "../../render/disk-text.js";
 
 export const verb: Verb = {
   declare(command) {
@@ -20,7 +21,7 @@ export const verb: Verb = {
     declareSecrets(command);
     declareConnection(command);
     examples(command, [
-      ["quorate status", "role, version, size, lag, alarms, certificate, unit"],
+      ["quorate status", "role, version, size, free disk, lag, alarms, certificate, unit"],
       ["quorate status -o wide", "with quota, revision, Raft index and round-trip time"],
       ["quorate status --endpoints 127.0.0.1:2379", "any etcd; leaves out what needs its hosts"],
       ["quorate status prod.yaml test.yaml", "a line for each cluster, and the worst exit code"],
@@ -39,7 +40,10 @@ export const verb: Verb = {
     const report = await readStatus(session, options);
     const { verdict, backup, healing, members, connection, rows, unexpected, trouble } = report;
     session.answer(report.json);
-    session.print(...verdictLines(connection.name, verdict, session.layout, invocationOf(session)), "");
+    session.print(
+      ...verdictLines(connection.name, verdict, session.layout, invocationOf(session), diskWarnings(rows)),
+      "",
+    );
     const wide = options.output === "wide";
     if (members === undefined)
       session.print(

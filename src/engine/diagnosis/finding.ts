@@ -58,6 +58,8 @@ export interface Judge {
   readonly isLastResort?: true;
   /** No other repair works while it holds, so doctor names it before all other findings. */
   readonly isFirst?: true;
+  /** The member crashes at one of its next writes, so even as a risk it comes before findings about speed. */
+  readonly outranksSlowness?: true;
   /** It is observed, and not concluded. */
   readonly isCertain?: true;
   /** While it holds, the cluster is not healthy, even if all members serve. `mayHideFault` must know its signs. */

@@ -6,6 +6,7 @@ import { withLoss } from "./loss.js";
 import { withTriage } from "./members/advised-repair.js";
 import { withoutRefused } from "./refused-repair.js";
 import { siteOf } from "./site-of.js";
+import { withWritableDisks } from "./room-first.js";
 
 export function findingsIn(evidence: ClusterEvidence, judges: readonly Judge[]): Finding[] {
   const site = siteOf(evidence);
@@ -14,7 +15,8 @@ export function findingsIn(evidence: ClusterEvidence, judges: readonly Judge[]):
       const remedies = judged.isPast === true ? judged.remedies : withTriage(judged.remedies, evidence);
       const isKept = remedies === judged.remedies;
       const found = withLoss(isKept ? judged : { ...judged, remedies, restoreIsUseless: undefined }, evidence);
-      return { id: one.id, ...found, ...instructionsFor(withoutRefused(found.remedies, evidence), site) };
+      const possible = judged.isPast === true ? found.remedies : withWritableDisks(found.remedies, evidence);
+      return { id: one.id, ...found, ...instructionsFor(withoutRefused(possible, evidence), site) };
     }),
   );
 }
@@ -70,14 +72,20 @@ function explains(cause: Finding, effect: Finding, about: readonly string[] = ef
 }
 
 /** A fault that fails requests comes before a risk, even if it is only possible. Ties keep their order. */
-export const ranked = (findings: readonly Finding[], judges: readonly Judge[] = []): Finding[] =>
-  findings.toSorted(
+export function ranked(findings: readonly Finding[], judges: readonly Judge[] = []): Finding[] {
+  const sorted = findings.toSorted(
     (a, b) =>
       Number(judgeOf(b.id, judges)?.isFirst === true) - Number(judgeOf(a.id, judges)?.isFirst === true) ||
       tierOf(a) - tierOf(b) ||
       impacts.indexOf(a.impact) - impacts.indexOf(b.impact) ||
       certainties.indexOf(a.certainty) - certainties.indexOf(b.certainty),
   );
+  const firstSlow = sorted.findIndex(({ id, impact }) => impact === "slow" || id === "too-little-cpu");
+  if (firstSlow < 0) return sorted;
+  const isUrgent = ({ id }: Finding): boolean => judgeOf(id, judges)?.outranksSlowness === true;
+  const rest = sorted.slice(firstSlow);
+  return [...sorted.slice(0, firstSlow), ...rest.filter(isUrgent), ...rest.filter((one) => !isUrgent(one))];
+}
 
 function tierOf({ impact, certainty }: Finding): number {
   if (impact === "risk" || impact === "note") return 2;

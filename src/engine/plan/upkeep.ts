@@ -3,6 +3,7 @@ import type { DefragThreshold } from "../observe/database.js";
 import { withMember, type Facts } from "../observe/facts.js";
 import type { KeySummary } from "../steps/write-keys.js";
 import type { Removal } from "./gone-members.js";
+import type { DisksByMember } from "../observe/member-disk.js";
 
 /** Input for maintaining the database besides the facts: the operator's options, and results of the database survey. */
 export interface Upkeep {
@@ -18,6 +19,8 @@ export interface Upkeep {
   readonly compacted: boolean;
   /** Members whose database files have almost no free space: a tenth or less. */
   readonly tight: readonly string[];
+  /** Only without a cluster file: the disks of the members whose hosts were named. */
+  readonly disks?: DisksByMember | undefined;
   /** The member that is to be rebuilt from the others; "" when none is. */
   readonly rebuild: string;
   /** Members, by name, whose data differs from the majority's, or that are rebuilt with `--force`. */

@@ -11,6 +11,7 @@ import { openUpkeep } from "../../world/open-upkeep.js";
 import type { HostSite, Site, UpkeepWorld } from "../../world/upkeep-world.js";
 import type { KeyWriter } from "../../world/world.js";
 import type { Context } from "../context.js";
+import { readDisks } from "../found/read-disks.js";
 import { carryOut, makeChange, withPlanningAgain, type Change } from "./change.js";
 import type { ChangeOptions } from "./options.js";
 import { preparedOf, type Prepared } from "./prepared.js";
@@ -59,7 +60,7 @@ export const changeOnEndpoints = (
   options: ChangeOptions,
   job: Maintenance,
 ): Promise<ChangeResult> =>
-  withPlanningAgain(options, async () => carryOut(context, await prepareOnEndpoints(job, site), options));
+  withPlanningAgain(options, async () => carryOut(context, await prepareOnEndpoints(context, job, site), options));
 
 function changeOnHosts(job: Maintenance, { spec, world }: HostSite): Change {
   return {
@@ -75,12 +76,26 @@ function changeOnHosts(job: Maintenance, { spec, world }: HostSite): Change {
   };
 }
 
+/** Members that were found on hosts are maintained through their API, but a defragmentation needs room on their disks. */
+async function withDisks(
+  surveyed: Survey<Connection>,
+  goal: UpkeepPlanning["goal"],
+  context: Context,
+): Promise<Survey<Connection>> {
+  const { spec, upkeep } = surveyed;
+  const defragments = goal === "defragmented" || goal === "writable";
+  if (!defragments || spec.machines === undefined || upkeep === undefined) return surveyed;
+  return { ...surveyed, upkeep: { ...upkeep, disks: await readDisks(spec, context.options) } };
+}
+
 async function prepareOnEndpoints(
+  context: Context,
   job: Maintenance,
   { spec: connection, world }: Site<Connection, UpkeepWorld>,
 ): Promise<Prepared> {
   const { surveyed: survey, plan } = await untilSettled(world.clock, async () => {
-    const surveyed = await job.closer(await surveyListed(connection, world), world);
+    const ofApi = await job.closer(await surveyListed(connection, world), world);
+    const surveyed = await withDisks(ofApi, job.planning.goal, context);
     return { surveyed, plan: planListed(surveyed, job.planning) };
   });
   const warning = job.warning?.(plan);

@@ -15,6 +15,8 @@ import { idleHealing } from "../../use-cases/inspect/idle-healing.js";
 import type { Context } from "../context.js";
 import { observeClients } from "../../engine/observe/clients/observe-clients.js";
 import { clientHostsIn } from "../../engine/plan/clients/client-hosts.js";
+import { disksOfMembers } from "../../engine/observe/disk-room.js";
+import type { DisksByMember } from "../../engine/observe/member-disk.js";
 
 export interface Status {
   /** The state of the cluster, its causes and the next step. */
@@ -29,6 +31,8 @@ export interface Status {
   readonly clients?: ClientsStatus | undefined;
   /** Drop-ins and running processes that override the cluster file; undefined when there are none. */
   readonly overrides?: readonly Problem[] | undefined;
+  /** The free space on each member's disks. A member whose host was not read has no entry. */
+  readonly disks?: DisksByMember | undefined;
   /** Only without a cluster file: etcd's members, under the names that the observation uses. */
   readonly members?: Connection["members"] | undefined;
 }
@@ -57,6 +61,7 @@ export async function status(context: Context): Promise<Status> {
       observation,
       backup,
       healing,
+      disks: disksOfMembers(spec, observation),
       ...(hasClients && { clients: { problems, unknown, hosts } }),
       ...(overrides.length > 0 && { overrides }),
     };
@@ -65,8 +70,12 @@ export async function status(context: Context): Promise<Status> {
 
 const statusOfConnection = (context: Context): Promise<Status> =>
   context.inConnection(async (connection, world) => {
-    const [seen, backup] = await Promise.all([observeMembers(connection, world), backupSummary(connection, world)]);
+    const [seen, backup, disks] = await Promise.all([
+      observeMembers(connection, world),
+      backupSummary(connection, world),
+      connection.machines && import("../found/read-disks.js").then((it) => it.readDisks(connection, context.options)),
+    ]);
     const verdict = await verdictOnMembers(seen, world);
     const healing = await idleHealing(connection, context.file);
-    return { verdict, observation: seen.observation, backup, healing, members: seen.connection.members };
+    return { verdict, observation: seen.observation, backup, healing, disks, members: seen.connection.members };
   });

@@ -11,8 +11,19 @@ export const own: Platform = {
   name: "quorate",
   plans: "installed",
   recognizes: ({ access }) => access === "cluster-file",
-  translate: byVerbs,
+  translate: (remedy, site) => awayFromDisk(remedy) ?? byVerbs(remedy, site),
 };
+
+/** Only a cluster whose units quorate writes can be moved by an edit of its file. */
+function awayFromDisk(remedy: Remedy): readonly Remedy[] | undefined {
+  const up = quorate("up");
+  if (remedy.kind === "replace-host")
+    return [say`give ${remedy.member} another host in the cluster file, and run ${up}`];
+  if (remedy.kind !== "replace-disk") return undefined;
+  return [
+    say`set paths.${remedy.holds} of ${remedy.member} to a directory on another disk in the cluster file, and run ${up}`,
+  ];
+}
 
 export function byVerbs(remedy: Remedy, site: Site): readonly Remedy[] | undefined {
   switch (remedy.kind) {

@@ -1,11 +1,11 @@
 /** etcd that is run by something unknown. Its way is that of every platform, as far as that has none of its own. */
 import { command, etcdctl, namesText, quorate, withBlank } from "../../base/errors/advice.js";
 import { repeatText } from "../../base/errors/instructions.js";
-import type { ByHand, Command, Remedy } from "../../base/errors/remedy.js";
+import type { ByHand, Command, Remedy, RemedyOf } from "../../base/errors/remedy.js";
 import { size } from "../../base/files/size-text.js";
 import type { Platform } from "../platform.js";
 import { hasTwoVoters, memberAt, type Site } from "../site.js";
-import { membersText, say } from "../words.js";
+import { known, line, membersText, say } from "../words.js";
 import { addAddress, renewCa, renewCertificates } from "./certificates.js";
 import { liftCpuLimit } from "./cpu-limit.js";
 import { copyData, restore, setDataAside } from "./data.js";
@@ -40,6 +40,16 @@ export function plainWay(remedy: Exclude<Remedy, ByHand>, site: Site): readonly 
     }
     case "raise-cpu":
       return [liftCpuLimit(remedy, site)];
+    case "free-space":
+      return [freeSpace(remedy)];
+    case "replace-disk": {
+      const directory = remedy.holds === "wal" ? "WAL" : "data directory";
+      return [
+        say`copy the ${directory} of ${remedy.member} to another disk while it is stopped, and start it on the copy`,
+      ];
+    }
+    case "replace-host":
+      return [say`remove ${remedy.member} from the cluster, and add a member on another host`];
     case "read-log":
       return [say`read the log of ${remedy.member}`];
     case "set-data-aside":
@@ -83,6 +93,14 @@ export function plainWay(remedy: Exclude<Remedy, ByHand>, site: Site): readonly 
     case "replace-ca":
       return renewCa(site);
   }
+}
+
+/** Without a free inode no file can be created, however many bytes `df -h` shows. */
+function freeSpace({ members, bytes, path }: RemedyOf<"free-space">): ByHand {
+  // A relative path is the process's.
+  const df = path?.startsWith("/") === true ? line("df", "-h", known(path, "DATA_DIR")) : command("df", "-h");
+  const disk = `the ${members.length === 1 ? "disk" : "disks"} of ${namesText(members)}`;
+  return say`free at least ${size(bytes)} on ${disk} (see ${df}, and -i for inodes), without deleting etcd's files`;
 }
 
 /** The verb of quorate for a remedy that needs only endpoints. */

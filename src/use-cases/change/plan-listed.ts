@@ -44,7 +44,11 @@ export function planListed(surveyed: Survey<Connection>, { goal, downtime = fals
   const deviations = isIdle
     ? deviationsFrom(expectationOf(surveyed, goal), { observation, unexpectedMembers: [] })
     : [];
-  const problems = [...plan.problems, ...unknownsOf(plan, observation), ...problemsOf(deviations, plan.problems)];
+  const problems = [
+    ...plan.problems,
+    ...unknownsOf(plan, observation, upkeep?.disks),
+    ...problemsOf(deviations, plan.problems),
+  ];
   return {
     ...plan,
     problems: problems.map((one) => (one.next === undefined ? { ...one, ...usualAdvice(spec, one.code) } : one)),

@@ -107,6 +107,7 @@ const log = object({
 });
 
 const timedLines = z.array(object({ at: time.optional(), text }));
+const disk = object({ mount: text, freeBytes: number, isReadOnly: flag });
 const change = object({ path: text, at: time });
 
 const host = z.discriminatedUnion("state", [
@@ -126,7 +127,9 @@ const host = z.discriminatedUnion("state", [
     }).optional(),
     kernelLog: timedLines.optional(),
     limits: object({ controlGroup: text }).optional(),
-    disk: object({ mount: text, freeBytes: number, isReadOnly: flag }).optional(),
+    disk: disk.optional(),
+    walDisk: disk.optional(),
+    denials: timedLines.optional(),
     listeners: z.array(object({ port: number })).optional(),
     freePorts: z.array(number).optional(),
     changes: optional({ data: change, settings: change }).optional(),

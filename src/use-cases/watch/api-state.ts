@@ -4,6 +4,7 @@
  */
 import type { Diagnosis } from "../../engine/diagnosis/diagnosis.js";
 import type { ClusterVerdict, VerdictQuorum } from "../../engine/observe/verdict.js";
+import type { MemberDisk } from "../../engine/observe/member-disk.js";
 
 export interface ApiState {
   /** down: no member commits. unknown: not observed, not lately, without permission, or without any response. */
@@ -72,6 +73,8 @@ export interface HostState {
   readonly memoryBytes?: number | undefined;
   /** On the disk of the data directory. */
   readonly diskFreeBytes?: number | undefined;
+  /** The disk of the data, and that of the WAL if it is another. */
+  readonly disks?: readonly MemberDisk[] | undefined;
   /** The host's clock minus this machine's. */
   readonly clockSkewMs?: number | undefined;
   readonly unit?: "stopped" | "starting" | "running" | "failed" | undefined;

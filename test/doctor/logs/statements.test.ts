@@ -187,7 +187,7 @@ test("a WAL that a full disk has damaged needs room before it is replaced", asyn
   });
   const firstStep = async (text: string) =>
     (await answerTo(text)).findings.find(({ id }) => id === "damaged-log")?.next;
-  expect(await firstStep(`${full}\n${fatal("walpb: crc mismatch")}`)).toMatch(/^have .* free on its disk/);
+  expect(await firstStep(`${full}\n${fatal("walpb: crc mismatch")}`)).toMatch(/^free at least 512 MiB on the disk of/);
   expect(await firstStep(fatal("walpb: crc mismatch"))).not.toContain("free on its disk");
 });
 

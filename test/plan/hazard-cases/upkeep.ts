@@ -14,10 +14,10 @@ const wrong = { corrupt: true } as const;
 const fragmented = { fragmented: "yes" } as const;
 
 /** The member a has 100 MiB in use, on a disk with 1 MiB free. */
-const withoutRoom = (version: string, facts: Situation["facts"] = {}): Situation => ({
+const withoutRoom = (version: string, facts: Situation["facts"] = {}, disk = fullDisk): Situation => ({
   facts,
   of: { all: fragmented },
-  hosts: { a: { disks: { "/var/lib/etcd": fullDisk } } },
+  hosts: { a: { disks: { "/var/lib/etcd": disk } } },
   observation: { etcd: { a: { state: "serving", status: { version, dbSizeInUse: 100n << 20n } } as never } },
 });
 const full = { alarms: ["NOSPACE a"] };
@@ -62,6 +62,11 @@ export const upkeepHazards: Readonly<Record<string, Situation>> = {
   "defragmentation on a full disk": asked("defragmented", {}, withoutRoom("3.5.17")),
   "defragmentation on a full disk, forced": asked("defragmented", force, withoutRoom("3.5.16")),
   "recovering space on a full disk": asked("writable", {}, withoutRoom("3.5.17", full)),
+  "recovering space with room for the compaction": asked(
+    "writable",
+    {},
+    withoutRoom("3.5.17", full, { ...fullDisk, freeBytes: 80 * 2 ** 20 }),
+  ),
   "recovering space on a full disk, with a version that crashes then": asked(
     "writable",
     {},

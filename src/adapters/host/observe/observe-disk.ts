@@ -35,6 +35,8 @@ export function disksOf(sections: Sections, paths: readonly string[]): Record<st
   if (sizes.length !== paths.length || real.length !== paths.length) return {};
   const existing = sections.lines("existing");
   const mounts = mountsIn(sections.lines("mounts"));
+  // No fault of a disk makes the tmpfs at /run read-only, but ProtectSystem=strict does.
+  const isInSandbox = mounts.findLast(({ point }) => point === "/run")?.options.includes("ro") === true;
   return Object.fromEntries(
     paths.map((path, index) => {
       const resolved = real[index] ?? "/";
@@ -51,6 +53,7 @@ export function disksOf(sections: Sections, paths: readonly string[]): Record<st
           ...(diskPoint !== mount && { boundFrom: diskPoint }),
           ...freeSpace(sizes[index] ?? ""),
           readOnly: options.some((option) => readOnlyOptions.has(option)),
+          ...(isInSandbox && { isInSandbox }),
           noExec: options.includes("noexec"),
         },
       ];

@@ -1,5 +1,6 @@
 /** What two samples of a host's counters show. Pure. With only one sample there are no rates. */
 import type { DiskFact, GroupSample, HostSample } from "../../../adapters/host/host.js";
+import { isReadOnlyForMember } from "../../observe/disk-room.js";
 import type { DiskEvidence, LimitEvidence, ProcessEvidence, ReachedHost } from "./host-evidence.js";
 
 export interface Samples {
@@ -90,7 +91,7 @@ const tightestFirst = (groups: readonly GroupSample[], limit: "cpuCores" | "memo
   groups.filter((group) => group[limit] !== undefined).sort((one, other) => (one[limit] ?? 0) - (other[limit] ?? 0));
 
 export function diskOf(disk: DiskFact, samples: Samples | undefined): DiskEvidence {
-  const { mount, freeBytes, readOnly } = disk;
+  const { mount, freeBytes } = disk;
   const real = disk.existing ?? disk.real;
   const device = samples?.last.devices[real];
   return {
@@ -98,7 +99,7 @@ export function diskOf(disk: DiskFact, samples: Samples | undefined): DiskEviden
     device: device?.device,
     fileSystem: device?.fileSystem,
     freeBytes,
-    isReadOnly: readOnly,
+    isReadOnly: isReadOnlyForMember(disk),
     busy: samples && share(samples.first.devices[real]?.busyMs, device?.busyMs, intervalOf(samples)),
   };
 }

@@ -17,6 +17,8 @@ export interface LoginEvidence {
 
 /** How the cluster file installs a member. */
 export interface ServiceEvidence {
+  /** The cluster file has `hosts: local`, so there is no other host for it. */
+  readonly isLocal?: boolean | undefined;
   readonly user: string;
   readonly group: string;
   /** The data directory, then that of the log where it has its own. */

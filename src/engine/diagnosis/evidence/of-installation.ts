@@ -14,6 +14,7 @@ import type { ReachedHost } from "./host-evidence.js";
 import type { NodeEvidence, ServiceEvidence } from "./installation-evidence.js";
 import { digestLines } from "./log/digest/digest-lines.js";
 import { startOf } from "../../observe/member-start.js";
+import { diskOf } from "./host-rates.js";
 
 export const serviceOf = (spec: Spec, member: MemberSpec): ServiceEvidence => ({
   user: spec.service.user,
@@ -22,6 +23,7 @@ export const serviceOf = (spec: Spec, member: MemberSpec): ServiceEvidence => ({
   showCommand: supervisorOf(spec).advice.show(member),
   unit: member.paths.unit,
   peerUrl: member.peer.url,
+  ...(member.host.kind === "local" && { isLocal: true }),
 });
 
 export function leavesOn(spec: Spec, member: MemberSpec, { texts }: Reachable): X509Certificate[] {
@@ -63,9 +65,12 @@ export function evidenceOn(spec: Spec, member: MemberSpec, host: HostObservation
 }
 
 function hostOf(spec: Spec, member: MemberSpec, host: Reachable): ReachedHost {
-  const { service, listeners } = host;
+  const { service, listeners, disks } = host;
+  const [disk, walDisk] = [disks[member.paths.data], disks[member.paths.walDir ?? ""]];
   return {
     state: "reached",
+    ...(disk !== undefined && { disk: diskOf(disk, undefined) }),
+    ...(walDisk !== undefined && walDisk.mount !== disk?.mount && { walDisk: diskOf(walDisk, undefined) }),
     clockSkewMs: host.clockSkew,
     // An observation does not tell a process that runs from one that is paused.
     process: { state: runsNoProcess(host) ? "absent" : "unknown" },

@@ -24,6 +24,7 @@ import {
   silentMembers,
   type Sighting,
 } from "./of-observed.js";
+import { freeSpace, mendAlike, unwritableDisk, waysAround } from "./space/sick-disks.js";
 
 /** Members are stopped or fenced on purpose meanwhile, and other commands refuse. */
 const unfinished = (run: "restore" | "recovery", verb: string, remedy: string): Judge =>
@@ -55,8 +56,12 @@ export function endOf(
   const ending = everyEnding.find(({ id }) => id === event?.kind);
   if (ending !== undefined) return ending.explain({ evidence, member, event, start });
   if (eventsOfLastRun(member, "no-space").length === 0) return undefined;
-  const directory = member.service?.folders[0] ?? "its data directory";
-  return { clause: "its disk is full", remedies: [byHand`free some space in ${directory}`, start] };
+  const disk = unwritableDisk(evidence, member);
+  const mend = disk === undefined ? [freeSpace(member, undefined)] : mendAlike(evidence, member, disk);
+  return {
+    clause: "its disk is full",
+    remedies: [...mend, start, ...waysAround(evidence, member, disk)],
+  };
 }
 
 function failureOf(evidence: ClusterEvidence, member: MemberEvidence): Sighting[] {

@@ -72,8 +72,9 @@ export function causesIn(evidence: ClusterEvidence, judges: readonly Judge[] = e
   // A repair has stopped such a member, so what ended it before is likely to do so again.
   const endedBeforeRepair = ({ id, members }: Finding): boolean =>
     fatalKinds.includes(id) && members.every((name) => held.includes(name));
+  // A full disk also keeps the log from saying so, and is then only likely.
   const isNews = (finding: Finding): boolean =>
-    (finding.certainty === "certain" || endedBeforeRepair(finding)) &&
+    (finding.certainty === "certain" || endedBeforeRepair(finding) || finding.id === "disk-full") &&
     isOutage(finding) &&
     finding.members.length > 0 &&
     finding.members.every((name) => open.includes(name));

@@ -1,9 +1,11 @@
 /** What endpoints alone do not show. Each is said, and none is taken for absent. */
+import { namesText } from "../../../base/errors/advice.js";
 import type { Connection } from "../../../cluster-file/connection.js";
 import type { ListedObservation } from "../../observe/observation.js";
 import type { HazardCheck } from "../hazards.js";
 import type { Plan, Problem } from "../plan.js";
 import { isFull } from "../rules/reliable-members.js";
+import type { DisksByMember } from "../../observe/member-disk.js";
 
 export const nameEachMember = "name an endpoint for each member; behind a port-forward, forward one port for each";
 
@@ -39,12 +41,19 @@ export const unseenHazards: HazardCheck<Connection> = ({ goal, observation }) =>
 };
 
 /** Warnings about what a finished plan cannot know. */
-export function unknownsOf({ goal, stages, before }: Plan, observation: ListedObservation): Problem[] {
+export function unknownsOf(
+  { goal, stages, before }: Plan,
+  observation: ListedObservation,
+  disks: DisksByMember = {},
+): Problem[] {
   const steps = stages.flatMap((stage) => stage.steps);
   const problems: Problem[] = [];
-  if (steps.some(({ kind }) => kind === "defragment-member")) {
+  const defragmented = steps.flatMap((step) => (step.kind === "defragment-member" ? [step.member] : []));
+  const unread = defragmented.filter((name) => !Object.hasOwn(disks, name));
+  if (unread.length > 0) {
+    const which = unread.length === defragmented.length ? "the members' disks" : `the disk of ${namesText(unread)}`;
     const next = "see that each member's disk has room for a second copy of the data in use";
-    problems.push(notSeen(undefined, "the free space on the members' disks is unknown", next));
+    problems.push(notSeen(undefined, `the free space on ${which} is unknown`, next));
   }
   const withoutQuota = Object.entries(observation.etcd).flatMap(([name, endpoint]) =>
     endpoint.state === "serving" && endpoint.status.dbSizeQuota === 0n ? [name] : [],

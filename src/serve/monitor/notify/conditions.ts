@@ -4,6 +4,7 @@ import { driftLine } from "../drift.js";
 import { entryLine } from "../heal/incidents.js";
 import { isOutage } from "../outage.js";
 import type { Alert, CertificateState, ClusterState, MemberState, RehearsalState } from "../state.js";
+import { diskTrouble } from "../../../engine/observe/disk-room.js";
 
 /** A message: the condition holds. false: it does not. undefined: unknown, so an alert neither starts nor ends. */
 export type Finding = string | false | undefined;
@@ -117,10 +118,12 @@ export const conditions: Readonly<Record<string, Condition>> = {
     ),
   ),
   "disk-full": warning(
-    "quorate advise",
-    ofMembers(({ name, host, dbBytes }) =>
-      above(dbBytes && dbBytes + 2 ** 28, host?.diskFreeBytes, `the data disk of ${name} is nearly full`),
-    ),
+    "quorate doctor",
+    ofMembers(({ name, host }) => {
+      if (host?.disks === undefined || host.disks.length === 0) return undefined;
+      const troubles = host.disks.flatMap((disk) => diskTrouble(name, disk) ?? []);
+      return troubles.length > 0 && troubles.join("; ");
+    }),
   ),
   "host-unreachable": warning(
     "quorate status",

@@ -15,6 +15,7 @@ import { fileProblemsOf, messageOf } from "../problems.js";
 import { planView } from "../runs/plan-view.js";
 import type { CertificateState, ClientState, ClusterState, HostState, PlanView } from "../state.js";
 import { clientHostsIn } from "../../../engine/plan/clients/client-hosts.js";
+import { disksOn } from "../../../engine/observe/disk-room.js";
 
 export interface HostsState extends Pick<ClusterState, "certificates" | "advice" | "clients" | "clientHosts"> {
   readonly hosts: Readonly<Record<string, HostState | undefined>>;
@@ -86,5 +87,6 @@ function hostState({ paths }: MemberSpec, host: HostObservation | undefined): Ho
   return {
     ...{ reachable: true, arch: host.arch, systemd: host.systemd, unit, enabled, restarts },
     ...{ memoryBytes: host.memoryTotal, diskFreeBytes: host.disks[paths.data]?.freeBytes, clockSkewMs: host.clockSkew },
+    disks: disksOn(host, paths),
   };
 }

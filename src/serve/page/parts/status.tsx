@@ -1,6 +1,7 @@
 /** States. Each has a word and a sign besides its colour. */
 import type { ComponentChildren } from "preact";
 import type { FleetRow, MemberState, ProblemView, QuorumState, Refusal } from "../../web/protocol.js";
+import { bytes } from "../format.js";
 import { t, type Word } from "../words.js";
 import { Message } from "./layout.js";
 
@@ -39,6 +40,7 @@ const tones: Readonly<Record<"good" | "warn" | "bad", readonly Word[]>> = {
     "needs a person",
     "left to a person",
     "not fully tried",
+    "little disk space",
   ],
   bad: [
     "down",
@@ -56,6 +58,8 @@ const tones: Readonly<Record<"good" | "warn" | "bad", readonly Word[]>> = {
     "not ready",
     "unusable",
     "would not work",
+    "disk full",
+    "disk read-only",
   ],
 };
 export const signs = { good: "✓", warn: "▲", bad: "✕", dim: "○" } as const;
@@ -102,11 +106,22 @@ export const failureNotice = (failure: Refusal | undefined) =>
     </div>
   );
 
-export const healthOf = ({ healthy, readOnly, unseen, role, follows }: MemberState): Word => {
+const diskWords = { low: "little disk space", full: "disk full", "read-only": "disk read-only" } as const;
+
+/** The free space of each disk, with what is wrong with it. */
+export const freeDiskOf = ({ host }: MemberState): ComponentChildren =>
+  host?.disks?.map(({ holds, freeBytes, state }) => (
+    <div>
+      {holds === "wal" && "WAL: "}
+      {bytes(freeBytes)} {state !== "enough" && <Status is={diskWords[state]} />}
+    </div>
+  ));
+
+export const healthOf = ({ healthy, readOnly, unseen, role, follows, host }: MemberState): Word => {
   if (unseen !== undefined) return "not seen";
   if (healthy === undefined) return "unknown";
   if (readOnly === true) return "rejects writes";
-  if (healthy) return "healthy";
+  if (healthy) return host?.disks?.some(({ state }) => state !== "enough") === true ? "at risk" : "healthy";
   // A survivor without a quorum runs and has its data, unlike the members that it waits for.
   return role !== "silent" && follows === undefined ? "no leader" : "unhealthy";
 };

@@ -3,7 +3,7 @@ import { Log } from "../parts/examination.js";
 import { Freshness } from "../parts/freshness.js";
 import { Charts } from "../parts/history.js";
 import { Card, Facts } from "../parts/layout.js";
-import { healthOf, Notice, readinessOf, roleOf, Status } from "../parts/status.js";
+import { freeDiskOf, healthOf, Notice, readinessOf, roleOf, Status } from "../parts/status.js";
 import { t } from "../words.js";
 import { adviceNotice } from "./advice.js";
 import type { ViewProps } from "./view.js";
@@ -46,7 +46,7 @@ export function Member({ cluster, live, item }: ViewProps) {
                 Restarts: host?.restarts,
                 Architecture: host?.arch,
                 Memory: bytes(host?.memoryBytes),
-                "Free disk space": bytes(host?.diskFreeBytes),
+                "Free disk space": freeDiskOf(member),
                 "Clock skew": ifKnown(host?.clockSkewMs, duration),
               }}
             />

@@ -8,7 +8,7 @@ import { Healing, Spares } from "../parts/healing.js";
 import { Charts } from "../parts/history.js";
 import { IncidentCard, PastIncidents } from "../parts/incident.js";
 import { Card, Facts, Table, when } from "../parts/layout.js";
-import { driftStatus, healthOf, quorumText, readinessOf, roleOf, Status } from "../parts/status.js";
+import { driftStatus, freeDiskOf, healthOf, quorumText, readinessOf, roleOf, Status } from "../parts/status.js";
 import { Topology } from "../parts/topology.js";
 import { linkTo } from "../route.js";
 import { troubleOf } from "../trouble.js";
@@ -44,6 +44,7 @@ export const Overview = ({ cluster, live }: ViewProps) => (
           Lag: ({ lag }) => lag,
           "DB size": ({ dbBytes }) => bytes(dbBytes),
           "In use": ({ dbInUseBytes }) => bytes(dbInUseBytes),
+          ...(cluster.withoutHosts === undefined && { "Free disk space": freeDiskOf }),
         }}
       />
     </Card>

@@ -83,12 +83,13 @@ export function outageOf(
 }
 
 export function judgeOf(ending: Ending): Judge {
-  const { id, texts, cause, remedy } = ending;
+  const { id, texts, cause, remedy, outranksSlowness } = ending;
   return {
     id,
     texts,
     cause,
     remedy,
+    ...(outranksSlowness && { outranksSlowness }),
     judge: (evidence) => evidence.members.flatMap((member) => findingsOf(ending, evidence, member)),
   };
 }

@@ -6,6 +6,7 @@ import { dataDirOf } from "../../site-of.js";
 import { idleHostOf, startAgain } from "./cleared.js";
 import type { Ended, Ending, Reason } from "./ending.js";
 import { replaceData, unlessUnmounted } from "./replace-data.js";
+import { diskThatIs, waysAround } from "../space/sick-disks.js";
 
 function roleOf(path: string): string {
   if (/\.key$|key\.pem$/.test(path)) return "the key ";
@@ -71,7 +72,8 @@ export const diskFailing: Ending = {
   id: "disk-failing",
   texts: ["read-only file system", "input/output error", "no locks available"],
   cause: "the file system is mounted read-only or has no locks, or its disk fails",
-  remedy: "repair or mount it; rebuild the member if the disk is lost",
+  remedy: "repair or mount it; if the disk is lost, give the member another disk or host",
+  outranksSlowness: true,
   explain(ended) {
     const { evidence, member, event, start } = ended;
     if (event?.fields["error"] === "no locks")
@@ -85,6 +87,13 @@ export const diskFailing: Ending = {
     if (isReadOnly && isWritable(ended)) return writableAgain(ended);
     const fault = isReadOnly ? "is read-only" : "fails with I/O errors";
     const repair = isReadOnly ? "repair a damaged file system, and mount it writable" : "repair the storage";
+    const around = waysAround(evidence, member, diskThatIs("read-only", member));
+    const replacing = replaceData(evidence, member, { isEmpty: true }).slice(0, 1);
+    // A rebuild writes to the same place, so it needs another disk there.
+    const onNewDisk = replacing.flatMap((remedy) => {
+      const condition = ["the disk is lost", remedy.if ?? []].flat().join(" and ");
+      return [onlyIf(condition, byHand`mount a new disk in its place`), onlyIf(condition, remedy)];
+    });
     return {
       clause: `its file system ${fault}`,
       what: `the file system of ${member.name} ${fault}`,
@@ -92,9 +101,7 @@ export const diskFailing: Ending = {
       remedies: [
         byHand`look for errors of the disk with ${command("dmesg", "-T")} on its host; ${repair}`,
         start,
-        ...replaceData(evidence, member, { isEmpty: true })
-          .slice(0, 1)
-          .map((remedy) => onlyIf(["the disk is lost", remedy.if ?? []].flat().join(" and "), remedy)),
+        ...(around.length > 0 ? around : onNewDisk),
       ],
     };
   },
@@ -120,12 +127,36 @@ const writableAgain = ({ member: { name }, start }: Ended): Reason => ({
   ),
 });
 
+/** NFS may keep the lock of a process that has ended, so only a process that has the files open proves a second etcd. */
+function lockedLog({ name, data }: MemberEvidence, start: Remedy): Reason {
+  const holder = data?.holders?.[0];
+  if (holder !== undefined)
+    return {
+      clause: "its data directory is in use by another etcd",
+      what: `the data directory of ${name} is in use by another etcd`,
+      signs: [`process ${holder} has its files open`],
+      remedies: [byHand`stop process ${holder}`, start],
+      restoreIsUseless: true,
+    };
+  const fault = "is locked: by another etcd, or on NFS by a stale lock";
+  const release = byHand`make sure that no other machine uses the directory, and release the lock on the NFS server`;
+  return {
+    clause: `its data directory ${fault}`,
+    what: `the data directory of ${name} ${fault}`,
+    certainty: "likely",
+    remedies: [onlyIf("another etcd uses it", byHand`stop that process`), onlyIf("it is on NFS", release), start],
+    restoreIsUseless: true,
+  };
+}
+
 export const dataDirectoryUnfit: Ending = {
   id: "data-directory-unfit",
   texts: ["invalid datadir", "without desired file permission", "file already locked"],
-  cause: "the data directory has the files of something else, a mode that 3.4.10 refuses, or a second etcd",
+  cause:
+    "the data directory has the files of something else, a mode that 3.4.10 refuses, a second etcd, or a stale lock on NFS",
   remedy: "give the member a directory of its own, with mode 700",
   explain: ({ member, event, start }) => {
+    if (event?.fields["why"] === "already locked") return lockedLog(member, start);
     const directory = dataDirOf(member);
     const chmod = directory?.startsWith("/")
       ? byHand`on its host, run ${command("chmod", "700", directory)}`
@@ -133,7 +164,6 @@ export const dataDirectoryUnfit: Ending = {
     const faults: Readonly<Record<string, readonly [string, Remedy]>> = {
       "desired file permission": ["has another mode than 700, which this version demands", chmod],
       "not a directory": ["is a file, or lies below one", byHand`correct its data-dir, or what is mounted there`],
-      "already locked": ["is in use by another etcd", byHand`stop the other process`],
       "invalid datadir": ["has the files of a member and of a v2 proxy", byHand`move its subdirectory proxy aside`],
     };
     const [fault, remedy] = faults[event?.fields["why"] ?? ""] ?? [

@@ -48,6 +48,7 @@ import {
   tooManyLearners,
   wrongArchitecture,
 } from "./program.js";
+import { selinuxDenied } from "./selinux-denied.js";
 import { spaceAlarm } from "./space-alarm.js";
 import { startedEmpty } from "./started-empty.js";
 import { stoppedBySignal } from "./stopped-by-signal.js";
@@ -104,6 +105,7 @@ export const endingJudges: readonly Judge[] = [
     (ending) =>
       [dataMissingJudge, joinFailedJudge, portTakenJudge].find(({ id }) => id === ending.id) ?? judgeOf(ending),
   ),
+  selinuxDenied,
   unitBroken,
   variableUnset,
   dataInconsistent,

@@ -5,9 +5,9 @@ import type { TimedLine } from "../../evidence/host-evidence.js";
 import type { LogEvent } from "../../evidence/log-evidence.js";
 import { fatalKinds } from "../../evidence/log/patterns/ending.js";
 import type { Found, Judge } from "../../finding.js";
-import { ageMs, eventsOf, eventsOfLastRun, lastEvent, secondsIn, spanOf } from "../log-events.js";
+import { ageMs, eventsOf, eventsOfLastRun, isFollowedBy, lastEvent, secondsIn, spanOf } from "../log-events.js";
 import { sinceLastLeader } from "../peers/member-state.js";
-import { findingsOf, outageOf, startOf, type Ending, type Reason } from "./ending.js";
+import { findingsOf, outageOf, shortened, startOf, type Ending, type Reason } from "./ending.js";
 import { isServing, lastingEnd } from "./runs.js";
 
 /** A member that was killed twice in this time is not expected to stay up. */
@@ -45,6 +45,7 @@ export const outOfMemory: Judge = {
       const ways = [
         onHost(evidence, member),
         findingsOf(killedForMemory, evidence, member),
+        atLimit(evidence, member),
         duringStart(evidence, member),
         silent(evidence, member),
       ];
@@ -98,6 +99,27 @@ function killOnHost(member: MemberEvidence): (TimedLine & { readonly isOfLastPro
   );
   const line = byKernel ?? host.supervisor?.log.findLast(({ text }) => /OOM killer|oom-kill|OOMKilled/.test(text));
   return line && { ...line, isOfLastProcess: byKernel !== undefined };
+}
+
+/** The rest of the kernel's report follows within this time. */
+const reportMs = 5_000;
+
+/** The log ends where a container has reached its memory limit, and no line names the process that was killed. */
+function atLimit(evidence: ClusterEvidence, member: MemberEvidence): Found[] {
+  const limit = eventsOfLastRun(member, "memory-limit").at(-1);
+  if (limit === undefined || isServing(member) || lastingEnd(member) !== undefined) return [];
+  if (isFollowedBy(member, limit, "process-killed", "ready") || (ageMs(evidence, member, limit) ?? 0) > reportMs)
+    return [];
+  const { clause: _, ...reason } = reasonOf(member, startOf(member));
+  return [
+    {
+      ...outageOf(evidence, member),
+      ...reason,
+      ...spanOf([limit]),
+      certainty: "likely",
+      evidence: [`log of ${member.name}: ${shortened(limit.text)}`, "the log ends there"],
+    },
+  ];
 }
 
 /** The starts that follow a process which served, and then neither was told to stop nor said why it ended. */

@@ -131,7 +131,7 @@ export const startTimeout: Judge = {
       return {
         ...outageOf(evidence, member),
         ...spanOf([event]),
-        certainty: "possible",
+        certainty: "likely",
         what: `systemd has stopped ${name} before it was ready, which it is only once it reaches a quorum`,
         test: "see whether the others run, and can be reached; a large database can also take that long",
         evidence: [`log of ${name}: ${event.text}`],

@@ -1,8 +1,10 @@
 /** The program itself does not run on this host, or has a bug. */
 import { byHand, command, onlyIf, otherwise } from "../../../../base/errors/advice.js";
+import type { Remedy } from "../../../../base/errors/remedy.js";
+import { known, line } from "../../../../platforms/words.js";
 import type { Judge } from "../../finding.js";
 import { eventsOfLastRun, goesOn, spanOf } from "../log-events.js";
-import type { Ending } from "./ending.js";
+import type { Ending, Reason } from "./ending.js";
 import { alsoIf, salvage } from "./salvage.js";
 
 export const wrongArchitecture: Ending = {
@@ -36,12 +38,28 @@ const failedSteps: Readonly<Record<string, string>> = {
   "": "its program or its EnvironmentFile is missing, or may not be read",
 };
 
+/** A wrong mode or label gives "Permission denied". fapolicyd answers "Operation not permitted" for an unknown program. */
+function forbiddenProgram(name: string, path: string, start: Remedy): Reason {
+  const trust = line("fapolicyd-cli", "--file", "add", known(path, "PROGRAM"));
+  const update = command("fapolicyd-cli", "--update");
+  return {
+    clause: "its host forbids its program, as fapolicyd does with one that is from no package",
+    what: `the host of ${name} forbids its program, as fapolicyd does with one that is from no package`,
+    certainty: "likely",
+    remedies: [byHand`on its host, make fapolicyd trust the program with ${trust} and ${update}`, start],
+    restoreIsUseless: true,
+  };
+}
+
 export const notExecuted: Ending = {
   id: "not-executed",
   texts: ["Failed at step EXEC", "status=203/EXEC", "status=200/CHDIR", "Failed to load environment files"],
-  cause: "systemd cannot run etcd: its program, user, working directory or environment file is missing",
+  cause:
+    "systemd cannot run etcd: its program, user, working directory or environment file is missing, or fapolicyd forbids the program",
   remedy: "create it, or correct the unit",
   explain: ({ member, event, start }) => {
+    const forbidden = event?.fields["forbidden"];
+    if (forbidden !== undefined) return forbiddenProgram(member.name, forbidden, start);
     const step = event?.fields["step"] ?? "";
     const fault = failedSteps[step] ?? `its unit fails at the step ${step}`;
     return {

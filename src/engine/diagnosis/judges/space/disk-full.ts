@@ -2,17 +2,16 @@ import { byHand } from "../../../../base/errors/advice.js";
 import type { Remedy } from "../../../../base/errors/remedy.js";
 import { size } from "../../../../base/files/size-text.js";
 import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { DiskEvidence } from "../../evidence/host-evidence.js";
 import { dataRoom } from "../../../observe/database.js";
+import { freeText } from "../../../observe/disk-room.js";
+import type { MemberDisk } from "../../../observe/member-disk.js";
 import type { Found, Judge } from "../../finding.js";
 import { idleHostOf, isGivenUp, startAgain } from "../ending/cleared.js";
 import { eventsOf, isFollowedBy, isOngoing, lastEvent, spanOf } from "../log-events.js";
-import { runs } from "../peers/member-state.js";
 import { showRoom } from "../host-commands.js";
 import { dataDirOf } from "../../site-of.js";
+import { diskThatIs, freeSpace, isDown, mendAlike, waysAround } from "./sick-disks.js";
 
-/** etcd allocates the next file of its log in advance, and ends when it cannot. */
-const logFileBytes = 64_000_000;
 const nothingBytes = 1 << 20;
 
 export const diskFull: Judge = {
@@ -20,24 +19,25 @@ export const diskFull: Judge = {
   texts: ["no space left on device", "failed to commit tx", "failed to preallocate space"],
   cause: "the file system of the data is full; that is not etcd's quota",
   remedy: "free space there, or enlarge it, and start the member; delete nothing in its data directory",
+  outranksSlowness: true,
   judge: (evidence) => evidence.members.flatMap((member) => judgeMember(evidence, member) ?? []),
 };
 
 function judgeMember(evidence: ClusterEvidence, member: MemberEvidence): Found | undefined {
   const { name } = member;
-  const disk = fullDisk(member);
+  const disk = diskThatIs("full", member);
   const events = eventsOf(member, "no-space");
   const last = events.at(-1);
   const state = stateOf(evidence, member, disk);
   if (state === undefined) return undefined;
   const hasEnded = state === "ended";
   const path = disk?.mount ?? dataDirOf(member);
-  const free = freeRoom(member, disk);
+  const free = disk === undefined ? [freeSpace(member, undefined)] : mendAlike(evidence, member, disk);
   const room = hasEnded ? roomOf(evidence, member) : undefined;
   const start: Remedy = { kind: "start", members: [name] };
   const toStart =
     room === undefined
-      ? [free, start]
+      ? [...free, start]
       : startAgain(start, byHand`free inodes (${showRoom("-i", path)}), or raise its disk quota`);
   return {
     members: [name],
@@ -46,13 +46,15 @@ function judgeMember(evidence: ClusterEvidence, member: MemberEvidence): Found |
     // etcd allocates its next WAL file at each start.
     ...(state === "risk" && { breaksRestart: true }),
     certainty: hasEnded && (last === undefined || room !== undefined) ? "likely" : "certain",
-    what: `the file system of ${name} ${disk === undefined ? "was full" : `has only ${size(disk.freeBytes)} free`}`,
+    what: `the file system of ${name} ${disk === undefined ? "was full" : freeText(disk.freeBytes)}`,
     evidence: [
       ...(last === undefined ? [] : [`log of ${name}: ${last.fields["error"] ?? last.text}`]),
-      ...(disk === undefined ? [] : [`host of ${name}: the data is in ${disk.mount}`]),
+      ...(disk === undefined
+        ? []
+        : [`host of ${name}: the ${disk.holds === "wal" ? "WAL" : "data"} is in ${disk.mount}`]),
       ...(room === undefined ? [] : [`host of ${name}: ${size(room)} are free now`]),
     ],
-    remedies: hasEnded ? toStart : [free],
+    remedies: [...(hasEnded ? toStart : free), ...waysAround(evidence, member, disk)],
     prevent: "give etcd a file system of its own, with twice its quota and room for its log",
     restoreIsUseless: hasEnded || undefined,
     isPast: state === "past" || undefined,
@@ -61,15 +63,9 @@ function judgeMember(evidence: ClusterEvidence, member: MemberEvidence): Found |
   };
 }
 
-function freeRoom(member: MemberEvidence, disk: DiskEvidence | undefined): Remedy {
-  const place = disk === undefined ? "on its disk" : `in ${disk.mount}`;
-  const path = disk?.mount ?? dataDirOf(member);
-  return byHand`have ${size(dataRoom)} free ${place} (${showRoom("-h", path)}), and inodes too, but delete none of etcd's files`;
-}
-
 /** A full disk also damages files, and new data needs room. A host that is seen shows whether it has that. */
 export const roomFirst = (member: MemberEvidence): Remedy[] =>
-  member.host?.state !== "reached" && isLastWord(member) ? [freeRoom(member, undefined)] : [];
+  member.host?.state !== "reached" && isLastWord(member) ? [freeSpace(member, undefined)] : [];
 
 /** A member that has ended writes no further line, so its last error does not age. */
 function isLastWord(member: MemberEvidence): boolean {
@@ -80,21 +76,16 @@ function isLastWord(member: MemberEvidence): boolean {
 function stateOf(
   evidence: ClusterEvidence,
   member: MemberEvidence,
-  disk: DiskEvidence | undefined,
+  disk: MemberDisk | undefined,
 ): "ended" | "risk" | "past" | undefined {
   const last = lastEvent(member, "no-space");
   if (member.api?.state !== "serving") {
     // The log may be on the same disk, and then lacks the error.
-    const isStuck = runs(member) === false && disk !== undefined && disk.freeBytes < nothingBytes;
+    const isStuck = isDown(member) && disk !== undefined && disk.freeBytes < nothingBytes;
     if (isLastWord(member) || isStuck) return "ended";
   }
   if (disk !== undefined || (last !== undefined && isOngoing(evidence, member, last))) return "risk";
   return last === undefined ? undefined : "past";
-}
-
-function fullDisk({ host }: MemberEvidence): DiskEvidence | undefined {
-  if (host?.state !== "reached") return undefined;
-  return [host.disk, host.walDisk].find((disk) => disk !== undefined && disk.freeBytes < logFileBytes);
 }
 
 /** The free bytes, if they are enough for a member that waits to be started. */

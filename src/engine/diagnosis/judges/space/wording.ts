@@ -1,6 +1,5 @@
 /** What the findings about a full database have in common. */
 import { count } from "../../../../base/errors/count.js";
-import { byHand } from "../../../../base/errors/advice.js";
 import { quorateText } from "../../../../base/errors/instructions.js";
 import { withNewRevision } from "../../../../base/errors/new-revision.js";
 import type { Remedy } from "../../../../base/errors/remedy.js";
@@ -10,6 +9,7 @@ import type { Finding } from "../../finding.js";
 import { keptRevisionsOf, keyCountOf, type Content } from "./content.js";
 import { databasesOf, fillText } from "./fullness.js";
 import { invocationIn } from "../../evidence/access.js";
+import { disksOf, freeSpaceOn } from "./sick-disks.js";
 
 export const spaceExceeded = "mvcc: database space exceeded";
 
@@ -54,8 +54,8 @@ export function rewriteSigns(content: Content): string[] {
 
 /** The step that drops history and frees pages. Before the alarm some history can stay, so that watchers go on. */
 export function shrink(evidence: ClusterEvidence, content: Content): Remedy[] {
-  if (needsNewRevision(content)) return [...makeRoom(content), ...withNewRevision({ kind: "recover-space" })];
-  if (content.isAlarmed) return [...makeRoom(content), { kind: "recover-space" }];
+  if (needsNewRevision(content)) return [...makeRoom(evidence, content), ...withNewRevision({ kind: "recover-space" })];
+  if (content.isAlarmed) return [...makeRoom(evidence, content), { kind: "recover-space" }];
   const keep = Math.min(1000, Math.floor((keptRevisionsOf(content) ?? 0) / 10));
   return [{ kind: "compact", keep }, ...defragment(evidence, content)];
 }
@@ -63,12 +63,15 @@ export function shrink(evidence: ClusterEvidence, content: Content): Remedy[] {
 /** With fewer than three voters, none can pause unnoticed. */
 export function defragment(evidence: ClusterEvidence, content: Content): Remedy[] {
   const voters = evidence.listed?.filter(({ isLearner }) => !isLearner) ?? databasesOf(evidence);
-  return [...makeRoom(content), { kind: "defragment", acceptsDowntime: voters.length < 3 }];
+  return [...makeRoom(evidence, content), { kind: "defragment", acceptsDowntime: voters.length < 3 }];
 }
 
-/** Defragmenting writes a second copy of what is in use. */
-function makeRoom({ member: { name, host }, inUseBytes }: Content): Remedy[] {
-  const disk = host?.state === "reached" ? host.disk : undefined;
-  if (disk === undefined || disk.freeBytes > inUseBytes) return [];
-  return [byHand`make room for up to ${size(inUseBytes)} in ${disk.mount} of ${name}`];
+/** Defragmenting writes a second copy of what is in use, on every member. */
+function makeRoom({ members }: ClusterEvidence, { inUseBytes }: Content): Remedy[] {
+  const short = members.flatMap((member) =>
+    disksOf(member)
+      .filter(({ holds, freeBytes }) => holds === "data" && freeBytes <= inUseBytes)
+      .map((disk) => ({ ...disk, member: member.name })),
+  );
+  return freeSpaceOn(short);
 }

@@ -43,6 +43,15 @@ export const supervisorEndings: readonly LogPattern[] = [
       /^\S*(?:etcd|k3s)\S*\.service: |Kill(?:ed)? process \d+ \((?:etcd|k3s-server)\)/.test(message) ? {} : undefined,
   },
   {
+    // The kernel names the control group before it names the process, and an excerpt may end between the two.
+    kind: "out-of-memory",
+    texts: ["killed as a result of limit of", "oom-kill:constraint="],
+    label: "killed: out of memory",
+    isOfOthers: true,
+    read: ({ message }) =>
+      /Task in \S*[/-]etcd(?:@[^/\s]*)?\.service killed|,task=etcd,/.test(message) ? {} : undefined,
+  },
+  {
     kind: "out-of-memory",
     texts: ["OOMKilled"],
     isGeneral: true,
@@ -60,7 +69,10 @@ export const supervisorEndings: readonly LogPattern[] = [
       "failed to run 'start",
     ],
     label: "could not be started",
-    read: ifOfEtcd((message) => ({ fields: { step: failedStepIn(message) } })),
+    read: ifOfEtcd((message) => {
+      const forbidden = /step EXEC spawning (\/\S{1,400}): Operation not permitted/.exec(message)?.[1];
+      return { fields: { step: failedStepIn(message), ...(forbidden !== undefined && { forbidden }) } };
+    }),
   },
   {
     kind: "not-executed",
@@ -110,6 +122,10 @@ export const supervisorEndings: readonly LogPattern[] = [
   },
 ];
 
+/** In permissive mode SELinux logs a denial, and allows the access. Before the program runs, its name is in brackets. */
+export const isDenialOfEtcd = (text: string): boolean =>
+  /avc: +denied .*(?:comm="\(?etcd\)?"|(?:name|path)="[^"]*etcd)/.test(text) && !text.includes("permissive=1");
+
 /** journalctl prints this between the lines of two boots. */
 export const isBootMark = ({ message }: LogLine): boolean => /^-- (?:Reboot|Boot [\da-f]{32}) --$/.test(message);
 
@@ -147,6 +163,35 @@ export const supervisorPatterns: readonly LogPattern[] = [
     texts: ["operation timed out. Terminating", "Failed with result 'timeout'", "because a timeout was exceeded"],
     label: "its start has timed out",
     read: ifOfEtcd((message) => (/stop/i.test(message) ? undefined : {})),
+  },
+  {
+    // The header of `systemctl status`, which is often all that is pasted.
+    kind: "start-timeout",
+    texts: ["(Result: timeout)"],
+    isGeneral: true,
+    isState: true,
+    read: ({ message }) => (stateLine.test(message) ? {} : undefined),
+  },
+  {
+    // A container's control group has no name that tells whose it is.
+    kind: "memory-limit",
+    texts: ["killed as a result of limit of"],
+    isOfOthers: true,
+    isGeneral: true,
+    read: ({ message }) => (/Task in \S*(?:kubepods|docker|libpod|lxc)/.test(message) ? {} : undefined),
+  },
+  {
+    kind: "process-killed",
+    texts: ["ut of memory: Kill", "Killed process "],
+    isOfOthers: true,
+    isGeneral: true,
+  },
+  {
+    kind: "selinux-denied",
+    texts: ["avc:  denied", "avc: denied"],
+    isOfOthers: true,
+    isGeneral: true,
+    read: ({ message }) => (isDenialOfEtcd(message) ? {} : undefined),
   },
   {
     // RKE2's journal has no line of the etcd that serves.
