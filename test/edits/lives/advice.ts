@@ -16,6 +16,8 @@ export interface Advice<Named extends Patient> {
   readonly clients: readonly string[];
   /** Each without the word `quorate`. */
   readonly commands: readonly (readonly string[])[];
+  /** What to run if the commands fail. */
+  readonly fallback: readonly string[] | undefined;
   /** The manual steps that the operator cannot take. */
   readonly unknown: readonly string[];
 }
@@ -63,8 +65,9 @@ function stepsOf({ steps, next = "" }: Report): readonly AdvisedStep[] {
 function holds(condition: string, isLost: boolean): boolean {
   const known: readonly (readonly [RegExp, boolean])[] = [
     [/\bnot (gone|lost)\b|\bcan (come|be brought) back\b/, !isLost],
-    [/\b(data|it) is (gone|lost)\b|^that is impossible$|data is right\b|^quorate (issues|has created)/, true],
+    [/\b(data|it) is (gone|lost)\b|data is right\b|^quorate (issues|has created)/, true],
     [/\bgone\b|for good|destroyed|will (not|never) (return|come back)|\blost\b|cannot be (mended|repaired)/, isLost],
+    [/^that is impossible$/, true],
     [/^it is still wanted$|^it does not run$/, true],
   ];
   return known.find(([pattern]) => pattern.test(condition))?.[1] ?? false;
@@ -92,6 +95,7 @@ export function adviceIn<Named extends Patient>(
   const awaited = clients.filter((name) => waits.some((report) => mentions(textOf(report), name)));
 
   const commands: (readonly string[])[] = [];
+  const fallbacks: (readonly string[])[] = [];
   const unknown: string[] = [];
   for (const report of weightyReports(answer)) {
     const own = named.filter((patient) => isNamedIn(report, patient));
@@ -105,12 +109,14 @@ export function adviceIn<Named extends Patient>(
     for (const step of stepsOf(report).filter((one) => one.if === undefined || holds(one.if, isLost))) {
       const ofQuorate = step.commands.filter(([program]) => program === "quorate").map((words) => words.slice(1));
       const [change] = ofQuorate.filter(([verb = ""]) => !looks.has(verb));
-      if (change !== undefined) commands.push(change);
+      // The operator consents to every plan, and so has no use for a dry run.
+      const real = change?.filter((word) => word !== "--dry-run");
+      if (real !== undefined) (step.if === "that is impossible" ? fallbacks : commands).push(real);
       const isUnderstood =
         ofQuorate.length > 0 || own.length > 0 || [...harmless, bringsBack].some((one) => one.test(step.text));
       if (!isUnderstood) unknown.push(`"${step.text}" (${textOf(report)})`);
     }
   }
   const distinct = [...new Map(commands.map((words) => [words.join(" "), words])).values()];
-  return { named, clients: awaited, commands: distinct, unknown };
+  return { named, clients: awaited, commands: distinct, fallback: fallbacks[0], unknown };
 }

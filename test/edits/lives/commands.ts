@@ -4,7 +4,7 @@ import { answerOf, hasRun, reasonOf, reportsIn, textOf, type Answer, type Docume
 import type { Clients } from "./clients.js";
 import type { Member } from "./cluster-file.js";
 import type { Judge } from "./judge.js";
-import type { Ledger } from "./ledger.js";
+import type { Ledger, Span } from "./ledger.js";
 import type { Fault } from "./life.js";
 import type { Hosts } from "./sickness.js";
 import type { Desk, Site } from "./site.js";
@@ -40,6 +40,9 @@ export const electionSeconds = 10;
 const unasked = new Set(["backup", "issue", "doctor"]);
 
 export const verbOf = ([first = "", second = ""]: readonly string[]): string => (first === "certs" ? second : first);
+
+export const isUndoOfRestore = (words: readonly string[]): boolean =>
+  words[0] === "restore" && words.includes("--undo");
 
 export class Commands {
   /** The commands with their exit codes. */
@@ -126,6 +129,7 @@ export class Commands {
     if (run === undefined) return;
     const span = restoredSpan(answer);
     if (span !== undefined) this.scene.ledger.giveUp(span);
+    if (isUndoOfRestore(answer.words)) return this.scene.ledger.undoRestore();
     const verb = verbOf(answer.words);
     const isLasting = verb === "restore" || verb === "recover" || verb === "rotate-ca" || verb === "revoke";
     if (isLasting && desk === "operator" && answer.code !== 1 && answer.code !== undefined)
@@ -134,7 +138,8 @@ export class Commands {
 
   #announcesOutage(answer: Answer): boolean {
     const { words } = answer;
-    return restoredSpan(answer) !== undefined || words.join() === "stop" || words.includes("--accept-downtime");
+    const isRestore = restoredSpan(answer) !== undefined || isUndoOfRestore(words);
+    return isRestore || words.join() === "stop" || words.includes("--accept-downtime");
   }
 
   #judgeBackup(answer: Answer, acknowledged: number): Answer {
@@ -162,6 +167,8 @@ export class Commands {
     const members = site.file.members.filter(isSound);
     if (verb === "stop") return judge.stillRunning(members.filter((one) => name === undefined || one.name === name));
     if (!["up", "undo", "restore", "recover"].includes(verb) || (verb === "undo" && !hasRun(answer))) return [];
+    // It returns to the old members, which the file may no longer name.
+    if (isUndoOfRestore(answer.words)) return [];
     const isWhole = members.length === site.file.members.length;
     const ailments = isWhole ? await judge.ailments(electionSeconds) : [];
     if (ailments.length > 0) return ailments;
@@ -173,7 +180,7 @@ export class Commands {
   }
 }
 
-function restoredSpan({ documents }: Answer): { after: number; before: number } | undefined {
+function restoredSpan({ documents }: Answer): Span | undefined {
   const said = documents.find(({ type }) => type === "restore");
   return said === undefined ? undefined : { after: Number(said.revision), before: Number(said.bumpedTo) };
 }

@@ -113,8 +113,8 @@ export class Performance {
       else if (loss === "off") await hosts.switchOff(member);
       else await hosts.loseDisks(member);
     }
-    // A recovery goes on a billion revisions later.
-    ledger.giveUp({ after: seen, before: seen + 1_000_000 });
+    await this.commands.writer!.attempt;
+    ledger.giveUp({ after: seen, before: Infinity });
     const gone = loss === "emptied" ? [] : lost.flatMap(({ name }) => ["--gone", name]);
     if (loss !== "emptied") for (const seat of lostSeats) await site.nameSuccessor(seat);
     await this.#perform({ words: ["recover", ...gone], isDone: () => judge.servesClients(0) });

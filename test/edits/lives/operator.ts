@@ -2,7 +2,7 @@
 import { adviceIn, type Patient } from "./advice.js";
 import { reasonOf, type Answer } from "./answer.js";
 import { clusterName } from "./cluster-file.js";
-import { electionSeconds, verbOf, type Blow, type Commands, type Scene } from "./commands.js";
+import { electionSeconds, isUndoOfRestore, verbOf, type Blow, type Commands, type Scene } from "./commands.js";
 import { seats } from "./life.js";
 import type { Sickness } from "./sickness.js";
 import { complain, Complaint } from "./verdicts.js";
@@ -15,6 +15,8 @@ export interface Task {
   /** By default, a command with the same verb must have exited with 0. */
   readonly isDone?: () => boolean | Promise<boolean>;
 }
+
+type Treatment = "cure" | "successor" | "none";
 
 /** The promise: so many rounds of advice lead to a healthy cluster. */
 const mostRounds = 3;
@@ -71,14 +73,11 @@ export class Operator {
     complain(await judge.lostAccess());
   }
 
-  /** A disk that cannot be written is an ailment even while its member still serves. */
+  /** A disk of the data that cannot be written is an ailment even while its member still serves. */
   async #ailments(): Promise<string[]> {
     const { site, hosts, judge } = this.scene;
     const ofDisks = site.file.members.flatMap((member) =>
-      hosts
-        .sicknessesOf(member)
-        .filter(({ kind }) => kind === "full" || kind === "read-only")
-        .map(({ kind }) => `a disk of ${member.name} is ${kind}`),
+      hosts.unfitDisksOf(member).map(({ kind }) => `the disk of ${member.name} is ${kind}`),
     );
     const mayBeStarting = ofDisks.length === 0 && judge.stillRunning(site.file.members).length === seats.length;
     return [...ofDisks, ...(await judge.ailments(mayBeStarting && !this.hasEdits ? electionSeconds / 2 : 0))];
@@ -104,16 +103,16 @@ export class Operator {
     const advice = adviceIn(answer, this.#patients(), [...waiting]);
     for (const text of advice.unknown) transcript.note(`operator: does not understand ${text}`);
     if (advice.unknown.length > 0) throw new Complaint(`the operator cannot follow ${advice.unknown.join(", ")}`);
-    let hasSuccessor = false;
-    for (const { sickness } of advice.named) hasSuccessor = (await this.#treat(sickness)) || hasSuccessor;
+    const treatments: Treatment[] = [];
+    for (const { sickness } of advice.named) treatments.push(await this.#treat(sickness));
     for (const name of advice.clients) await this.issue(name);
-    const otherwise = advice.named.length === 0 ? [] : [hasSuccessor ? ["up"] : afterCure];
+    const otherwise = treatments.includes("successor") ? [["up"]] : treatments.includes("cure") ? [afterCure] : [];
     let last: Answer | undefined;
     for (const words of advice.commands.length > 0 ? advice.commands : otherwise) {
       last = await this.#run(words);
       if (last.code !== 0) break;
     }
-    return last;
+    return last?.code !== 0 && advice.fallback !== undefined ? await this.#run(advice.fallback) : last;
   }
 
   /** A member of an earlier file may have had the same name, so only a present member is known by its name. */
@@ -128,16 +127,19 @@ export class Operator {
     });
   }
 
-  /** @returns whether the host has got a successor */
-  async #treat(sickness: Sickness): Promise<boolean> {
+  /** A host without a cure gets a successor, unless it has left the file already. */
+  async #treat(sickness: Sickness): Promise<Treatment> {
     const { site, hosts, transcript } = this.scene;
+    if (sickness.cure !== undefined) {
+      await hosts.cure(sickness);
+      return "cure";
+    }
     const seat = seats.find((one) => site.memberIn(one).address === sickness.host.address);
-    if (sickness.cure !== undefined) await hosts.cure(sickness);
-    if (sickness.cure !== undefined || seat === undefined) return false;
+    if (seat === undefined) return "none";
     await site.nameSuccessor(seat);
     transcript.note(`operator: names ${site.memberIn(seat).address} as the successor of ${sickness.host.address}`);
     this.hasEdits = true;
-    return true;
+    return "successor";
   }
 
   async #run(words: readonly string[], blow?: Blow): Promise<Answer> {
@@ -145,7 +147,7 @@ export class Operator {
     // To type the cluster's name is a part of the consent.
     const asksForName = (verb === "recover" || verb === "rebuild") && !words.includes("--name");
     const answer = await this.commands.run(asksForName ? [...words, "--name", clusterName] : words, { blow });
-    if (answer.code === 0) this.#succeeded.add(verb);
+    if (answer.code === 0 && !isUndoOfRestore(words)) this.#succeeded.add(verb);
     if (answer.code === 0 && verb === "up") this.hasEdits = false;
     return answer;
   }

@@ -49,8 +49,7 @@ export async function runLife(site: Site, life: Life, transcript: Transcript): P
       transcript.note(`===== ${part}`);
       writer.formerMembers = site.file.members;
       await new Performance(scene, commands, operator, turn, index + 1).perform();
-      await hosts.settle();
-      hosts.endSlowness();
+      await hosts.endOperation();
     }
     transcript.note("passed");
     return { outcome: "passed", acts: commands.acts };

@@ -16,6 +16,7 @@ import type { Site } from "./site.js";
 export interface Sickness {
   readonly kind: DiskFault["kind"] | "off" | "drop-in";
   readonly host: LabHost;
+  readonly disk?: Disk;
   /** Without a cure, the host needs a successor. */
   readonly cure?: () => Promise<void>;
 }
@@ -29,6 +30,8 @@ const rebootMs = 3_000;
 
 /** Adds a flag to the command of a unit, which may go on over several lines. */
 const withFlag = (unit: string): string => unit.replace(/^ExecStart=\S+/m, "$& --max-txn-ops=256");
+
+const isUnwritable = ({ kind }: Sickness): boolean => kind === "full" || kind === "read-only";
 
 export class Hosts {
   readonly sicknesses = new Set<Sickness>();
@@ -62,10 +65,28 @@ export class Hosts {
     await this.#underWay;
   }
 
-  /** A host is slow for one operation. */
-  endSlowness(): void {
+  /** The disks of this member's data and WAL on which etcd cannot go on. */
+  unfitDisksOf(member: Member): Sickness[] {
+    const { file } = this.site;
+    const paths = [dataOf(file, member), walOf(file, member) ?? dataOf(file, member)];
+    return this.sicknessesOf(member).filter(
+      (one) => isUnwritable(one) && paths.some((path) => this.site.diskWith(one.host, path) === one.disk),
+    );
+  }
+
+  /**
+   * A host is slow for one operation. So is a member's disk unwritable, if neither etcd nor quorate has needed it:
+   * such faults would add up to a cluster without a sound copy. A host that has left the cluster stays sick.
+   */
+  async endOperation(): Promise<void> {
+    await this.settle();
     for (const host of this.#slow) limitCpu(host);
     this.#slow.clear();
+    for (const sickness of this.site.file.members.flatMap((member) => this.sicknessesOf(member)).filter(isUnwritable)) {
+      this.transcript.note(`fault: ${sickness.kind} on ${sickness.host.address} ends by itself`);
+      this.sicknesses.delete(sickness);
+      await sickness.disk?.mend();
+    }
   }
 
   async cure(sickness: Sickness): Promise<void> {
@@ -100,7 +121,7 @@ export class Hosts {
     else if (kind === "full") await disk.fill();
     else await this.#turnReadOnly(host, disk);
     this.transcript.note(`fault: the disk at ${disk.path} of ${host.address} is ${kind}, ${stays}`);
-    this.sicknesses.add(stays === "for-good" ? { kind, host } : { kind, host, cure: () => disk.mend() });
+    this.sicknesses.add(stays === "for-good" ? { kind, host, disk } : { kind, host, disk, cure: () => disk.mend() });
   }
 
   /** An etcd ends at its next write to such a disk, and the journal goes on in memory. */

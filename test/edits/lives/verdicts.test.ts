@@ -19,6 +19,16 @@ describe("the judge of a life", () => {
     expect(ledger.owed).toEqual([...present]);
   });
 
+  test("wants the old writes back after a restore is undone, and those that follow at the old revisions", () => {
+    const ledger = new Ledger();
+    ledger.acknowledge("old", 6);
+    ledger.giveUp({ after: 5, before: 1_000 });
+    ledger.acknowledge("restored", 1_001);
+    ledger.undoRestore();
+    ledger.acknowledge("later", 7);
+    expect(ledger.owed).toEqual(["old", "later"]);
+  });
+
   test("accepts only the file's members, as voters", () => {
     const line = (name: string, isLearner: boolean): string =>
       `1f, started, ${name}, https://10.64.3.100:2380, https://10.64.3.100:2379, ${isLearner}\n`;

@@ -6,12 +6,14 @@ import type { Member } from "./cluster-file.js";
 import type { Ledger } from "./ledger.js";
 import type { Credentials, Site } from "./site.js";
 
-const pauseMs = 500;
+const pauseMs = 800;
 const attemptSeconds = 2;
 
 export class Writer {
   /** While members change, the client also knows those from before. */
   formerMembers: readonly Member[] = [];
+  /** Once this has ended, the ledger has every write that was acknowledged before. */
+  attempt: Promise<unknown> = Promise.resolve();
   #inARow = 0;
   #mostInARow = 0;
   #isStopped = false;
@@ -48,7 +50,9 @@ export class Writer {
       const key = `${writtenPrefix}${count}`;
       const members = [...this.site.file.members, ...this.formerMembers];
       const args = ["put", key, "value", "--write-out=json"];
-      const { code, stdout, stderr } = await this.site.etcdctl(this.credentials(), members, args, attemptSeconds);
+      const attempt = this.site.etcdctl(this.credentials(), members, args, attemptSeconds);
+      this.attempt = attempt;
+      const { code, stdout, stderr } = await attempt;
       if (code === 0) {
         this.ledger.acknowledge(key, (JSON.parse(stdout) as { header: { revision: number } }).header.revision);
         if (this.#inARow > 0) this.transcript.note(`writer: served again after ${this.#inARow} failed attempts`);
