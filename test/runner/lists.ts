@@ -217,6 +217,8 @@ export const gateFiles: readonly string[] = [
   lab("tutorial"),
   // One generated layout of listed clients
   lab("layouts"),
+  // One short life on hosts that fall sick
+  lab("lives"),
   ...longUnitFiles,
   ...slowUnitFiles,
 ];

@@ -73,6 +73,16 @@ function holds(condition: string, isLost: boolean): boolean {
   return known.find(([pattern]) => pattern.test(condition))?.[1] ?? false;
 }
 
+/** Of several ways, the operator takes the first one. */
+function stepsToTake(report: Report, isLost: boolean): AdvisedStep[] {
+  const taken: AdvisedStep[] = [];
+  for (const step of stepsOf(report)) {
+    const isOtherWay = step.otherwise === true ? taken.at(-1)?.if !== undefined : /^or\b/.test(step.text);
+    if (step.if === undefined ? !isOtherWay : holds(step.if, isLost)) taken.push(step);
+  }
+  return taken;
+}
+
 /** A warning asks for nothing while something worse is reported. */
 function weightyReports({ documents }: Answer): Report[] {
   const all = documents.flatMap(reportsIn);
@@ -106,7 +116,7 @@ export function adviceIn<Named extends Patient>(
       commands.push(["up"]);
       continue;
     }
-    for (const step of stepsOf(report).filter((one) => one.if === undefined || holds(one.if, isLost))) {
+    for (const step of stepsToTake(report, isLost)) {
       const ofQuorate = step.commands.filter(([program]) => program === "quorate").map((words) => words.slice(1));
       const [change] = ofQuorate.filter(([verb = ""]) => !looks.has(verb));
       // The operator consents to every plan, and so has no use for a dry run.

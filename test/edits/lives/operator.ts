@@ -147,7 +147,9 @@ export class Operator {
     // To type the cluster's name is a part of the consent.
     const asksForName = (verb === "recover" || verb === "rebuild") && !words.includes("--name");
     const answer = await this.commands.run(asksForName ? [...words, "--name", clusterName] : words, { blow });
-    if (answer.code === 0 && !isUndoOfRestore(words)) this.#succeeded.add(verb);
+    // What a repair leaves for `up` is no reason to repeat the repair.
+    const isRepaired = answer.documents.some(({ type }) => type === "rest-of-repair");
+    if ((answer.code === 0 || isRepaired) && !isUndoOfRestore(words)) this.#succeeded.add(verb);
     if (answer.code === 0 && verb === "up") this.hasEdits = false;
     return answer;
   }
