@@ -3,6 +3,7 @@ import type { DiskFact, Reachable } from "../../adapters/host/host.js";
 import type { MemberSpec } from "../../cluster-file/spec.js";
 import { dataFolders } from "./question.js";
 import { logBytes } from "./database.js";
+import { isReadOnlyForMember } from "./disk-room.js";
 
 /** Bytes for a few small files, such as a lock, a journal and a unit. A disk with less counts as full. */
 export const filesRoom: number = 2 ** 20;
@@ -15,10 +16,10 @@ const dataDisks = (member: MemberSpec, host: Reachable | undefined): DiskFact[] 
   dataFolders(member).flatMap((path) => host?.disks[path] ?? []);
 
 export const hasReadOnlyData = (member: MemberSpec, host: Reachable | undefined): boolean =>
-  dataDisks(member, host).some(({ readOnly }) => readOnly);
+  dataDisks(member, host).some(isReadOnlyForMember);
 
-export const hasUnwritableData = (member: MemberSpec, host: Reachable | undefined): boolean =>
-  dataDisks(member, host).some(({ readOnly, freeBytes }) => readOnly || freeBytes < filesRoom);
+const hasUnwritableData = (member: MemberSpec, host: Reachable | undefined): boolean =>
+  dataDisks(member, host).some((disk) => isReadOnlyForMember(disk) || disk.freeBytes < filesRoom);
 
 export const isCramped = (member: MemberSpec, host: Reachable): boolean =>
   dataDisks(member, host).some(({ freeBytes }) => freeBytes < logBytes);
@@ -26,6 +27,7 @@ export const isCramped = (member: MemberSpec, host: Reachable): boolean =>
 /** etcd cannot write its data there, or quorate cannot write its own files. */
 export function isUnwritable(member: MemberSpec, host: Reachable | undefined): boolean {
   const own = host?.disks[member.paths.state];
-  const lacksOwn = host !== undefined && own !== undefined && (own.readOnly || freeForQuorate(own, host) < filesRoom);
+  const lacksOwn =
+    host !== undefined && own !== undefined && (isReadOnlyForMember(own) || freeForQuorate(own, host) < filesRoom);
   return lacksOwn || hasUnwritableData(member, host);
 }

@@ -13,6 +13,7 @@ import type { Directory, RoomFor } from "../../steps/needs.js";
 import type { HazardContext } from "../hazards.js";
 import type { Problem } from "../plan.js";
 import type { MemberNeeds } from "./needs.js";
+import { isReadOnlyForMember } from "../../observe/disk-room.js";
 
 /** Bytes: room for two releases. */
 const binariesRoom = 300 * 2 ** 20;
@@ -125,7 +126,7 @@ function problemOf(context: HazardContext, { member, host }: MemberNeeds, demand
   const { name } = member;
   const advice = (cure: Remedy, isWarning: boolean): ReturnType<typeof adviceFor> =>
     adviceFor(context.spec, cure, ...(isWarning ? [] : [again, ...otherWays(context, member)]));
-  if (disk.readOnly) {
+  if (isReadOnlyForMember(disk)) {
     const message = `the disk of ${path} on ${name} is read-only`;
     const cure = byHand`on the host of ${name}, check the disk at ${disk.mount} and mount it for writing`;
     return { code: "E_READ_ONLY", member: name, message, severity: "refuse", ...advice(cure, false) };
@@ -136,7 +137,7 @@ function problemOf(context: HazardContext, { member, host }: MemberNeeds, demand
   const { severity } = lack;
   const message = `${path} on ${name} has ${sizeText(free)} free; ${lack.text(sizeText(lack.bytes))}`;
   const enough = Math.max(...rooms.map(({ bytes }) => bytes));
-  const cure = byHand`on the host of ${name}, free space on ${disk.mount} until it has ${sizeText(enough)}, or enlarge that disk; delete none of etcd's files`;
+  const cure: Remedy = { kind: "free-space", members: [name], bytes: enough, path: disk.mount };
   return { code: "E_NO_SPACE", member: name, message, severity, ...advice(cure, severity === "warn") };
 }
 
