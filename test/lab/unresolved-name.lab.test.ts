@@ -21,12 +21,12 @@ test("the join is refused before any change, and works once the hosts resolve th
   const file = readFileSync(operator.file, "utf8");
   writeFileSync(operator.file, file.replace(/etcd-host1: .*/, "new-host: new-host"));
 
+  for (const name of three) await lab.host(name).must("sed -i /new-host/d /etc/hosts");
   const refused = await operator.quorate(["up", "--yes"]);
   expect([refused.code, said(refused)]).toEqual([1, expect.stringContaining("E_NAME_UNRESOLVED")]);
-console.log(said(refused));
   expect(await lab.host("new-host").exec("test -e /opt/etcd")).toMatchObject({ code: 1 });
 
-  for (const host of lab.hosts) await host.must(`echo '${successor.address} new-host' >> /etc/hosts`);
+  for (const name of three) await lab.host(name).must(`echo '${successor.address} new-host' >> /etc/hosts`);
   const joined = await operator.quorate(["up", "--yes"]);
   expect(joined.code, said(joined)).toBe(0);
   expect(await voters(operator)).toEqual(["etcd-host0", "etcd-host2", "new-host"]);

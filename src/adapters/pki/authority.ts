@@ -1,7 +1,6 @@
 import type { LeafCertificate } from "../../base/tls/certificate.js";
 import type { ListedClient } from "../../cluster-file/clients/listed-client.js";
 import { Secret } from "./secret.js";
-import type { RevokedCertificate } from "./revocation-record.js";
 
 /** Issues and checks the certificates of one cluster. The CA key is never copied to a host. */
 export interface Authority {
@@ -113,6 +112,20 @@ export interface InstalledLeaves {
   readonly peer?: LeafCertificate | undefined;
   /** The CAs in `peer-ca.pem`, by fingerprint. */
   readonly peerCas?: readonly string[] | undefined;
+}
+
+export type Reason = "unspecified" | "key-compromise" | "superseded" | "cessation" | "withdrawn";
+
+export interface RevokedCertificate {
+  /** Hex, as Node writes it: upper case. */
+  readonly serial: string;
+  /** Name of the client or member; "unknown" when only the serial is known. */
+  readonly name: string;
+  readonly reason: Reason;
+  /** ISO 8601. */
+  readonly at: string;
+  /** When it expires (ISO 8601), after which the CRL can omit it; absent when unknown. */
+  readonly ends?: string;
 }
 
 export interface InstalledCertificates {

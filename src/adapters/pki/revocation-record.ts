@@ -1,21 +1,17 @@
 /** The operator's record of revoked certificates: `pki/revoked.json`, replaced as a whole. */
 import { readRecord, writeRecord } from "./files.js";
+import type { Reason, RevokedCertificate } from "./authority.js";
+
+export type { Reason, RevokedCertificate };
 
 /** The reasons of RFC 5280 that can apply to a certificate for etcd. */
-export const reasons = ["unspecified", "key-compromise", "superseded", "cessation", "withdrawn"] as const;
-export type Reason = (typeof reasons)[number];
-
-export interface RevokedCertificate {
-  /** Hex, as Node writes it: upper case. */
-  readonly serial: string;
-  /** Name of the client or member; "unknown" when only the serial is known. */
-  readonly name: string;
-  readonly reason: Reason;
-  /** ISO 8601. */
-  readonly at: string;
-  /** When it expires (ISO 8601), after which the CRL can omit it; absent when unknown. */
-  readonly ends?: string;
-}
+export const reasons = [
+  "unspecified",
+  "key-compromise",
+  "superseded",
+  "cessation",
+  "withdrawn",
+] as const satisfies readonly Reason[];
 
 /** The newest CRL. The CRL itself is in `revoked.crl`. */
 export interface ListRecord {

@@ -4,7 +4,7 @@ import { converge } from "./converge.js";
 import { goalFor } from "./goals/goals.js";
 import type { HazardContext } from "./hazards.js";
 import { diskProblems } from "./hazards/disks.js";
-import { needsIn } from "./hazards/needs.js";
+import { needsIn, unmetNeeds } from "./hazards/needs.js";
 import { hazardsOfSteps } from "./hazards/of-steps.js";
 import { leavingAlone, leftAloneProblem } from "./left-alone.js";
 import { refused, type Plan, type Problem } from "./plan.js";
@@ -31,11 +31,22 @@ export function checkedPlan(context: HazardContext, found: readonly Problem[]): 
 
 function check(context: HazardContext, found: readonly Problem[]): Checked {
   const free = planKeepingConnections(context, found);
-  const unfit = [...free.problems, ...hazardsOfSteps(context, free.plan)];
+  const ofSteps = refused(free.plan) ? needsBehindRefusals(context, found) : hazardsOfSteps(context, free.plan);
+  const unfit = [...free.problems, ...ofSteps];
   const lacks = needsIn(context, free.plan).flatMap(
     (own) => diskProblems(context, own).find(({ severity }) => severity === "refuse") ?? [],
   );
   return { plan: unfit.length === 0 ? free.plan : converge(free.request, context.facts, [...found, ...unfit]), lacks };
+}
+
+/** Faults of a host that leave the steps as they would be. */
+const faultsOfHosts: ReadonlySet<Problem["code"]> = new Set(["E_PORT_TAKEN", "E_ADDRESS_NOT_HERE", "E_SAME_MACHINE"]);
+
+/** The operator is to learn of all that is wrong with the hosts at once, and not of one fault in each run. */
+function needsBehindRefusals(context: HazardContext, found: readonly Problem[]): Problem[] {
+  const refusals = found.filter(({ severity }) => severity === "refuse");
+  if (refusals.length === 0 || !refusals.every(({ code }) => faultsOfHosts.has(code))) return [];
+  return unmetNeeds(context, converge(context.request, context.facts, []));
 }
 
 function planWithout(context: HazardContext, found: readonly Problem[], lacks: readonly Problem[]): Plan {

@@ -1,5 +1,5 @@
 /** What runs have done apart from the cluster file. An earlier file takes none of it back. Pure. */
-import type { RevokedCertificate } from "../../adapters/pki/revocation-record.js";
+import type { RevokedCertificate } from "../../adapters/pki/authority.js";
 import { byHand, quorate, withBlank } from "../../base/errors/advice.js";
 import type { Remedy } from "../../base/errors/remedy.js";
 import type { Plan } from "../../engine/plan/plan.js";

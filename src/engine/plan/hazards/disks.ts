@@ -145,10 +145,13 @@ function problemOf(context: HazardContext, { member, host }: MemberNeeds, demand
 function otherWays({ spec, request }: HazardContext, { name }: MemberSpec): Remedy[] {
   if (request.diagnosis?.record?.survivor === name) {
     const another = withBlank(quorate("recover", "--from", "MEMBER"));
-    const ofCopy = withBlank(quorate("restore", "--snapshot", "DIRECTORY", "--skip-hash-check"));
+    const ofCopy = withBlank(quorate("restore", "--snapshot", "FILE", "--skip-hash-check"));
     return [
       joined("; ", byHand`or continue from another member with ${another}`),
-      joined("; ", byHand`or copy its data directory to this machine, replace its host, and run ${ofCopy}`),
+      joined(
+        "; ",
+        byHand`or copy its data directory to this machine, replace its host, and name that copy in ${ofCopy}`,
+      ),
     ];
   }
   const isReplaceable = spec.members.some((member) => member.name === name && member.host.kind === "ssh");

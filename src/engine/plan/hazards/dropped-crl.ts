@@ -1,5 +1,5 @@
 /** A member that stops reading quorate's CRL accepts every revoked certificate again. */
-import type { RevokedCertificate } from "../../../adapters/pki/revocation-record.js";
+import type { RevokedCertificate } from "../../../adapters/pki/authority.js";
 import { byHand, joined, quorate } from "../../../base/errors/advice.js";
 import type { MemberSpec } from "../../../cluster-file/spec.js";
 import { adviceFor } from "../../../platforms/of-cluster.js";
