@@ -35,6 +35,6 @@ it("shows each member's free disk space, and no member with a sick disk as healt
   const page = await newPage(browser, site.url, { viewport: { width: 1280, height: 800 } });
   await signIn(page, site.url, site.viewer);
   await page.goto(`${site.url}/#/clusters/prod/overview`);
-  await expectText(page, /healthy[^]*8 GiB[^]*at risk[^]*WAL: 0 B[^]*disk full[^]*at risk[^]*disk read-only/);
+  await expectText(page, /healthy[^]*8\sGiB[^]*at risk[^]*WAL: 0\sB[^]*disk full[^]*at risk[^]*disk read-only/);
   await expectUsable(page, "disks");
 });

@@ -119,9 +119,14 @@ export async function explainSsh(
       return lostShell(name, ending);
     case "endless":
     case "silence":
-      return ending.chatter === "" && words === ""
-        ? fail("E_SSH_TIMEOUT", "the host does not answer", { found: "no output before the timeout" })
-        : loginShell(fail, ending);
+      if (ending.chatter !== "" || words !== "") return loginShell(fail, ending);
+      return fail(
+        "E_SSH_TIMEOUT",
+        hasRecentLogin(target, options)
+          ? "the host has accepted a login, but starts no shell in time"
+          : "the host does not answer",
+        { found: "no output before the timeout" },
+      );
     case "output":
       return loginShell(fail, ending);
     case "exit":
