@@ -25,7 +25,7 @@ export const verbs: readonly VerbEntry[] = [
   entry("migrate", "move from Bitnami's chart to etcd's official image", () => import("./verbs/migrate.js")),
   entry("undo", "go back to the cluster file from before a run", () => import("./verbs/undo.js")),
   entry("restart", "restart members as they are, one after the other", () => import("./verbs/restart.js")),
-  entry("stop", "stop every member; the data is kept", () => import("./verbs/stop.js")),
+  entry("stop", "stop every member, or one; the data is kept", () => import("./verbs/stop.js")),
   entry("destroy", "remove the cluster and its data", () => import("./verbs/destroy.js")),
 
   entry("status", "show health, members, leader, versions, sizes and alarms", () => import("./verbs/status.js")),

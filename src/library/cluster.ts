@@ -24,8 +24,8 @@ export interface Cluster {
   plan(options?: job.Allowances): Promise<job.Planned>;
   /** Create or change the cluster as its file says, and check its health. */
   up(options?: job.UpOptions): Promise<job.ChangeResult>;
-  /** End every member's process; the data is kept. */
-  stop(options?: job.ChangeOptions): Promise<job.ChangeResult>;
+  /** End every member's process, or that of one `member`; the data is kept. */
+  stop(options?: job.StopOptions): Promise<job.ChangeResult>;
   /** Remove everything except journals, snapshots, backups and their keys. Needs `name` or `confirm`. */
   destroy(options: job.DestroyOptions): Promise<job.ChangeResult>;
   /** Restart members one after the other, with the units that they have. */

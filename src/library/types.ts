@@ -33,6 +33,7 @@ export type { RotateCaOptions } from "./certificates/rotate-ca.js";
 export type { DestroyOptions } from "./change/destroy.js";
 export type { Allowances, ChangeOptions } from "./change/options.js";
 export type { Planned } from "./change/plan.js";
+export type { StopOptions } from "./change/stop.js";
 export type { RestartOptions } from "./change/restart.js";
 export type { ChangeResult } from "./change/result.js";
 export type { UndoOptions } from "./change/undo.js";

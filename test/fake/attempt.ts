@@ -61,6 +61,7 @@ const commands: Readonly<Record<Goal, string>> = {
   "restore-undone": "quorate restore --undo",
   running: "quorate up",
   stopped: "quorate stop",
+  "member-stopped": "quorate stop b",
   absent: "quorate destroy",
   renewed: "quorate certs renew",
   "keys-written": "quorate import keys",

@@ -108,6 +108,9 @@ const cases: Record<Goal, readonly Case[]> = {
     ],
   ],
   stopped: [["a stop", ofValues("stopped", {}), []]],
+  "member-stopped": [
+    ["a stop of one member", ofValues("member-stopped", { request: { only: ["b"] } }), ["E_READ_ONLY", "E_NO_SPACE"]],
+  ],
   absent: [["a removal of all files", ofValues("absent", {}), ["E_READ_ONLY"]]],
   renewed: [
     [

@@ -30,6 +30,7 @@ export const recordFormats = {
   "restore.json": 1,
   "restore.before.json": 1,
   "recovery.json": 2,
+  "stops.json": 1,
   "record of a move": 1,
 
   "state of serve": 1,

@@ -1,30 +1,33 @@
-/** `quorate stop`: end every process; the data is kept. */
+/** `quorate stop [MEMBER]`: end every process, or that of one member; the data is kept. */
 import { quorateText } from "../../base/errors/instructions.js";
 import { stop } from "../../library/change/stop.js";
 import { invocationOf } from "../connection/access.js";
 import { followChange } from "../follow-change.js";
-import { codeOf } from "../print-result.js";
+import { codeOf, printDone } from "../print-result.js";
 import { declareUpkeep, type UpkeepOptions } from "../upkeep-verb.js";
 import { examples, type Verb } from "../verb.js";
 import { contextOf } from "../world.js";
 
 export const verb: Verb = {
   declare(command) {
+    command.argument("[member]", "stop only this member, while the others go on serving");
     declareUpkeep(command);
     examples(command, [
       ["quorate stop", "one member after the other, the leader last"],
+      ["quorate stop etcd2", "before work on its host; healing leaves it alone"],
       ["quorate up", "start them again"],
     ]);
   },
 
-  async run(session, _args, options: UpkeepOptions) {
+  async run(session, [member], options: UpkeepOptions) {
     const context = contextOf(session, options);
-    const result = await stop(context, followChange(session, context, options));
+    const result = await stop(context, { ...followChange(session, context, options), member });
     const { cluster } = result.plan;
+    const up = quorateText(invocationOf(session), "up");
+    if (member !== undefined)
+      return printDone(session, result, `${member} is stopped, and the other members serve. ${up} starts it again.`);
     if (result.report?.outcome === "done")
-      session.print(
-        `Every member of ${cluster} is stopped. Its data is kept; ${quorateText(invocationOf(session), "up")} starts it again.`,
-      );
+      session.print(`Every member of ${cluster} is stopped. Its data is kept; ${up} starts it again.`);
     return codeOf(result);
   },
 };

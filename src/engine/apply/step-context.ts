@@ -8,6 +8,7 @@ import type { RequestContext } from "../steps/step.js";
 import type { StageContext } from "./perform-stage.js";
 import { QuorumWatch } from "./quorum-watch.js";
 import type { Begun } from "./step-events.js";
+import { readListing } from "../observe/member-list.js";
 
 export function doingOf({ id, step }: Pick<Begun, "id" | "step">, stageContext: StageContext): RequestContext {
   const { spec, world, emit, watcher } = stageContext;
@@ -21,6 +22,7 @@ export function doingOf({ id, step }: Pick<Begun, "id" | "step">, stageContext: 
     spec,
     world: { ...world, clock: { ...world.clock, sleep } },
     hostOf: (member) => watcher.host(member),
+    idOf: (member) => readListing(spec, watcher.observation()).entries.get(member)?.id,
     isGone: (member) => watcher.isGone(member),
     isReadyClient: (name) => watcher.facts().clients?.[name]?.isReady === true,
     newData: stageContext.newData,

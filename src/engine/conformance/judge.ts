@@ -33,6 +33,7 @@ import { restoreDeviations, undoDeviations } from "./restored.js";
 import { recoveryDeviations } from "./recovered.js";
 import { userDeviations } from "./users.js";
 import { repairDeviations } from "./answers.js";
+import { memberStopDeviations } from "./member-stopped.js";
 
 type Check<C extends Connection = Spec> = (expected: Expectation<C>, evidence: Evidence) => Deviation[];
 
@@ -86,6 +87,7 @@ export const judges: Readonly<Record<Goal, readonly Check[]>> = {
     (expected, { observation }) => formerDeviations(expected.spec, observation, expected),
   ],
   stopped: [processDeviations],
+  "member-stopped": [memberStopDeviations],
   absent: [processDeviations, remainderDeviations],
   renewed: [service, (expected, { observation }) => renewalDeviations(expected, observation)],
   drilled: [serviceOfKept, alarms],

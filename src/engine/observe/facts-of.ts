@@ -31,7 +31,8 @@ import { trustRoot } from "./question.js";
 import { trustFact } from "./trust-fact.js";
 import { startIn } from "./member-start.js";
 import { clientFactsOf } from "./clients/client-facts-of.js";
-import { isCramped } from "./writable-disks.js";
+import { stopsOn } from "./stop-record.js";
+import { canWriteState, isCramped } from "./writable-disks.js";
 
 /** The cluster ID that etcd will derive from this spec at its first start. */
 export function plannedClusterId(spec: Spec): string {
@@ -160,6 +161,7 @@ function memberFacts(context: FactsContext, member: MemberSpec): MemberFacts {
           ...sharedFacts(spec, member, host),
           ...nodeFacts(host, context.clusterId),
           ...newNodeFacts(host, member),
+          ...stopFacts(member, host),
         }
       : { reachable: "no" as const, ...unknownHost };
   return {
@@ -170,6 +172,14 @@ function memberFacts(context: FactsContext, member: MemberSpec): MemberFacts {
     ...listFacts(spec, listing.known, listing.entries.get(member.name), member.peer.url),
     corrupt: isSuspect(observation, listing.entries.get(member.name)),
   };
+}
+
+/** A record that cannot be removed must not get in the way of a plan. It ends when the other hosts lose theirs. */
+function stopFacts(member: MemberSpec, host: Reachable): Pick<MemberFacts, "stopsNoted"> {
+  const stopsNoted = stopsOn(host)
+    .map((stop) => stop.member)
+    .sort();
+  return stopsNoted.length === 0 || !canWriteState(member, host) ? {} : { stopsNoted };
 }
 
 type HostFacts = Pick<

@@ -75,6 +75,8 @@ export interface Findings {
   readonly drilled?: string | undefined;
   /** Members that were restarted without a new digest, such as at the operator's request. */
   readonly restarted?: readonly string[] | undefined;
+  /** The stop of one member was recorded on the hosts. */
+  readonly stopNoted?: true;
 }
 
 export interface AuthFacts {
@@ -182,6 +184,8 @@ export interface MemberFacts {
   readonly restore?: Pick<PhasedRecord, "token" | "phase" | "undone"> | undefined;
   /** Progress of the recovery that the host has a record of. */
   readonly recoveryNoted?: number | undefined;
+  /** The members whose stops its host records, sorted; absent when there are none, or the host cannot be written. */
+  readonly stopsNoted?: readonly string[] | undefined;
   /** Its data or its process is that of a member that a recovery has removed. */
   readonly old?: true | undefined;
   /** The pods of Kubernetes' control plane on its node; absent where there are none. Started pods may still fail. */

@@ -10,6 +10,7 @@ import { newNodeFile } from "./new-node.js";
 import { restoreRecordPath, stagedPath } from "./restore-record.js";
 import { recoveryPath } from "./recovery-record.js";
 import { startIn, startOf } from "./member-start.js";
+import { stopsPath } from "./stop-record.js";
 
 /** The cluster's own folder for certificates: the parent folder may be shared, such as /etc/kubernetes/ssl. */
 export const trustRoot = (spec: Spec, member: MemberSpec): string => join(member.paths.certificates, spec.name);
@@ -120,6 +121,7 @@ export function questionFor(spec: Spec, member: MemberSpec, versions: readonly s
       restoreRecordPath(member),
       stagedPath(member),
       recoveryPath(member),
+      stopsPath(member),
       runsIndex(member),
       keptUnitPath(member),
       ...(platformOfCluster(spec).hasControlPlane === true ? [newNodeFile(member)] : []),

@@ -24,10 +24,12 @@ const hasUnwritableData = (member: MemberSpec, host: Reachable | undefined): boo
 export const isCramped = (member: MemberSpec, host: Reachable): boolean =>
   dataDisks(member, host).some(({ freeBytes }) => freeBytes < logBytes);
 
-/** etcd cannot write its data there, or quorate cannot write its own files. */
-export function isUnwritable(member: MemberSpec, host: Reachable | undefined): boolean {
-  const own = host?.disks[member.paths.state];
-  const lacksOwn =
-    host !== undefined && own !== undefined && (isReadOnlyForMember(own) || freeForQuorate(own, host) < filesRoom);
-  return lacksOwn || hasUnwritableData(member, host);
+/** Whether quorate can write its own files. */
+export function canWriteState(member: MemberSpec, host: Reachable): boolean {
+  const own = host.disks[member.paths.state];
+  return own === undefined || (!isReadOnlyForMember(own) && freeForQuorate(own, host) >= filesRoom);
 }
+
+/** etcd cannot write its data there, or quorate cannot write its own files. */
+export const isUnwritable = (member: MemberSpec, host: Reachable | undefined): boolean =>
+  (host !== undefined && !canWriteState(member, host)) || hasUnwritableData(member, host);

@@ -21,6 +21,10 @@ export const leftAloneIn = ({ before }: Plan): string[] =>
 /** @param lack the refusal of a step on that host @returns what the plan says of the host, which it now leaves alone */
 export function leftAloneProblem({ spec, facts, request, goal }: HazardContext, lack: Problem): Problem {
   const { member: name = "", code } = lack;
+  if (goal === "member-stopped") {
+    const next = "the records on the other hosts are enough";
+    return { code, member: name, message: `${lack.message}, so that host gets no record`, severity: "warn", next };
+  }
   if (facts.members[name]?.membership === "desired" || goal === "absent")
     return { ...lack, message: `${lack.message}, so this run goes on without ${name}`, severity: "degraded" };
   const message = `${lack.message}, so the unit, the keys and the data of ${name} stay on its host`;

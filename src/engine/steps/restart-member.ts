@@ -1,6 +1,5 @@
 import type { HostAction, HostObservation } from "../../adapters/host/host.js";
 import { silent, withFindings, withMember, type Facts } from "../observe/facts.js";
-import { byMetricsAlone, canSpare, isHealthy, isVoter } from "../observe/quorum.js";
 import { digestOf } from "../../base/files/digest.js";
 import { configIn } from "../observe/unit-command.js";
 import { installing, withUnit, type UnitFile } from "./install-unit.js";
@@ -11,6 +10,7 @@ import type { StepBase, StepKind } from "./step.js";
 import { clientUnitsOf } from "../../cluster-file/clients/listed-client.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { filesIn, machine, room, trust, type StepNeed } from "./needs.js";
+import { refusalToSpare } from "./spare-guard.js";
 
 /** How the member ran before the restart. */
 export interface Before {
@@ -76,17 +76,8 @@ export const restartMember: StepKind<RestartMember> = {
   },
   guard(step, now) {
     if (step.downtime) return undefined;
-    const unhealthy = Object.entries(byMetricsAlone(now).members).find(
-      ([name, member]) => name !== step.member && isVoter(member) && !isHealthy(member),
-    );
-    if (unhealthy !== undefined) {
-      const what =
-        unhealthy[1].caughtUp === "yes"
-          ? "is not known to be connected with the others"
-          : "does not serve or lags behind";
-      const message = `${unhealthy[0]} ${what}, so ${step.member} must stay up`;
-      return { code: "E_NO_SPARE", message };
-    }
+    const refusal = refusalToSpare(now, step.member, "restarts");
+    if (refusal !== undefined) return refusal;
     const unready = Object.entries(now.members).find(
       ([name, other]) => name !== step.member && other.apiServer === "no",
     );
@@ -95,8 +86,7 @@ export const restartMember: StepKind<RestartMember> = {
         code: "E_NO_SPARE",
         message: `the API server of ${unready[0]} is not ready, so ${step.member} must stay up`,
       };
-    if (canSpare(now, step.member) || now.members[step.member]?.process !== "up") return undefined;
-    return { code: "E_NO_SPARE", message: `no voter can be spared while ${step.member} restarts` };
+    return undefined;
   },
   effect: (step, now) =>
     withMember(renewed(step, step.awaitsApiServer === true ? withReadyApiServer(now, step.member) : now), step.member, {

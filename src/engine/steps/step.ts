@@ -86,6 +86,8 @@ export interface StepContext<C extends Connection = Spec, W extends RunWorld = W
   readonly newData?: NewData | undefined;
   /** The last observation of a member's host. */
   readonly hostOf: (member: string) => HostObservation | undefined;
+  /** A member's ID in etcd's member list; undefined when no member returns the list, or it is not there. */
+  readonly idOf?: (member: string) => string | undefined;
   /** Whether it is a former member that answers neither by its host nor by its API. Nothing waits for such a one. */
   readonly isGone?: (member: string) => boolean;
   /** Whether a listed client was ready at its last observation. */

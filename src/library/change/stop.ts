@@ -1,11 +1,23 @@
+import { demandMembers } from "../check-options.js";
 import type { Context } from "../context.js";
 import { makeChange } from "./change.js";
 import type { ChangeOptions } from "./options.js";
 import type { ChangeResult } from "./result.js";
 
-/** End every member's process; the data is kept. */
-export const stop = (context: Context, options: ChangeOptions = {}): Promise<ChangeResult> =>
+export interface StopOptions extends ChangeOptions {
+  /** Stop only this member, by its name in the cluster file. That is refused unless the others serve without it. */
+  readonly member?: string | undefined;
+}
+
+/** End the process of every member, or of one; the data is kept. */
+export const stop = (context: Context, options: StopOptions = {}): Promise<ChangeResult> =>
   context.inWorld({}, (spec, world) => {
-    const question = `Stop cluster "${spec.name}"? It is unavailable until the next \`quorate up\`.`;
-    return makeChange(context, { spec, world, planning: { goal: "stopped" }, question }, options);
+    const { member } = options;
+    if (member === undefined) {
+      const question = `Stop cluster "${spec.name}"? It is unavailable until the next \`quorate up\`.`;
+      return makeChange(context, { spec, world, planning: { goal: "stopped" }, question }, options);
+    }
+    demandMembers(spec, [member]);
+    const planning = { goal: "member-stopped", only: [member] } as const;
+    return makeChange(context, { spec, world, planning, question: `Stop ${member}?` }, options);
   });

@@ -224,6 +224,15 @@ const makers: { readonly [K in Step["kind"]]: Make<K> } = {
       ...{ removes: ["b"], removedBefore: [], revision: "7", hash: "", bumpTo: "0" },
     },
   }),
+  "note-stop": (spec, member) => ({
+    ...{ path: `${member.paths.state}/stops.json`, ...stateOwnerOf(spec) },
+    ...{ stopped: member.name, hosts: spec.members.map(({ name }) => name), mayRestart: false },
+  }),
+  "forget-stops": (spec, member) => ({
+    ...{ path: `${member.paths.state}/stops.json`, ...stateOwnerOf(spec) },
+    stopped: [member.name],
+  }),
+  "stop-spare-member": (_spec, { unit }) => ({ unit }),
   "disable-member": ({ service }, { unit, paths }) => ({
     unit,
     bootstrap: `${paths.state}/bootstrap.env`,

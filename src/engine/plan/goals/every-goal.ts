@@ -3,6 +3,7 @@ export { absent } from "./absent.js";
 export { compacted } from "./compacted.js";
 export { defragmented } from "./defragmented.js";
 export { drilled } from "./drilled.js";
+export { memberStopped } from "./member-stopped.js";
 export { rebuilt } from "./rebuilt.js";
 export { removed } from "./removed.js";
 export { renewed } from "./renewed.js";

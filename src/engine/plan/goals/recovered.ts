@@ -27,6 +27,7 @@ import { retire } from "../rules/remove-members.js";
 import { listNext } from "../rules/revoke.js";
 import { startRest } from "../rules/start.js";
 import type { GoalKind } from "./goal.js";
+import { forgetEndedStops } from "../rules/stop-records.js";
 
 const rejoin = [startRest, join, mark].map(forAllMembers);
 
@@ -53,6 +54,7 @@ export const recovered: GoalKind<"recovered"> = {
       compareJoined,
     ),
     ...leadingTo("done", "end the recovery", unfence),
+    forgetEndedStops,
   ],
   hazards: [diagnosisHazards, sharedFileHazards],
   nothingToDo: (cluster, but) => `Nothing to do: ${cluster} needs no recovery${but}.`,

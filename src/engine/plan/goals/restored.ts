@@ -23,6 +23,7 @@ import type { GoalKind } from "./goal.js";
 import { isPaused } from "../../observe/clients/client-facts.js";
 import { resumeApiServers, updateClients, updateConfigMap } from "../clients/client-stages.js";
 import { optionally, pauseForRestore } from "../clients/with-clients.js";
+import { forgetEndedStops } from "../rules/stop-records.js";
 
 const untilChecked = [
   pauseForRestore,
@@ -50,7 +51,16 @@ const clientsComeBack = [
 export const restored: GoalKind<"restored"> = {
   goal: "restored",
   // The restore is recorded as done last, so that its next run finishes what an interruption has left.
-  rules: [...untilChecked, noteChecked, correctCertificates, openToClients, checkOpen, ...clientsComeBack, endRestore],
+  rules: [
+    ...untilChecked,
+    noteChecked,
+    correctCertificates,
+    openToClients,
+    checkOpen,
+    ...clientsComeBack,
+    forgetEndedStops,
+    endRestore,
+  ],
   clients: {},
   hazards: [
     unitHazards,

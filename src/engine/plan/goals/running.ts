@@ -37,6 +37,7 @@ import type { GoalKind } from "./goal.js";
 import { isPaused } from "../../observe/clients/client-facts.js";
 import { resumeApiServers, updateClients, updateConfigMap } from "../clients/client-stages.js";
 import { forClients, unfitClientHazards } from "../clients/with-clients.js";
+import { forgetEndedStops } from "../rules/stop-records.js";
 
 /** The cluster runs as the file says. */
 export const running: GoalKind<"running"> = {
@@ -61,6 +62,7 @@ export const running: GoalKind<"running"> = {
     retire,
     forget,
     join,
+    forgetEndedStops,
     readdress,
     endDowngrade,
     saveFirst,

@@ -44,7 +44,11 @@ export const occupiedHazards: HazardCheck = ({ spec, facts, goal, request }) =>
         goal === "absent" ? `; if nothing of ${spec.name} is there, add --remove ${adviceWord(name)}` : "";
       return {
         ...{ code: "E_FOREIGN_ETCD", member: name, message, ...(isGivenUp && { limits: true as const }) },
-        severity: goal === "restarted" || goal === "drilled" ? "refuse" : isGivenUp ? "warn" : "degraded",
+        severity: ["restarted", "drilled", "member-stopped"].includes(goal)
+          ? "refuse"
+          : isGivenUp
+            ? "warn"
+            : "degraded",
         next: `nothing is changed there; check the host, the unit and the paths in the cluster file${givingUp}`,
       };
     });

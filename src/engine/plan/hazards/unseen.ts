@@ -30,6 +30,7 @@ export function unreadMetricsHazards({ facts, observation }: HazardContext, plan
 function stopsServingVoter(step: Step, { goal, before }: Plan): boolean {
   const member = before.members[step.member];
   if (member?.serving !== "yes" || !isVoter(member)) return false;
+  if (step.kind === "stop-spare-member") return true;
   if (step.kind === "restart-member") return !step.downtime;
   return goal === "drilled" || (goal === "rebuilt" && step.kind === "remove-member");
 }

@@ -92,6 +92,19 @@ const runsHazards: HazardCheck = (context) =>
       ),
     );
 
+/** A static pod is stopped by moving its manifest away, and so would not return with a reboot. */
+const stopsWithNode: HazardCheck = ({ spec }) => [
+  refuse(
+    "E_KUBEADM",
+    undefined,
+    "quorate does not stop a single member of kubeadm, which stops and starts with its node",
+    adviceFor(
+      spec,
+      byHand`check with ${quorate("status")} that all members serve, pause healing with ${quorate("serve", "--pause")}, and then drain and reboot the node`,
+    ),
+  ),
+];
+
 const variants: Readonly<Partial<Record<Goal, Variant>>> = {
   running: {
     rules: [
@@ -120,6 +133,7 @@ const variants: Readonly<Partial<Record<Goal, Variant>>> = {
     unmetGoals,
   },
   stopped: { hazards: [reachEveryone, unexpectedMemberHazards] },
+  "member-stopped": { rules: [], preconditions: [stopsWithNode] },
   absent: { rules: [giveNodesBack], preconditions: [unfinishedHazards], hazards: [reachEveryPlace] },
   restarted: { hazards: [accessHazards, misplacedHazards, runsHazards, kubeletHazards(isRestarted), apiServerHazards] },
   drilled: {

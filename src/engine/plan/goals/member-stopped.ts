@@ -1,0 +1,50 @@
+import { again, byHand, quorate } from "../../../base/errors/advice.js";
+import { adviceFor } from "../../../platforms/of-cluster.js";
+import { memberNamed } from "../../../cluster-file/spec.js";
+import { factsAbout, type MemberFacts } from "../../observe/facts.js";
+import { quorum } from "../../observe/quorum.js";
+import { refusalToSpare } from "../../steps/spare-guard.js";
+import type { HazardCheck } from "../hazards.js";
+import { occupiedHazards, unitHazards } from "../hazards/places.js";
+import { accessHazards } from "../hazards/upkeep.js";
+import { refuse } from "../plan.js";
+import type { Rule } from "../request.js";
+import { transferFirst } from "../rules/reliable-members.js";
+import { noteStopFirst } from "../rules/stop-records.js";
+import type { GoalKind } from "./goal.js";
+
+/** A failed member is stopped too, since its supervisor may be about to start it again. */
+const needsStop = ({ reachable, isLeftAlone, process }: MemberFacts): boolean =>
+  (reachable === "yes" || isLeftAlone === true) && process !== "stopped";
+
+const stopNamed: Rule = ({ spec, only: [name] = [] }, now) => {
+  if (name === undefined || !needsStop(factsAbout(now, { name }))) return undefined;
+  const transfer = transferFirst(spec.members, now, name, "before it is stopped", (heir) => heir.name !== name);
+  const { unit } = memberNamed(spec, name);
+  return transfer ?? { title: `stop ${name}`, steps: [{ kind: "stop-spare-member", member: name, unit }] };
+};
+
+/** No option overrides this. It comes before the record, so a stop that is refused leaves nothing. */
+const keepsQuorum: HazardCheck = ({ spec, facts, request: { only: [name] = [] } }) => {
+  if (name === undefined) return [];
+  const member = factsAbout(facts, { name });
+  if (member.reachable !== "yes" && member.serving === "yes") {
+    const message = `${name} serves, and its host cannot be reached, so it cannot be stopped`;
+    return [refuse("E_HOST_UNREACHABLE", name, message)];
+  }
+  const refusal = needsStop(member) ? refusalToSpare(facts, name, "is stopped") : undefined;
+  if (refusal === undefined) return [];
+  const remedies =
+    quorum(facts).voters < 3
+      ? [byHand`a cluster of one or two needs every member; ${quorate("stop")} stops the whole cluster`]
+      : [byHand`bring the other members back: ${quorate("up")} starts those that are stopped`, again];
+  return [refuse(refusal.code, name, refusal.message, adviceFor(spec, ...remedies))];
+};
+
+/** One member, the first of `only`, does not run, and the hosts have a record of that. The others serve. */
+export const memberStopped: GoalKind<"member-stopped"> = {
+  goal: "member-stopped",
+  rules: [noteStopFirst, stopNamed],
+  hazards: [unitHazards, occupiedHazards, accessHazards, keepsQuorum],
+  nothingToDo: (cluster, but) => `Nothing to do: no member of ${cluster} is to be stopped${but}.`,
+};

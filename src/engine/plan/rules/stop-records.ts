@@ -1,0 +1,43 @@
+/** Writes and removes the records of `quorate stop MEMBER` on the hosts. */
+import type { MemberSpec } from "../../../cluster-file/spec.js";
+import { factsAbout, type Facts } from "../../observe/facts.js";
+import { isLive } from "../../observe/quorum.js";
+import { stopsPath } from "../../observe/stop-record.js";
+import type { ForgetStops } from "../../steps/forget-stops.js";
+import type { NoteStop } from "../../steps/note-stop.js";
+import { stateOwnerOf } from "../desired.js";
+import type { Rule } from "../request.js";
+
+const reached = (members: readonly MemberSpec[], now: Facts): MemberSpec[] =>
+  members.filter((member) => factsAbout(now, member).reachable === "yes");
+
+/** A record that is there already may be of an earlier stop, so each run writes it anew. */
+export const noteStopFirst: Rule = ({ spec, only: [stopped] = [] }, now) => {
+  if (stopped === undefined || now.found?.stopNoted === true) return undefined;
+  const { serving, process } = factsAbout(now, { name: stopped });
+  const hosts = reached(spec.members, now);
+  const steps = hosts.map((member): NoteStop => ({
+    kind: "note-stop",
+    member: member.name,
+    path: stopsPath(member),
+    ...stateOwnerOf(spec),
+    stopped,
+    hosts: hosts.map(({ name }) => name),
+    mayRestart: serving !== "yes" && process !== "stopped",
+  }));
+  return { title: `record the stop of ${stopped}, so that healing leaves it alone`, steps };
+};
+
+/** The record of a member that is still down stays, such as while its host is off. */
+export const forgetEndedStops: Rule = ({ spec }, now) => {
+  const hasEnded = (name: string): boolean => {
+    const member = now.members[name];
+    return member === undefined || member.listed === "absent" || isLive(member);
+  };
+  const steps = reached(spec.members, now).flatMap((member): ForgetStops[] => {
+    const stopped = factsAbout(now, member).stopsNoted?.filter(hasEnded) ?? [];
+    if (stopped.length === 0) return [];
+    return [{ kind: "forget-stops", member: member.name, path: stopsPath(member), ...stateOwnerOf(spec), stopped }];
+  });
+  return { title: "record that the stop has ended", steps };
+};

@@ -1,0 +1,26 @@
+import { withMember } from "../observe/facts.js";
+import { stopsOn } from "../observe/stop-record.js";
+import { putStops, type StopsFile } from "./note-stop.js";
+import type { StepBase, StepKind } from "./step.js";
+
+/** Remove from this member's host the records of members that run again, or have left the cluster. */
+export interface ForgetStops extends StepBase<"forget-stops">, StopsFile {
+  readonly stopped: readonly string[];
+}
+
+export const forgetStops: StepKind<ForgetStops> = {
+  kind: "forget-stops",
+  risk: "none",
+  actsOn: "host",
+  changes: () => [],
+  timeoutMs: 20_000,
+  title: ({ stopped }) => `remove the note of the stop of ${stopped.join(", ")}`,
+  effect({ member, stopped }, now) {
+    const left = now.members[member]?.stopsNoted?.filter((name) => !stopped.includes(name)) ?? [];
+    return withMember(now, member, { stopsNoted: left.length === 0 ? undefined : left });
+  },
+  run(step, { world, hostOf }) {
+    const left = stopsOn(hostOf(step.member)).filter(({ member }) => !step.stopped.includes(member));
+    return world.host(step.member).act([putStops(step, left)]);
+  },
+};
