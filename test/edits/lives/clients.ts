@@ -26,6 +26,13 @@ export class Clients {
     return this.all.filter(({ access }) => accesses.includes(access));
   }
 
+  /** A client that gets new files twice during one change of the CA no longer has the first ones. */
+  add(credentials: Credentials): void {
+    const replaced = this.all.findIndex(({ name, access }) => name === credentials.name && access === "allowed");
+    if (replaced >= 0) this.all.splice(replaced, 1);
+    this.all.push({ ...credentials, access: "allowed" });
+  }
+
   /** Where the next certificate is to be written. */
   newDirectory(): string {
     this.#directories += 1;

@@ -16,6 +16,8 @@ export interface Task {
   readonly isDone?: () => boolean | Promise<boolean>;
 }
 
+type Words = readonly string[];
+
 type Treatment = "cure" | "successor" | "none";
 
 /** The promise: so many rounds of advice lead to a healthy cluster. */
@@ -38,7 +40,7 @@ export class Operator {
     const directory = this.scene.clients.newDirectory();
     const answer = await this.commands.run(["certs", "issue", name, "--out", directory], { blow });
     if (answer.code !== 0) throw new Complaint(`no certificate is issued for ${name}: ${reasonOf(answer)}`);
-    this.scene.clients.all.push({ name, directory, access: "allowed" });
+    this.scene.clients.add({ name, directory });
   }
 
   /** Whether a command with one of these verbs has exited with 0 during the present task. */
@@ -61,14 +63,13 @@ export class Operator {
     let sickRounds = 0;
     for (let round = 1; ; round += 1) {
       const ailments = await this.#ailments();
-      const isFinished = ailments.length === 0 && (await isDone());
-      if (isFinished && !this.hasEdits) break;
+      const work = (await isDone()) ? (this.hasEdits ? ["up"] : undefined) : task.words;
+      if (ailments.length === 0 && work === undefined) break;
       const state = [...ailments, ...(last === undefined ? [] : [reasonOf(last)])].filter(Boolean).join("; ");
       sickRounds = ailments.length === 0 ? 0 : sickRounds + 1;
       if (sickRounds > mostRounds) throw new Complaint(`after ${mostRounds} rounds of advice, ${state}`);
       if (round > mostRoundsToFinish) throw new Complaint(`the advice does not finish the work: ${state}`);
-      const goal = isFinished || (task.isDone !== undefined && (await isDone())) ? ["up"] : task.words;
-      last = await this.#round(last, goal, ailments.length === 0);
+      last = await this.#round(last, work, ailments.length === 0);
     }
     complain(await judge.lostAccess());
   }
@@ -85,19 +86,26 @@ export class Operator {
 
   /**
    * Follows the advice of a command that has not succeeded. If there is none, or it only says to look, the operator
-   * asks doctor about a cluster that is not healthy, and then goes on with the work.
+   * asks doctor about a cluster that is not healthy. Unless it is advised, no command runs but that of the work.
+   * @param work the command that the operator still has to get through
+   * @returns the answer of the last command
    */
-  async #round(last: Answer | undefined, goal: readonly string[], isHealthy: boolean): Promise<Answer> {
-    const hasFailed = last?.code !== undefined && last.code !== 0;
-    const followed = hasFailed ? await this.#follow(last, last.words) : undefined;
+  async #round(last: Answer | undefined, work: Words | undefined, isHealthy: boolean): Promise<Answer | undefined> {
+    const failed = last?.code === undefined || last.code === 0 || last.words[0] === "doctor" ? undefined : last;
+    const followed = failed === undefined ? undefined : await this.#follow(failed, [failed.words]);
     if (followed !== undefined) return followed;
-    if (isHealthy) return await this.#run(hasFailed ? last.words : goal);
-    const examined = await this.commands.run(["doctor", "--sample", "0.5"]);
-    return (await this.#follow(examined, ["up"])) ?? (await this.#run(hasFailed ? last.words : goal));
+    const examined = isHealthy ? undefined : await this.commands.run(["doctor", "--sample", "0.5"]);
+    const advised = examined === undefined ? undefined : await this.#follow(examined, []);
+    if (advised !== undefined) return advised;
+    const words = failed?.words ?? work;
+    if (words !== undefined) return await this.#run(words);
+    // systemd may start a member again whose host has been cured.
+    await this.scene.judge.ailments(electionSeconds);
+    return examined;
   }
 
-  /** @param afterCure is run if a host was cured and no command is advised @returns the last answer, if there is one */
-  async #follow(answer: Answer, afterCure: readonly string[]): Promise<Answer | undefined> {
+  /** @param afterCure are run if a host was cured and no command is advised @returns the last answer, if there is one */
+  async #follow(answer: Answer, afterCure: readonly Words[]): Promise<Answer | undefined> {
     const { clients, transcript } = this.scene;
     const waiting = new Set(clients.with("allowed", "changing").map(({ name }) => name));
     const advice = adviceIn(answer, this.#patients(), [...waiting]);
@@ -106,7 +114,7 @@ export class Operator {
     const treatments: Treatment[] = [];
     for (const { sickness } of advice.named) treatments.push(await this.#treat(sickness));
     for (const name of advice.clients) await this.issue(name);
-    const otherwise = treatments.includes("successor") ? [["up"]] : treatments.includes("cure") ? [afterCure] : [];
+    const otherwise = treatments.includes("successor") ? [["up"]] : treatments.includes("cure") ? afterCure : [];
     let last: Answer | undefined;
     for (const words of advice.commands.length > 0 ? advice.commands : otherwise) {
       last = await this.#run(words);
