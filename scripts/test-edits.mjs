@@ -3,7 +3,7 @@ import { install } from "./ready.mjs";
 
 const args = process.argv.slice(2).flatMap((arg) => arg.split("="));
 // The ID of an edit has a colon, and that of a life has none.
-const namesLives = args.includes("--only") && args[args.indexOf("--only") + 1]?.includes(":") === false;
+const namesLives = args.includes("--only") && !args[args.indexOf("--only") + 1]?.includes(":");
 
 install();
 await import("../test/support/typescript-loader.mjs");
