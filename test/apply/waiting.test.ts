@@ -171,7 +171,7 @@ describe("an effect", () => {
     const full = await failure({ state: "failed", logTail: ["no space left on device"] });
     expect([full.message, full.next]).toEqual([
       "etcd on b exited right after its start: its disk is full",
-      "free some space in /var/lib/etcd, and run the same command again",
+      "free at least 512 MiB on the disk of b (see `df -h /var/lib/etcd`, and -i for inodes), without deleting etcd's files, and run the same command again",
     ]);
     expect((await failure({ state: "failed" })).details).not.toHaveProperty("next");
     expect((await failure({ state: "failed" }, step("trust-cas"))).code).toBe("E_NO_EFFECT");

@@ -62,7 +62,12 @@ it.each<[string, string[], RegExp, RegExp]>([
     /^ETCD_NAME is set in its environment/,
     /remove ETCD_NAME/,
   ],
-  ["a full disk", ["write /x: no space left on device"], /^its disk is full$/, /^free some space in \/var\/lib\/etcd/],
+  [
+    "a full disk",
+    ["write /x: no space left on device"],
+    /^its disk is full$/,
+    /^free at least 512 MiB on the disk of b \(see `df -h \/var\/lib\/etcd`/,
+  ],
 ])("finds the cause: %s", (_, log, cause, next) => {
   const found = failureIn(log, sampleSpec(), "b");
   expect(found?.cause).toMatch(cause);
