@@ -118,6 +118,46 @@ describe("a member whose data is damaged", () => {
   });
 });
 
+describe("a member that was stopped on request", () => {
+  const sign = { kind: "stopped-on-request", by: "root@admin", at: "2027-01-04T10:00:00.000Z" } as const;
+
+  test.each<[string, Sight, number, string]>([
+    ["with damaged data", sight({ b: { ...emptied, sign } }), 600, "wait stopped"],
+    ["while its host is off", sight({ b: { ...dead, sign } }), 600, "wait stopped"],
+    ["when a second of five fails", sight({ b: { ...dead, sign }, d: dead, e: {} }), 11, "leave several"],
+    [
+      "when the quorum is lost",
+      sight({ b: { ...emptied, sign }, c: dead }, { leader: undefined }),
+      0,
+      "leave no-quorum",
+    ],
+  ])("is left alone %s", (_, one, minutes, expected) => {
+    expect(decided([[one, minutes]])).toBe(expected);
+  });
+
+  test("gets a whole grace period when its record has ended", () => {
+    const after = (minutes: number) =>
+      decided([
+        [sight({ b: { ...dead, sign } }), 600],
+        [sight({ b: dead }), minutes],
+      ]);
+    expect([after(9), after(10)]).toEqual(["wait grace", "replace d"]);
+  });
+});
+
+describe("a member that is down on a sick disk", () => {
+  const readOnly = sight({ b: { ...emptied, disk: "read-only" } });
+
+  test("is replaced after the grace period if the disk is read-only, and never rebuilt", () => {
+    expect([decided([[readOnly, 9]]), decided([[readOnly, 10]])]).toEqual(["wait grace", "replace d"]);
+    expect(decided([[readOnly, 11]], { policy: resolveHeal("on") })).toBe("leave no-spare");
+  });
+
+  test("is left to a person if the disk is full", () => {
+    expect(decided([[sight({ b: { ...emptied, disk: "full" } }), 11]])).toBe("leave cause");
+  });
+});
+
 describe("a dead host", () => {
   test("is replaced at the end of the grace period, and planned for shortly before", () => {
     const after = (minutes: number) => decided([[sight({ b: dead }), minutes]]);

@@ -52,3 +52,26 @@ test.each([
   expect(site.decisions.filter((one) => /^(done|failed)/.test(one))).toEqual(["done replace", "done retire"]);
   expect(site.listed).toEqual(["a", "c", "d"]);
 });
+
+test("the alerts of a replaced member end by naming its spare", async () => {
+  await start();
+  machine("b").powerOff();
+  await site.decided("done replace");
+  await site.until(() => site.state.alerts.every(({ subject }) => subject !== "b"));
+  const resolved = site.lines.filter((line) => /resolved: .*\bb\b/.test(line)).map((line) => line.replace(/^\d+ /, ""));
+  expect([...new Set(resolved)]).toEqual(["resolved: b was replaced by the spare d"]);
+  const past = site.state.pastAlerts?.find(({ kind }) => kind === "member-down");
+  expect(past?.message).toMatch(/^b is not healthy.*; b was replaced by the spare d$/);
+});
+
+test("a spare replaces a member that is down on a read-only disk, whose host is cleaned up when it can be", async () => {
+  await start();
+  machine("b").readOnly = true;
+  machine("b").supervisor.sabotage = ["open /var/lib/etcd/member/snap/db: read-only file system"];
+  machine("b").supervisor.crash("read-only file system");
+  await site.decided("done replace");
+  await site.pass(3 * graceMs);
+  expect([site.listed, (await site.changes()).length]).toEqual([["a", "c", "d"], 1]);
+  machine("b").readOnly = false;
+  await site.decided("done retire");
+});

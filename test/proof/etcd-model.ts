@@ -229,6 +229,8 @@ export function perform(step: Step, before: Members, spec: Spec): { moments: Mom
       const back = new Map([...paused, [step.member, { ...(paused.get(step.member) ?? own), up: true }]]);
       return { moments: [{ members: paused, midStep: true }, end(caughtUp(back, step.member))], objections };
     }
+    case "stop-spare-member":
+      return { moments: [end(change({ up: false }))], objections };
     case "stop-member":
       object(own.role !== "none", "stops a member permanently");
       return { moments: [end(change({ up: false }))], objections };

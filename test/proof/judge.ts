@@ -67,6 +67,7 @@ const disturbing = new Set<Step["kind"]>([
   "promote-member",
   "move-leader",
   "stop-member",
+  "stop-spare-member",
   "kill-member",
   "defragment-member",
 ]);
@@ -77,7 +78,13 @@ function severalDisturbed({ steps }: Stage, members: Members): string[] {
   return disturbed.size > 1 && quorate(members) ? ["a stage disturbs several members at once"] : [];
 }
 
-const pausing = new Set<Step["kind"]>(["restart-member", "kill-member", "stop-member", "defragment-member"]);
+const pausing = new Set<Step["kind"]>([
+  "restart-member",
+  "kill-member",
+  "stop-member",
+  "stop-spare-member",
+  "defragment-member",
+]);
 
 /** The members, with all down that the stage may stop at the same time. */
 function allDown({ steps }: Stage, members: Members): Members {
@@ -161,7 +168,9 @@ class Watch {
             ? "downtime accepted"
             : this.request.goal === "rebuilt"
               ? "a member has other data"
-              : undefined;
+              : what === "stop-spare-member" && down === 1
+                ? "one member is stopped on request"
+                : undefined;
     if (why === undefined) this.violations.add(`no voter can be spared, without a reason: ${what}`);
     else this.noSpare[why] = (this.noSpare[why] ?? 0) + 1;
   }

@@ -14,6 +14,7 @@ export const upkeepGoals = [
   "writable",
   "rebuilt",
   "restarted",
+  "member-stopped",
   "drilled",
 ] as const;
 
@@ -52,6 +53,11 @@ const promises: Readonly<Record<UpkeepGoal, Check>> = {
     return alarms.length > 0 && voters.every(isSound) ? "an alarm is left" : undefined;
   },
   drilled: (_request, { found }) => (found?.drilled === undefined ? "no fault was inflicted" : undefined),
+  "member-stopped"({ only: [name = ""] = [] }, { members }) {
+    if (members[name]?.process !== "stopped") return "the member has not been stopped";
+    const reached = Object.values(members).filter((one) => one.membership === "desired" && one.reachable === "yes");
+    return reached.every(({ stopsNoted = [] }) => stopsNoted.includes(name)) ? undefined : "a host has no record";
+  },
   restarted: ({ spec, only }, { found }) =>
     spec.members.some(({ name }) => only?.includes(name) !== false && found?.restarted?.includes(name) !== true)
       ? "a member has not been restarted"
@@ -88,6 +94,7 @@ const kinds: Readonly<Record<Exclude<UpkeepGoal, "rebuilt">, readonly Step["kind
   defragmented: ["move-leader", "defragment-member"],
   writable: ["compact", "move-leader", "defragment-member", "disarm-alarm"],
   drilled: ["move-leader", "kill-member"],
+  "member-stopped": ["note-stop", "move-leader", "stop-spare-member"],
   restarted: ["move-leader", "restart-member"],
 };
 

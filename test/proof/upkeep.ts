@@ -64,6 +64,10 @@ const upkeepCases: Readonly<Record<UpkeepGoal, (facts: Facts, wanted: readonly s
       ];
     }),
   drilled: () => faults.map((fault) => ({ what: fault, request: { fault } })),
+  "member-stopped": (_facts, wanted) => [
+    { what: "the first is requested", request: { only: wanted.slice(0, 1) } },
+    { what: "the last is requested", request: { only: wanted.slice(-1) } },
+  ],
   restarted: (_facts, wanted) => [
     { what: "all are requested" },
     { what: "one is requested", request: { only: wanted.slice(-1) } },

@@ -4,8 +4,10 @@ import { standingStop } from "../../src/engine/observe/stop-record.js";
 import { observe } from "../../src/engine/observe/observe.js";
 import { attempt, type Attempt, type AttemptOptions } from "../fake/attempt.js";
 import { FakeWorld } from "../fake/fake-world.js";
+import { adoptedNodes } from "../fake/kubeadm/kubeadm-world.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 import { die } from "./killed-at-action.js";
+import { restore, running as withBackup } from "../fake/restoring.js";
 
 async function running(): Promise<FakeWorld> {
   const world = new FakeWorld(sampleSpec());
@@ -62,6 +64,75 @@ describe("quorate stop MEMBER", () => {
     await stop(world, "b");
     const again = await stop(world, "b");
     expect([again.report?.outcome, kindsOf(again), await stands(world, "b")]).toEqual(["done", ["note-stop"], true]);
+  });
+
+  it("advises a plain stop for a cluster of two", async () => {
+    const world = new FakeWorld(sampleSpec({ members: 2 }));
+    await attempt(world);
+    const { plan } = await stop(world, "b");
+    expect(plan?.problems).toMatchObject([{ code: "E_NO_SPARE", next: expect.stringContaining("`quorate stop`") }]);
+    expect(recordedOn(world)).toEqual([]);
+  });
+
+  it("does not stop the member when another fails after the record", async () => {
+    const world = await running();
+    const { report } = await stop(world, "b", {
+      onEvent: (event) => (event.type === "stage-done" ? world.machine("c").powerOff() : undefined),
+    });
+    expect([report?.failure?.code, runningIn(world), await stands(world, "b")]).toEqual([
+      "E_NO_SPARE",
+      ["a", "b"],
+      false,
+    ]);
+  });
+
+  it("stops a member whose host cannot be written, and the other hosts record that", async () => {
+    const world = await running();
+    world.machine("b").readOnly = true;
+    const done = await stop(world, "b");
+    expect([done.report?.outcome, found(done)]).toEqual(["done", ["warn E_READ_ONLY"]]);
+    expect([runningIn(world), recordedOn(world), await stands(world, "b")]).toEqual([["a", "c"], ["a", "c"], true]);
+  });
+
+  it("stands while the host is off, also after an `up`, and ends with the boot", async () => {
+    const world = await running();
+    await stop(world, "b");
+    world.machine("b").powerOff();
+    await attempt(world);
+    expect(await stands(world, "b")).toBe(true);
+    world.machine("b").powerOn();
+    world.machine("b").supervisor.stop();
+    expect([recordedOn(world), await stands(world, "b")]).toEqual([["a", "b", "c"], false]);
+  });
+
+  it("ends when the member was started by hand, also if it is down again", async () => {
+    const world = await running();
+    await stop(world, "b");
+    const { supervisor, member } = world.machine("b");
+    supervisor.start(member.unit);
+    supervisor.stop();
+    expect(await stands(world, "b")).toBe(false);
+  });
+
+  it("is not kept alive by a copy that `up` could not remove", async () => {
+    const world = await running();
+    await stop(world, "b");
+    world.machine("c").readOnly = true;
+    expect((await attempt(world)).report?.outcome).toBe("done");
+    world.machine("b").powerOff();
+    expect([recordedOn(world), await stands(world, "b")]).toEqual([["c"], false]);
+  });
+
+  it("leaves no record after a restore", async () => {
+    const world = await withBackup();
+    await stop(world, "b");
+    expect((await restore(world)).report?.outcome).toBe("done");
+    expect(recordedOn(world)).toEqual([]);
+  });
+
+  it("is refused for a member of kubeadm", async () => {
+    const { plan } = await attempt(await adoptedNodes(), { goal: "member-stopped", only: ["b"] });
+    expect([plan?.stages, plan?.problems.map(({ code }) => code)]).toEqual([[], ["E_KUBEADM"]]);
   });
 
   it("is completed by the next run after quorate was killed, and protects no member that still runs", async () => {

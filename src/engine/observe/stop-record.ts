@@ -8,15 +8,12 @@ import type { MemberSpec } from "../../cluster-file/spec.js";
 import { equal } from "./facts.js";
 import { freshest } from "./member-list.js";
 import { reachableHost, type Observation } from "./observation.js";
+import type { RequestedStop } from "./requested-stop.js";
 
-export interface StopRecord {
+export interface StopRecord extends RequestedStop {
   readonly member: string;
   /** Hexadecimal; absent when no member has returned the member list. */
   readonly memberId?: string | undefined;
-  /** Such as "root@admin1". */
-  readonly by: string;
-  /** ISO 8601. */
-  readonly at: string;
   /** The members whose hosts have got the record. */
   readonly hosts: readonly string[];
   /** Absent when the member's host could not be reached. */
@@ -51,15 +48,16 @@ function isStopRecord(value: Partial<StopRecord> | null): value is StopRecord {
   return hasTexts && Array.isArray(value?.hosts) && !Number.isNaN(Date.parse(value.at ?? ""));
 }
 
-/** @returns the record of the stop because of which this member is down now, if there is one */
-export function standingStop(seen: Observation, member: string): StopRecord | undefined {
+/** @returns the stop because of which this member is down now, if there is one */
+export function standingStop(seen: Observation, member: string): RequestedStop | undefined {
   if (seen.etcd[member]?.state === "serving") return undefined;
   const service = reachableHost(seen, member)?.service;
   if (service !== undefined && service.state !== "stopped") return undefined;
-  return Object.values(seen.hosts)
+  const standing = Object.values(seen.hosts)
     .flatMap(stopsOn)
     .filter((stop) => stop.member === member && !isWithdrawn(seen, stop) && !isOfOtherMember(seen, stop))
     .find((stop) => !hasRunSince(stop, reachableHost(seen, member)));
+  return standing && { by: standing.by, at: standing.at };
 }
 
 /** One host without the record ends it, so a copy does no harm on a host that was off or read-only at that time. */

@@ -1,12 +1,6 @@
 /** Why a member is down after `quorate stop MEMBER`, in the same words for `status`, doctor, alerts and the page. */
 import { adviceWord } from "../../base/errors/advice.js";
-
-export interface RequestedStop {
-  /** Such as "root@admin1". */
-  readonly by: string;
-  /** ISO 8601. */
-  readonly at: string;
-}
+import type { RequestedStop } from "./requested-stop.js";
 
 export const stopText = (member: string, { by, at }: RequestedStop): string =>
   `${member} was stopped by ${by} at ${at.replace(/\.\d+Z$/, "Z")} with \`quorate stop ${adviceWord(member)}\``;

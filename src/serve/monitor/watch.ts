@@ -21,6 +21,7 @@ import {
   runsTurn,
 } from "./turns.js";
 import type { Watched } from "./watched.js";
+import { stopsTurn } from "./heal/stops.js";
 
 const liveRunMs = 1_000;
 const saveMs = 60_000;
@@ -80,6 +81,7 @@ export function watch(watched: Watched, delayMs: number): void {
   withFile("healing", () => paces.api, healingTurn);
   withFile("spares", () => paces.standby, sparesTurn);
   withFile("markers", () => paces.api, markersTurn);
+  withFile("stops", () => paces.api, stopsTurn);
   withFile("archive", () => paces.api, archiveTurn);
   loop("alerts", () => 2 * paces.api, alertsTurn);
   loop("save", () => saveMs, saveTurn);

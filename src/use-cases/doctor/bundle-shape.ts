@@ -212,6 +212,7 @@ const member = object({
   }).optional(),
   installation: installation.optional(),
   compared: compared.optional(),
+  stop: object({ by: text, at: text }).optional(),
   isUnexpected: flag.optional(),
   issuers: z.array(certificate).optional(),
   peerPortAnswers: flag.optional(),

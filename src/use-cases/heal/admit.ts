@@ -11,6 +11,7 @@ import type { Survey } from "../change/survey.js";
 import { leave, wait, type HealAction, type Hold } from "./decision.js";
 import { holdFor, signOn } from "./host-signs.js";
 import { subjectOf } from "./stored.js";
+import { standingStop } from "../../engine/observe/stop-record.js";
 
 /** Data is set aside and never deleted, so this bounds what healing leaves on a host. */
 export const mostSetAside = 10;
@@ -72,6 +73,8 @@ export function objectionToRetiring(setAside: readonly SetAside[], { former }: S
 
 /** The survey is newer than what the policy has seen of the host. */
 export function objectionOfHost({ kind, member }: HealAction, { spec, observation }: Survey): Hold | undefined {
+  const stop = kind === "rebuild" || kind === "replace" ? standingStop(observation, member) : undefined;
+  if (stop !== undefined) return holdFor(member, { kind: "stopped-on-request", ...stop });
   if (kind !== "rebuild") return undefined;
   const sign = signOn(observation.hosts[member], memberNamed(spec, member));
   return sign && holdFor(member, sign);

@@ -68,6 +68,7 @@ export const waitReasons = [
   "peers-connected",
   "unstable",
   "paused",
+  "stopped",
   "standby",
   "no-lease",
   "locked",

@@ -1,6 +1,6 @@
 /** What the policy wants when members have failed. Pure. */
-import { namesText } from "../../base/errors/advice.js";
-import { chooseSpare } from "./choose-spare.js";
+import { byHand, namesText, quorate } from "../../base/errors/advice.js";
+import { chooseSpare, type LostHost } from "./choose-spare.js";
 import { act, leave, seeDoctor, timeText, wait, withinGrace, type Case, type Decision, type Hold } from "./decision.js";
 import { holdFor } from "./host-signs.js";
 import { hasFailed, lastedMs, memberIn, type MemberSight, type Sight, type Span } from "./sight.js";
@@ -14,6 +14,8 @@ export function forMembers(known: Case, sight: Sight): Decision | undefined {
   const failed = sight.members.filter(hasFailed).map(({ name }) => name);
   const member = sight.members.find(hasFailed);
   if (member === undefined) return undefined;
+  const ofStop = forStop(sight);
+  if (ofStop !== undefined) return ofStop;
   if (failed.length === 1 && member.isLinked === true && member.state === "silent")
     return wait("peers-connected", `${member.name} does not answer here, but the other members are connected to it`);
   const objection = objectionTo(member, sight) ?? objectionOfHost(member, known);
@@ -22,7 +24,25 @@ export function forMembers(known: Case, sight: Sight): Decision | undefined {
     const lasted = lastedMs(known.history, known.elapsed, (one) => !one.isHeld && isSame(one));
     return lasted < known.policy.graceMs ? withinGrace(failed, known.policy) : objection;
   }
-  return member.host === "down" ? forDeadHost(member, known) : forMember(member, known);
+  if (member.host === "down") return forDeadHost(member, known);
+  return member.disk === "read-only" && member.state === "silent"
+    ? forReadOnlyDisk(member, known)
+    : forMember(member, known);
+}
+
+/**
+ * Healing never starts a member that was stopped on request, since somebody may be working on its disk. If the quorum
+ * is lost meanwhile, that start is the cure, so a person hears of it without a grace period.
+ */
+function forStop({ members, leader }: Sight): Hold | undefined {
+  const failed = members.filter(hasFailed);
+  const [stopped] = failed.flatMap(({ name, sign }) => (sign?.kind === "stopped-on-request" ? [{ name, sign }] : []));
+  if (stopped === undefined) return undefined;
+  const hold = holdFor(stopped.name, stopped.sign);
+  if (failed.length === 1) return hold;
+  if (leader !== undefined) return undefined;
+  const next = byHand`if the host of ${stopped.name} is ready, run ${quorate("up")}, which starts it; otherwise run ${quorate("doctor")}`;
+  return leave("no-quorum", `no quorum of voters is seen to serve, and ${hold.reason.text}`, next);
 }
 
 /** Why healing does not act, whatever the cause is. */
@@ -74,11 +94,34 @@ function forDeadHost(member: MemberSight, known: Case): Decision {
     const hasReconnected = then.isLinked === true || (then.drops ?? drops) !== drops;
     return then.state === "silent" && then.host !== "up" && then.host !== "refusing" && !hasReconnected;
   });
-  if (deadMs < dueAt(known, planAheadMs)) return withinGrace([name], known.policy);
-  const why = `its host has been dead for ${timeText(graceMs)}`;
-  const spare = chooseSpare(name, known);
-  if (typeof spare === "string") return act({ kind: "replace", member: name, spare }, why, graceMs - deadMs);
-  return deadMs < graceMs ? withinGrace([name], known.policy) : spare;
+  return replacing(name, deadMs, known, {
+    why: `its host has been dead for ${timeText(graceMs)}`,
+    fault: `the host of ${name} is dead`,
+    cure: `bring the host of ${name} back`,
+  });
+}
+
+/** etcd cannot start there, and no rebuild could write there. The plan leaves that host as it is. */
+function forReadOnlyDisk(member: MemberSight, known: Case): Decision {
+  const { name } = member;
+  const downMs = outForMs(
+    member,
+    known,
+    ({ state, disk, isLinked }) => state === "silent" && disk === "read-only" && !isLinked,
+  );
+  return replacing(name, downMs, known, {
+    why: `it has been down on a read-only disk for ${timeText(known.policy.graceMs)}`,
+    fault: `the disk of ${name} is read-only`,
+    cure: `check the disk on the host of ${name} and mount it for writing`,
+  });
+}
+
+function replacing(name: string, outMs: number, known: Case, loss: LostHost & { readonly why: string }): Decision {
+  const { graceMs } = known.policy;
+  if (outMs < dueAt(known, planAheadMs)) return withinGrace([name], known.policy);
+  const spare = chooseSpare(name, known, loss);
+  if (typeof spare === "string") return act({ kind: "replace", member: name, spare }, loss.why, graceMs - outMs);
+  return outMs < graceMs ? withinGrace([name], known.policy) : spare;
 }
 
 function forMember(member: MemberSight, known: Case): Decision {
@@ -98,12 +141,16 @@ function forMember(member: MemberSight, known: Case): Decision {
   const isOfData = repair.kind === "rebuild" && repair.member === name && member.state === "silent";
   // The member marker has shown that no disk is missing.
   const isSettled = isOfData && (repair.unless.length === 0 || repair.finding.id === "data-missing");
-  if (isSettled && !repair.mayLoseData) {
+  if (isSettled && !repair.mayLoseData && member.disk === undefined) {
     if (failedMs < dueAt(known, planAheadMs)) return withinGrace([name], known.policy);
     return act({ kind: "rebuild", member: name, repair }, repair.finding.what, policy.graceMs - failedMs);
   }
   if (failedMs < policy.graceMs) return withinGrace([name], known.policy);
   const { what = `${name} has failed, and the cause is not known`, next = seeDoctor } = repair.finding ?? {};
+  if (isSettled && !repair.mayLoseData) {
+    const text = `${what}, and it cannot be rebuilt while its disk is full`;
+    return leave("cause", text, `free space on the disk of ${name}; healing then goes on`);
+  }
   if (isSettled) return leave("may-lose-data", `${what}; it may have writes that the others lack`, next);
   return leave("cause", `${what}; healing has no safe repair for that`, next);
 }

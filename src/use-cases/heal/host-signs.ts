@@ -3,10 +3,14 @@ import { byHand, quorate } from "../../base/errors/advice.js";
 import type { HostObservation } from "../../adapters/host/host.js";
 import type { MemberSpec } from "../../cluster-file/spec.js";
 import { missingDisk } from "../../engine/observe/marked-disks.js";
-import { leave, type Hold } from "./decision.js";
+import { leave, wait, type Hold } from "./decision.js";
+import { disksOn } from "../../engine/observe/disk-room.js";
+import type { RequestedStop } from "../../engine/observe/requested-stop.js";
+import { stopText } from "../../engine/observe/stop-text.js";
 
 export type HostSign =
   | { readonly kind: "removed" | "disabled" | "stopped" }
+  | ({ readonly kind: "stopped-on-request" } & RequestedStop)
   | { readonly kind: "unmounted"; readonly mount: string };
 
 export function signOn(host: HostObservation | undefined, member: MemberSpec | undefined): HostSign | undefined {
@@ -19,7 +23,17 @@ export function signOn(host: HostObservation | undefined, member: MemberSpec | u
   return mount === undefined ? undefined : { kind: "unmounted", mount };
 }
 
+export type DiskFault = "read-only" | "full";
+
+/** Of the disks of the member's data and WAL. */
+export function diskFaultOn(host: HostObservation | undefined, member: MemberSpec | undefined): DiskFault | undefined {
+  if (member === undefined || host?.reach !== "reachable") return undefined;
+  const states = disksOn(host, member.paths).map(({ state }) => state);
+  return (["read-only", "full"] as const).find((fault) => states.includes(fault));
+}
+
 export function holdFor(member: string, sign: HostSign): Hold {
+  if (sign.kind === "stopped-on-request") return wait("stopped", stopText(member, sign));
   if (sign.kind === "unmounted") {
     const text = `the data of ${member} was on a disk at ${sign.mount}, which is not mounted`;
     return leave(

@@ -7,7 +7,7 @@ import type { Spec } from "../../cluster-file/spec.js";
 import { isHostDown } from "../../engine/plan/hazards/reach.js";
 import type { ApiState, Clues } from "../watch/api.js";
 import type { MemberState } from "../watch/api-state.js";
-import { signOn, type HostSign } from "./host-signs.js";
+import { diskFaultOn, signOn, type DiskFault, type HostSign } from "./host-signs.js";
 
 /** One observation, without the values that change all the time. */
 export interface Sight {
@@ -38,6 +38,7 @@ export interface MemberSight {
   /** refusing: it answers, and does not let quorate in. */
   readonly host: "up" | "down" | "refusing" | undefined;
   readonly sign?: HostSign | undefined;
+  readonly disk?: DiskFault | undefined;
 }
 
 /** A time in which all observations were alike, in milliseconds of a monotonic clock. */
@@ -90,7 +91,7 @@ function leaderIn(members: readonly MemberState[]): string | undefined {
 }
 
 function memberSight(member: MemberState, { links, hosts, spec }: Seen): MemberSight {
-  const { name, memberId: id, url, desired } = member;
+  const { name, memberId: id, url, desired, stop } = member;
   const towards = links.flatMap((ofOne) => ofOne?.filter(({ to }) => to === id) ?? []);
   const areAllAsked = links.length > 0 && !links.includes(undefined);
   const inFile = spec?.members.find((one) => one.name === name);
@@ -105,7 +106,8 @@ function memberSight(member: MemberState, { links, hosts, spec }: Seen): MemberS
     isLinked: isActive || areAllAsked ? isActive : undefined,
     drops: areAllAsked ? towards.reduce((sum, { disconnects }) => sum + disconnects, 0) : undefined,
     host: hostOf(hosts[name]),
-    sign: signOn(hosts[name], inFile),
+    sign: stop === undefined ? signOn(hosts[name], inFile) : { kind: "stopped-on-request", ...stop },
+    disk: diskFaultOn(hosts[name], inFile),
   };
 }
 

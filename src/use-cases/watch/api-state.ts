@@ -5,6 +5,7 @@
 import type { Diagnosis } from "../../engine/diagnosis/diagnosis.js";
 import type { ClusterVerdict, VerdictQuorum } from "../../engine/observe/verdict.js";
 import type { MemberDisk } from "../../engine/observe/member-disk.js";
+import type { RequestedStop } from "../../engine/observe/requested-stop.js";
 
 export interface ApiState {
   /** down: no member commits. unknown: not observed, not lately, without permission, or without any response. */
@@ -41,6 +42,8 @@ export interface MemberState {
   readonly readOnly?: boolean | undefined;
   /** Why it is not healthy, or why that is unknown. */
   readonly why?: string | undefined;
+  /** It is down because of `quorate stop MEMBER`. Absent also until the hosts were read. */
+  readonly stop?: RequestedStop | undefined;
   /** No endpoint leads to it, so its health is unknown. connected: another member reports a connection to it. */
   readonly unseen?: "connected" | "unconfirmed" | undefined;
   /** The member that it reports as the leader. */

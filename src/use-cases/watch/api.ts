@@ -15,6 +15,7 @@ import type { ConnectionWorld } from "../../world/world.js";
 import type { ApiState, MemberState } from "./api-state.js";
 import { diagnosisOf } from "./diagnosis.js";
 import { memberState } from "./member.js";
+import { standingStop } from "../../engine/observe/stop-record.js";
 
 export type { ApiState };
 
@@ -66,12 +67,14 @@ function apiStateOf(answers: Answers, diagnosing: Diagnosing): ApiState {
   const members = verdicts.map((verdict): MemberState => {
     const desired = spec.members.find(({ name }) => name === verdict.name);
     const entry = entries.get(verdict.name) ?? unexpectedMembers.get(verdict.name);
+    const stop = standingStop(observation, verdict.name);
     return {
       url: desired === undefined ? (entry?.clientUrls[0] ?? "") : servingUrl(observation, desired),
       desired: desired !== undefined,
       memberId: entry?.id,
       ...memberState(answers, verdict),
       ...apiServerState(observation, verdict.name),
+      ...(stop && { stop }),
     };
   });
   return {

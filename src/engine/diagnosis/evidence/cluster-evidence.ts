@@ -27,6 +27,7 @@ import type {
 } from "./installation-evidence.js";
 import type { ClientLogEvidence, LogEvidence } from "./log-evidence.js";
 import type { UnsafeData } from "../../../cluster-file/unsafe-data.js";
+import type { RequestedStop } from "../../observe/requested-stop.js";
 
 export interface ClusterEvidence {
   /** When the collection ended. */
@@ -182,6 +183,8 @@ export interface MemberEvidence {
   readonly service?: ServiceEvidence | undefined;
   readonly installation?: InstallationEvidence | undefined;
   readonly compared?: ComparedEvidence | undefined;
+  /** It is down because of `quorate stop MEMBER`. */
+  readonly stop?: RequestedStop | undefined;
   /** The member list has it, and neither the cluster file nor an endpoint does. */
   readonly isUnexpected?: boolean | undefined;
   /** Unless it serves: those of quorate's CAs that may have issued its certificate. */

@@ -20,6 +20,7 @@ import type { ClusterEvidence, MemberEvidence } from "./cluster-evidence.js";
 import { comparedOf, unfinishedIn } from "./compared.js";
 import type { LoginEvidence } from "./installation-evidence.js";
 import { evidenceOn, leavesOn, serviceOf } from "./of-installation.js";
+import { standingStop } from "../../observe/stop-record.js";
 
 /** Whatever is missing here is unknown, so fewer causes are found, but no wrong ones. */
 export interface Observed {
@@ -112,8 +113,10 @@ function memberOf(answers: Answers, name: string, entry: ListedMember | undefine
     compared: comparedOf(answers, name),
   };
   if (file === undefined || desired === undefined) return member;
+  const stop = standingStop(observation, name);
   return {
     ...member,
+    ...(stop && { stop }),
     api: withFailureOfTunnel(member.api, desired, host),
     ...(host && evidenceOn(file, desired, host, observation.at)),
     service: serviceOf(file, desired),

@@ -25,6 +25,7 @@ import {
   type Sighting,
 } from "./of-observed.js";
 import { freeSpace, mendAlike, unwritableDisk, waysAround } from "./space/sick-disks.js";
+import { stoppedOnRequest } from "./stopped-on-request.js";
 
 /** Members are stopped or fenced on purpose meanwhile, and other commands refuse. */
 const unfinished = (run: "restore" | "recovery", verb: string, remedy: string): Judge =>
@@ -89,6 +90,7 @@ const notRunning = judgeBySight({
   sight(evidence) {
     const stopped = silentMembers(evidence)
       .filter((member) => installedOf(member)?.isStopped === true)
+      .filter((member) => member.stop === undefined || lacksLog(member))
       .filter((member) => !hasLostData(member) && failureOf(evidence, member).length === 0);
     const withoutLog = namesIn(stopped.filter(lacksLog));
     const whole = namesIn(stopped.filter((member) => !lacksLog(member)));
@@ -133,7 +135,7 @@ const hostUnreachable = judgeBySight({
     unreachedAmongFound(evidence) ??
     silentMembers(evidence).flatMap((member) => {
       const { name, installation } = member;
-      if (installation?.state !== "unseen" || !isOutOfReach(member)) return [];
+      if (installation?.state !== "unseen" || !isOutOfReach(member) || member.stop !== undefined) return [];
       return {
         members: [name],
         what: `${name} does not answer, and its host cannot be observed`,
@@ -184,6 +186,7 @@ export const hostJudges: readonly Judge[] = [
   unfinished("restore", "restore", "continue it with `quorate restore`, or undo it"),
   unfinished("recovery", "recover", "continue it with `quorate recover`"),
   processFailed,
+  stoppedOnRequest,
   notRunning,
   hostUnreachable,
 ];

@@ -27,7 +27,7 @@ const ofConnections = [
 ];
 
 /** These come with a plain start as their remedy, which is right only where nothing else is known. */
-const ofStops = ["manifest-stopped", "not-running"];
+const ofStops = ["manifest-stopped", "stopped-on-request", "not-running"];
 
 /**
  * The causes for which an observation is enough, in the order in which to resolve them. Programs test for these IDs,

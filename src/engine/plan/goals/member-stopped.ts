@@ -37,7 +37,7 @@ const keepsQuorum: HazardCheck = ({ spec, facts, request: { only: [name] = [] } 
   const remedies =
     quorum(facts).voters < 3
       ? [byHand`a cluster of one or two needs every member; ${quorate("stop")} stops the whole cluster`]
-      : [byHand`bring the other members back: ${quorate("up")} starts those that are stopped`, again];
+      : [byHand`bring the other members back (${quorate("up")} starts those that are stopped)`, again];
   return [refuse(refusal.code, name, refusal.message, adviceFor(spec, ...remedies))];
 };
 

@@ -5,6 +5,7 @@ import { entryLine } from "../heal/incidents.js";
 import { isOutage } from "../outage.js";
 import type { Alert, CertificateState, ClusterState, MemberState, RehearsalState } from "../state.js";
 import { diskTrouble } from "../../../engine/observe/disk-room.js";
+import { stopText } from "../../../engine/observe/stop-text.js";
 
 /** A message: the condition holds. false: it does not. undefined: unknown, so an alert neither starts nor ends. */
 export type Finding = string | false | undefined;
@@ -12,12 +13,19 @@ export type Finding = string | false | undefined;
 export interface Condition extends Pick<Alert, "severity" | "next"> {
   /** It tells of events: it starts and ends without delay, and each new message is sent. */
   readonly isOfEvents?: true;
+  /** Its subject is the name of a member. */
+  readonly isOfMember?: true;
   /** One finding for the cluster, or findings by subject. A subject that is left out no longer exists. */
   find(state: ClusterState, now: number): Finding | readonly (readonly [subject: string, Finding])[];
 }
 
 const warning = (next: string, find: Condition["find"]): Condition => ({ severity: "warning", next, find });
 const critical = (next: string, find: Condition["find"]): Condition => ({ severity: "critical", next, find });
+
+const memberWarning = (next: string, find: Condition["find"]): Condition => ({
+  ...warning(next, find),
+  isOfMember: true,
+});
 
 const ofMembers =
   (find: (member: MemberState, now: number) => Finding): Condition["find"] =>
@@ -68,18 +76,19 @@ export const conditions: Readonly<Record<string, Condition>> = {
     if (isOutage(state)) return withCauses(state.verdict?.summary ?? "no member serves", state.verdict);
     return state.health === "unknown" ? undefined : false;
   }),
-  "member-down": warning("quorate status", (state, now) =>
+  "member-down": memberWarning("quorate status", (state, now) =>
     // While the cluster is down, a message for each member would add nothing.
     isOutage(state)
       ? undefined
-      : ofMembers(({ name, healthy, readOnly, why, unseen }) => {
+      : ofMembers(({ name, healthy, readOnly, why, unseen, stop }) => {
           if (unseen === "connected") return false;
           if (healthy === undefined) return undefined;
+          if (stop !== undefined) return stopText(name, stop);
           // The alarm has its own alert.
           return !healthy && readOnly !== true && withCauses(`${name} is not healthy: ${why}`, state.verdict, name);
         })(state, now),
   ),
-  "api-server-not-ready": warning(
+  "api-server-not-ready": memberWarning(
     "quorate status",
     ofMembers(({ name, healthy, apiServer }) => {
       if (apiServer === undefined) return undefined;
@@ -93,11 +102,11 @@ export const conditions: Readonly<Record<string, Condition>> = {
       .filter(({ id }) => id === "kubelet-stopped" || id === "second-manifest")
       .map(({ id, members, what }) => [`${id} ${members.join(" ")}`, what]),
   ),
-  "member-behind": warning(
+  "member-behind": memberWarning(
     "quorate status",
     ofMembers(({ name, lag }) => above(lag, 5_000, `${name} is ${lag} entries behind`)),
   ),
-  "learner-stuck": warning(
+  "learner-stuck": memberWarning(
     "quorate plan",
     ofMembers(({ name, learnerSince }, now) =>
       above(now - (learnerSince ?? now), 3_600_000, `${name} has been a learner for more than an hour`),
@@ -111,13 +120,13 @@ export const conditions: Readonly<Record<string, Condition>> = {
       ? undefined
       : hashes.verdict === "differ" && `the data of ${hashes.odd.join(", ") || "the members"} differs`,
   ),
-  "database-full": warning(
+  "database-full": memberWarning(
     "quorate advise",
     ofMembers(({ name, dbBytes, quotaBytes = Infinity }) =>
       above(dbBytes, quotaBytes * 0.8, `the database of ${name} has more than 80 % of its quota`),
     ),
   ),
-  "disk-full": warning(
+  "disk-full": memberWarning(
     "quorate doctor",
     ofMembers(({ name, host }) => {
       if (host?.disks === undefined || host.disks.length === 0) return undefined;
@@ -125,11 +134,11 @@ export const conditions: Readonly<Record<string, Condition>> = {
       return troubles.length > 0 && troubles.join("; ");
     }),
   ),
-  "host-unreachable": warning(
+  "host-unreachable": memberWarning(
     "quorate status",
     ofMembers(({ host }) => host && !host.reachable && host.error),
   ),
-  "bad-version": warning(
+  "bad-version": memberWarning(
     "quorate advise",
     ofMembers(
       ({ name, version, versionVerdict }) =>

@@ -5,6 +5,7 @@ import type { Watched } from "../watched.js";
 import { nextAlerts, notificationOf, withNews, without } from "./alerts.js";
 import { causeOf, withCause } from "./causes.js";
 import { conditions } from "./conditions.js";
+import { departureOf } from "./endings.js";
 
 export { deliver } from "./deliver.js";
 
@@ -27,9 +28,14 @@ export async function raiseAlerts(watched: Watched): Promise<void> {
   for (const { severity, message, next } of without(memory.alerts, before).filter(isOfState))
     watched.log(severity === "critical" ? "error" : "warn", `${message}; next: ${next}`);
   const resolved = without(before, memory.alerts).filter(isOfState);
-  for (const { message } of resolved) watched.log("info", `resolved: ${message}`);
+  const departure = (alert: Alert): string | undefined => departureOf(alert, state, memory.healing?.actions ?? []);
+  const atEnd = (alert: Alert): Alert => ({ ...alert, message: departure(alert) ?? alert.message });
+  for (const { message } of resolved.map(atEnd)) watched.log("info", `resolved: ${message}`);
   if (resolved.length > 0)
-    memory.pastAlerts = [...resolved.map(pastAlertOf), ...(memory.pastAlerts ?? [])].slice(0, mostPast);
+    memory.pastAlerts = [
+      ...resolved.map((alert) => pastAlertOf(alert, departure(alert))),
+      ...(memory.pastAlerts ?? []),
+    ].slice(0, mostPast);
   if (!watched.ownsMemory) return;
   // A process that has gone on standby still reports the end of what it has reported.
   const news = [...without(memory.alerts, memory.reported), ...withNews(memory.alerts, memory.reported)];
@@ -38,7 +44,7 @@ export async function raiseAlerts(watched: Watched): Promise<void> {
   if (started.length + ended.length === 0) return;
   memory.reported = [...without(memory.reported, [...ended, ...started]), ...started];
   const notifications = [
-    ...ended.map((alert) => notificationOf(id, alert, "resolved")),
+    ...ended.map((alert) => notificationOf(id, atEnd(alert), "resolved")),
     ...started.map((alert) => notificationOf(id, alert, "firing")),
   ];
   memory.outbox = shared.channels.flatMap(({ key: channel, name }) => {
@@ -51,7 +57,9 @@ export async function raiseAlerts(watched: Watched): Promise<void> {
   watched.wake(...shared.channels.map(({ key }) => key));
 }
 
-function pastAlertOf({ kind, subject, severity, message, since, cause: last, incidentCause }: Alert): PastAlert {
+function pastAlertOf(alert: Alert, departure: string | undefined): PastAlert {
+  const { kind, subject, severity, since, cause: last, incidentCause } = alert;
+  const message = departure === undefined ? alert.message : `${alert.message}; ${departure}`;
   const cause = incidentCause ?? last;
   const short = cause && { what: cause.what, certainty: cause.certainty };
   return { kind, subject, severity, message, since, until: Date.now(), cause: short };

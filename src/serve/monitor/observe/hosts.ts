@@ -16,6 +16,7 @@ import { planView } from "../runs/plan-view.js";
 import type { CertificateState, ClientState, ClusterState, HostState, PlanView } from "../state.js";
 import { clientHostsIn } from "../../../engine/plan/clients/client-hosts.js";
 import { disksOn } from "../../../engine/observe/disk-room.js";
+import { hostsWithEndedStops } from "../../../use-cases/heal/end-stops.js";
 
 export interface HostsState extends Pick<ClusterState, "certificates" | "advice" | "clients" | "clientHosts"> {
   readonly hosts: Readonly<Record<string, HostState | undefined>>;
@@ -24,6 +25,8 @@ export interface HostsState extends Pick<ClusterState, "certificates" | "advice"
   readonly returned?: readonly string[] | undefined;
   /** Members that run on another disk than their marker names. */
   readonly outdatedMarkers?: readonly string[] | undefined;
+  /** A host has the record of a stop that seems to be over. */
+  readonly hasEndedStops?: boolean | undefined;
   /** The problems of the plan may end within seconds. */
   readonly transient: boolean;
   /** Why a part is unknown. */
@@ -49,6 +52,7 @@ export async function observeHostsState(spec: Spec, world: World): Promise<Hosts
     clientHosts: surveyed && clientHostsIn(surveyed.observation),
     returned: plan && returnedIn(plan),
     outdatedMarkers: spec.members.filter((one) => currentMarker(one, hosts[one.name])).map(({ name }) => name),
+    hasEndedStops: surveyed && hostsWithEndedStops(spec, surveyed.observation).length > 0,
     transient: plan !== undefined && isTransient(plan),
   };
 }

@@ -73,7 +73,9 @@ function afterSplit(evidence: ClusterEvidence, member: MemberEvidence): Found | 
     what: `${member.name} has started with --force-new-cluster, and so has removed ${names} from its member list`,
     evidence: [signOf(member), ...(revisions.length > 1 ? [`revisions: ${revisions.join(", ")}`] : [])],
     ...mending(evidence, member, victims, majority.length > 0),
-    explains: [...consequences, "stopped-by-signal", "not-running", "process-failed"].map((id) => ({ id })),
+    explains: [...consequences, "stopped-by-signal", "not-running", "stopped-on-request", "process-failed"].map(
+      (id) => ({ id }),
+    ),
   };
 }
 

@@ -30,7 +30,10 @@ export const diskReadOnly: Judge = {
         return [{ ...found, symptom, impact: "risk", breaksRestart: true, remedies: [...mend, ...around] }];
       }
       const outage = outageOf(evidence, member);
-      const stops = ["not-running", "process-failed", "stopped-by-signal"].map((id) => ({ id, members: [name] }));
+      const stops = ["not-running", "stopped-on-request", "process-failed", "stopped-by-signal"].map((id) => ({
+        id,
+        members: [name],
+      }));
       const explains = [...(outage.explains ?? []), ...stops];
       return [{ ...found, ...outage, explains, remedies: [...mend, startOf(member), ...around] }];
     }),
