@@ -39,6 +39,7 @@ export class FakeHost implements Host {
   roundTrips = 0;
   readonly #connection: Connection;
   #evicted = false;
+  #lockFailure: Reachable["lockFailure"];
   #pending = 0;
   /** A host performs requests in the order in which they were sent. */
   #queue: Promise<unknown> = Promise.resolve();
@@ -113,6 +114,7 @@ export class FakeHost implements Host {
         if (!steal || held.holder.run === holder.run) return held.holder;
         held.evict();
       }
+      this.#lockFailure = machine.isOverQuota ? "full" : undefined;
       machine.demandWritable(true);
       // Taking the lock creates its folder.
       const { state } = machine.member.paths;
@@ -212,6 +214,7 @@ export class FakeHost implements Host {
         ...ownListeners(machine, question),
       ],
       lock: machine.lock?.holder,
+      ...(this.#lockFailure && { lockFailure: this.#lockFailure }),
       marker: files.text(join(question.state, "member.json")),
     };
   }

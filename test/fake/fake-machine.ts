@@ -58,6 +58,8 @@ export class FakeMachine {
   /** Mount point of the disk with the data. */
   mount = "/";
   readOnly = false;
+  /** No new file fits, although the disk reports free space. */
+  isOverQuota = false;
   noExec = false;
   /** DNS names that it cannot resolve. */
   unknownNames: readonly string[] = [];
@@ -135,7 +137,7 @@ export class FakeMachine {
   demandWritable(needsRoom: boolean): void {
     const where = { where: this.name };
     if (this.readOnly) throw new QuorateError("E_READ_ONLY", `${this.name}: the file system is read-only`, where);
-    if (needsRoom && this.freeBytes === 0)
+    if (needsRoom && (this.freeBytes === 0 || this.isOverQuota))
       throw new QuorateError("E_NO_SPACE", `${this.name}: the disk is full`, where);
   }
 

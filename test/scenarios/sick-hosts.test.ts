@@ -8,6 +8,8 @@ import type { FakeMachine } from "../fake/fake-machine.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import { CountingWorld, restore } from "../fake/restoring.js";
 import { sampleSpec } from "../fake/sample-spec.js";
+import { applyPlan } from "../../src/use-cases/change/apply-plan.js";
+import { planAgain } from "../../src/use-cases/change/plan-again.js";
 
 const four = sampleSpec({ members: 4 });
 const without = (name: string): Spec => ({ ...four, members: four.members.filter((member) => member.name !== name) });
@@ -148,6 +150,28 @@ describe.each(sicknesses)("a host with $code", ({ code, sicken }) => {
     });
     expect(run.report?.outcome).toBe("done");
   });
+});
+
+it("a host that reports free space and cannot be locked is left alone by the next plan of the same command", async () => {
+  const world = await formed();
+  world.machine("b").isOverQuota = true;
+  const spec = without("b");
+  const session = world.session(undefined, spec);
+  const report = await planAgain(async () => {
+    const { surveyed, plan } = await settledPlan(spec, session);
+    return applyPlan({ spec, world: session, survey: surveyed, plan, command: "quorate up" });
+  });
+  expect([report.outcome, await serving(world, spec)]).toEqual(["done", ["a", "c", "d"]]);
+});
+
+it("a disk that fills up during a restart fails the run with the ways out", async () => {
+  const world = await formed();
+  const { report } = await attempt(world, {
+    spec: sampleSpec({ settings: { "heartbeat-interval": "50" } }),
+    onEvent: ({ type }) => void (type === "run-started" && (world.machine("c").freeBytes = 0)),
+  });
+  expect(report?.failure?.remedies).toMatchObject([{ kind: "free-space", members: ["c"] }, { kind: "repeat" }, {}]);
+  expect(await serving(world)).toEqual(["a", "b", "c"]);
 });
 
 describe("stopped members", () => {

@@ -203,6 +203,8 @@ export interface Reachable {
   /** The other ports in the question; left out when there are none. */
   readonly freePorts?: readonly number[];
   readonly lock: LockHolder | undefined;
+  /** Why this connection could not write its lock there. A disk that looks writable may still refuse, as under a quota. */
+  readonly lockFailure?: "full" | "read-only";
   /** Content of the member marker. */
   readonly marker: string | undefined;
   /** Processes of the program in the question. */

@@ -1,11 +1,11 @@
 /** A Host over one shell, local or remote. Connects on first use and again after a lost connection. */
 import { randomBytes } from "node:crypto";
-import { QuorateError } from "../../base/errors/errors.js";
+import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
 import { failureOf } from "./commands/command-failure.js";
 import { commandsFor } from "./commands/commands.js";
 import type { Command } from "./commands/command.js";
 import type { SupervisedMember } from "./commands/supervisor-commands.js";
-import type { Host, HostAction, HostObservation, HostQuestion, LockHolder } from "./host.js";
+import type { Host, HostAction, HostObservation, HostQuestion, LockHolder, Reachable } from "./host.js";
 import { lockScript, unlockScript } from "./lock-script.js";
 import { observeScript } from "./observe/observe-script.js";
 import { parseHolder, parseObservation, type ReadIdentity } from "./observe/observe-parse.js";
@@ -22,10 +22,16 @@ export interface ShellHostOptions {
   readonly hasLogin?: () => boolean;
 }
 
+const lockFailures: Partial<Record<ErrorCode, Reachable["lockFailure"]>> = {
+  E_NO_SPACE: "full",
+  E_READ_ONLY: "read-only",
+};
+
 export class ShellHost implements Host {
   roundTrips = 0;
   private shell: Shell | undefined;
   private lockedBy: Shell | undefined;
+  private lockFailure: Reachable["lockFailure"];
   private underWay = 0;
   private isAbandoned = false;
 
@@ -46,7 +52,8 @@ export class ShellHost implements Host {
         const nonce = randomBytes(12).toString("hex");
         const asked = Date.now();
         const answer = await this.run({ intent: "observe the host", script: observeScript(question, nonce) });
-        return parseObservation(answer.stdout, nonce, question, [asked, Date.now()], this.options.readIdentity);
+        const seen = parseObservation(answer.stdout, nonce, question, [asked, Date.now()], this.options.readIdentity);
+        return this.lockFailure === undefined ? seen : { ...seen, lockFailure: this.lockFailure };
       } catch (error) {
         if (error instanceof QuorateError) return { reach: "unreachable", error };
         throw error;
@@ -64,7 +71,11 @@ export class ShellHost implements Host {
     return this.count(async () => {
       this.lockedBy = undefined;
       const shell = this.connected();
-      const answer = await this.run({ intent: "take the lock", script: lockScript(this.options.state, holder, steal) });
+      const command = { intent: "take the lock", script: lockScript(this.options.state, holder, steal) };
+      const answer = await shell.run(command);
+      const failure = answer.status === 0 ? undefined : failureOf(this.name, command, answer);
+      this.lockFailure = failure && lockFailures[failure.code];
+      if (failure !== undefined) throw failure;
       const [verdict = "", ...rest] = answer.stdout.toString("utf8").split("\n");
       if (verdict === "held") return parseHolder(rest.join("\n"));
       this.lockedBy = shell;

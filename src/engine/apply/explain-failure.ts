@@ -6,12 +6,18 @@ import type { Cause } from "../observe/verdict.js";
 import { causesText, explainCauses } from "../diagnosis/explain.js";
 import { gatherEvidence } from "../diagnosis/evidence/gather.js";
 import type { World } from "../../world/world.js";
+import { again } from "../../base/errors/advice.js";
+import type { Remedy } from "../../base/errors/remedy.js";
+import { dataRoom } from "../observe/database.js";
+import { orAnotherHost, remount } from "../plan/hazards/disk-advice.js";
+import { isWriteFailure } from "./lock.js";
 
 /** Failures that only say what did not happen. */
 const symptoms: readonly ErrorCode[] = ["E_NOT_CONNECTED", "E_NO_EFFECT", "E_NO_QUORUM", "E_NOT_SERVING"];
 
 /** To be called before a member is stopped or put back, which ends the fault. @returns the error to report */
 export async function explainFailure(error: unknown, spec: Spec, world: World): Promise<unknown> {
+  if (isWriteFailure(error)) return withWaysOut(error, spec);
   if (!(error instanceof QuorateError) || !symptoms.includes(error.code)) return error;
   const causes = await causesNow(spec, world);
   if (causes.length === 0 && error.code !== "E_NOT_CONNECTED") return error;
@@ -19,6 +25,17 @@ export async function explainFailure(error: unknown, spec: Spec, world: World): 
   const { text, ...instructions } = explainCauses(causes, member);
   const advice = causes.length > 0 ? instructions : adviceFor(spec, { kind: "read-log", member });
   return error.changed(`${error.message}. ${text}`, advice);
+}
+
+/** A disk has failed during the run. The next plan sees that, and goes on without the host where it can. */
+function withWaysOut(error: QuorateError, spec: Spec): QuorateError {
+  const member = spec.members.find(({ name }) => name === error.details.where);
+  const isFormer = spec.former.some(({ name }) => name === error.details.where);
+  if (member === undefined) return isFormer ? error.changed(error.message, adviceFor(spec, again)) : error;
+  const { name } = member;
+  const mend: Remedy =
+    error.code === "E_NO_SPACE" ? { kind: "free-space", members: [name], bytes: dataRoom } : remount(name, "its disk");
+  return error.changed(error.message, adviceFor(spec, mend, again, ...orAnotherHost(spec, member)));
 }
 
 /** What a run brings about by itself on its way. */

@@ -14,7 +14,7 @@ import { kindOf, needsOf } from "../steps/kinds.js";
 import { isLockNeed } from "../steps/needs.js";
 import type { Keeper } from "./keeper.js";
 import { recordKnownMembers, recordMemberList, recordReached, recordUnexpectedMembers } from "./known-members.js";
-import { takeLock } from "./lock.js";
+import { isWriteFailure, takeLock } from "./lock.js";
 import { clientFactsOf } from "../observe/clients/client-facts-of.js";
 import type { ClientsObservation } from "../observe/clients/client-observation.js";
 import { observeClients } from "../observe/clients/observe-clients.js";
@@ -46,6 +46,8 @@ export function hostKeeper(run: HostRun): Keeper {
         steal: run.steal ?? false,
         alongside: observeHost,
         writesOn: ({ name }) => needsLockOf(plan, name),
+      }).catch((error: unknown) => {
+        throw asChange(error, plan);
       });
       async function observe(): Promise<Observation> {
         await Promise.all([lock.alongside, ...closed.map(observeHost)]);
@@ -82,6 +84,12 @@ async function observeClientsAgain(run: HostRun): Promise<Pick<Observation, "cli
   const { seenClients: clients, plan } = run;
   if (clients === undefined) return {};
   return goals[plan.goal].fences === true ? { clients } : observeClients(run, clients);
+}
+
+/** The host's next observation tells that it cannot be written, and the next plan goes on without it or is refused. */
+function asChange(error: unknown, plan: Plan): unknown {
+  if (!isWriteFailure(error) || !needsLockOf(plan, error.details.where ?? "")) return error;
+  return new QuorateError("E_CHANGED", `a host cannot be written any more; ${error.message}`, error.details);
 }
 
 const needsLockOf = ({ stages }: Plan, member: string): boolean =>

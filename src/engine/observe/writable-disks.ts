@@ -8,6 +8,13 @@ import { isReadOnlyForMember } from "./disk-room.js";
 /** Bytes for a few small files, such as a lock, a journal and a unit. A disk with less counts as full. */
 export const filesRoom: number = 2 ** 20;
 
+/** The disk of quorate's own directory. A lock that could not be written outweighs what the disk reports. */
+export function stateDiskOf({ paths }: MemberSpec, { disks, lockFailure }: Reachable): DiskFact | undefined {
+  const disk = disks[paths.state];
+  if (disk === undefined || lockFailure === undefined) return disk;
+  return lockFailure === "full" ? { ...disk, freeBytes: 0, reservedBytes: 0 } : { ...disk, readOnly: true };
+}
+
 /** ext4 keeps a part of a full disk for root, so quorate can often write where etcd cannot. */
 export const freeForQuorate = ({ freeBytes, reservedBytes = 0 }: DiskFact, { root }: Reachable): number =>
   root ? freeBytes + reservedBytes : freeBytes;
@@ -26,7 +33,7 @@ export const isCramped = (member: MemberSpec, host: Reachable): boolean =>
 
 /** Whether quorate can write its own files. */
 export function canWriteState(member: MemberSpec, host: Reachable): boolean {
-  const own = host.disks[member.paths.state];
+  const own = stateDiskOf(member, host);
   return own === undefined || (!isReadOnlyForMember(own) && freeForQuorate(own, host) >= filesRoom);
 }
 

@@ -1,19 +1,20 @@
 /** Disks that are read-only, or that have too little room for what the steps of a member write there. */
 import { dirname } from "node:path";
 import type { DiskFact } from "../../../adapters/host/host.js";
-import { again, byHand, joined, quorate, withBlank, withFile } from "../../../base/errors/advice.js";
+import { again } from "../../../base/errors/advice.js";
 import type { Remedy } from "../../../base/errors/remedy.js";
 import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
 import { adviceFor, platformKeeps } from "../../../platforms/of-cluster.js";
 import { dataRoom, logBytes, roomToRestore } from "../../observe/database.js";
 import { reachableHost, servingIn } from "../../observe/observation.js";
 import { dataFolders, trustRoot } from "../../observe/question.js";
-import { filesRoom, freeForQuorate } from "../../observe/writable-disks.js";
+import { filesRoom, freeForQuorate, stateDiskOf } from "../../observe/writable-disks.js";
 import type { Directory, RoomFor } from "../../steps/needs.js";
 import type { HazardContext } from "../hazards.js";
 import type { Problem } from "../plan.js";
 import type { MemberNeeds } from "./needs.js";
 import { isReadOnlyForMember } from "../../observe/disk-room.js";
+import { orAnotherHost, orAnotherSurvivor, remount } from "./disk-advice.js";
 
 /** Bytes: room for two releases. */
 const binariesRoom = 300 * 2 ** 20;
@@ -51,7 +52,7 @@ function demandsOf(context: HazardContext, { member, host, needs }: MemberNeeds)
   const demands = needs.flatMap((need): Demand[] => {
     if (need.kind !== "room" && need.kind !== "writable") return [];
     return pathsOf(context.spec, member, need.in).flatMap((path) => {
-      const disk = host.disks[path];
+      const disk = need.in === "state" ? stateDiskOf(member, host) : host.disks[path];
       const rooms = need.kind === "room" ? roomsFor(context, member, need.for, path) : [];
       return disk === undefined ? [] : [{ directory: need.in, path, disk, rooms }];
     });
@@ -128,7 +129,7 @@ function problemOf(context: HazardContext, { member, host }: MemberNeeds, demand
     adviceFor(context.spec, cure, ...(isWarning ? [] : [again, ...otherWays(context, member)]));
   if (isReadOnlyForMember(disk)) {
     const message = `the disk of ${path} on ${name} is read-only`;
-    const cure = byHand`on the host of ${name}, check the disk at ${disk.mount} and mount it for writing`;
+    const cure = remount(name, `the disk at ${disk.mount}`);
     return { code: "E_READ_ONLY", member: name, message, severity: "refuse", ...advice(cure, false) };
   }
   const free = directory === "data" ? disk.freeBytes : freeForQuorate(disk, host);
@@ -142,19 +143,5 @@ function problemOf(context: HazardContext, { member, host }: MemberNeeds, demand
 }
 
 /** What helps if the disk stays as it is. */
-function otherWays({ spec, request }: HazardContext, { name }: MemberSpec): Remedy[] {
-  if (request.diagnosis?.record?.survivor === name) {
-    const another = withBlank(quorate("recover", "--from", "MEMBER"));
-    const ofCopy = withBlank(quorate("restore", "--snapshot", "FILE", "--skip-hash-check"));
-    return [
-      joined("; ", byHand`or continue from another member with ${another}`),
-      joined(
-        "; ",
-        byHand`or copy its data directory to this machine, replace its host, and name that copy in ${ofCopy}`,
-      ),
-    ];
-  }
-  const isReplaceable = spec.members.some((member) => member.name === name && member.host.kind === "ssh");
-  if (!isReplaceable || platformKeeps(spec, "settings")) return [];
-  return [withFile(joined("; ", byHand`or replace ${name} by another host in the cluster file`))];
-}
+const otherWays = ({ spec, request }: HazardContext, member: MemberSpec): Remedy[] =>
+  request.diagnosis?.record?.survivor === member.name ? orAnotherSurvivor() : orAnotherHost(spec, member);

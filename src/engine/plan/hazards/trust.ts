@@ -137,12 +137,18 @@ export const clientHazards: HazardCheck = ({ spec, request, observation, facts }
     return refused.length === 0 ? [] : [{ code: "E_CLIENTS_REFUSED", member: member.name, message, severity: "warn" }];
   });
 
+function recordsWithCrl(spec: Spec): Remedy {
+  if (isLocalCluster(spec)) return byHand`put the newest copy of ${adviceWord(`${spec.stateDir}/pki`)} back`;
+  const importing = withBlank(quorate("state", "import", "FILE", "--replace"));
+  return byHand`get an export of the newest records from the operator who revoked a certificate, and run ${importing}`;
+}
+
 /** An unknown CRL may list revoked certificates that are not in these records. */
 export const listHazards = ({ spec, observation }: Pick<HazardContext, "spec" | "observation">): Problem[] =>
   spec.members.flatMap(({ name }): Problem[] => {
     if (observation.lists?.[name] !== "foreign") return [];
     const message = `${name} has a CRL that is not in this machine's records`;
-    return [{ code: "E_LIST_FOREIGN", member: name, message, severity: "refuse" }];
+    return [refuse("E_LIST_FOREIGN", name, message, adviceFor(spec, recordsWithCrl(spec)))];
   });
 
 /** For a goal that keeps the CRL up to date. A plan that only starts or removes members is not held up by it. */
