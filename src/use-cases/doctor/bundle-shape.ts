@@ -170,6 +170,10 @@ const installation = z.discriminatedUnion("state", [
     addresses: texts,
     proxies: texts,
     certificates: z.array(certificate),
+    tlsFaults: z
+      .array(object({ path: text, fault: text }))
+      .max(100)
+      .optional(),
     node: node.optional(),
   }),
 ]);

@@ -49,7 +49,14 @@ export interface Installed {
   readonly proxies: readonly string[];
   /** Its server and peer certificates, and those of the clients on a node. */
   readonly certificates: readonly CertificateEvidence[];
+  /** Absent when the files for TLS that its unit names show no fault. */
+  readonly tlsFaults?: readonly TlsFileFault[] | undefined;
   readonly node?: NodeEvidence | undefined;
+}
+
+export interface TlsFileFault {
+  readonly path: string;
+  readonly fault: "missing" | "empty" | "damaged";
 }
 
 /** The node of a member that is a static pod. */

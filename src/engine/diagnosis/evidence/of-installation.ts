@@ -15,6 +15,7 @@ import type { NodeEvidence, ServiceEvidence } from "./installation-evidence.js";
 import { digestLines } from "./log/digest/digest-lines.js";
 import { startOf } from "../../observe/member-start.js";
 import { diskOf } from "./host-rates.js";
+import { tlsFileFaults } from "./tls-files.js";
 
 export const serviceOf = (spec: Spec, member: MemberSpec): ServiceEvidence => ({
   user: spec.service.user,
@@ -40,6 +41,7 @@ export function evidenceOn(spec: Spec, member: MemberSpec, host: HostObservation
   }
   const { service, data, listeners } = host;
   const digest = service.logTail.length === 0 ? undefined : digestLines(service.logTail, { isLive: true, now });
+  const tlsFaults = tlsFileFaults(spec, member, host);
   return {
     installation: {
       state: service.state,
@@ -50,6 +52,7 @@ export function evidenceOn(spec: Spec, member: MemberSpec, host: HostObservation
       addresses: host.addresses,
       proxies: service.proxies ?? [],
       certificates: leavesOn(spec, member, host).map(described),
+      ...(tlsFaults.length > 0 && { tlsFaults }),
       node: nodeOf(member, host),
     },
     host: hostOf(spec, member, host),

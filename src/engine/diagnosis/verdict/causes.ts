@@ -57,6 +57,7 @@ const inOrder = [
   "process-failed",
   ...ofStops,
   "host-unreachable",
+  "tls-file-unusable",
   "login-needs-quorum",
   "api-server-not-ready",
   "learner-not-promoted",

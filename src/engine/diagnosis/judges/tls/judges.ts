@@ -1,6 +1,7 @@
 import type { Judge } from "../../finding.js";
 import { clientRejected, tcpProbe } from "./client-rejected.js";
 import { caExpired, certificateExpired } from "./expiry.js";
+import { tlsFileUnusable } from "./lost-files.js";
 import {
   certificateLacksAddress,
   certificateNotYetValid,
@@ -13,6 +14,7 @@ import { sourceAddress } from "./source-address.js";
 import { serverCertificateMisplaced } from "./server-address.js";
 
 export const tlsJudges: readonly Judge[] = [
+  tlsFileUnusable,
   certificateExpired,
   caExpired,
   certificateNotYetValid,
