@@ -69,7 +69,9 @@ module.exports = {
       name: "planning-is-pure",
       comment: "planning must not use disk, network or processes, not even through other modules",
       severity: "error",
-      from: { path: "^src/(engine/(plan|members|observe|copies|triage|diagnosis|steps|upgrade|conformance)|platforms)/" },
+      from: {
+        path: "^src/(engine/(plan|members|observe|copies|triage|diagnosis|steps|upgrade|conformance)|platforms)/",
+      },
       to: {
         path: "^(node:)?(fs|fs/promises|child_process|dns|net|http|https|http2|tls|dgram|worker_threads)$",
         reachable: true,
@@ -81,7 +83,7 @@ module.exports = {
       "^src/engine/conformance/",
       "^src/",
       {
-        to: "^src/(engine/conformance/|cluster-file/|platforms/|base/errors/|(adapters/(host/host|etcd/cluster|pki/authority)|engine/observe/(leftovers|observation|member-marker|new-node|overrides|override-reports|question|shared-files|trusted-cas)|base/files/digest|engine/plan/(desired|plan))\\.ts$)",
+        to: "^src/(engine/conformance/|cluster-file/|platforms/|base/errors/|(adapters/(host/host|etcd/cluster|pki/authority)|engine/observe/(leftovers|observation|member-marker|new-node|overrides|override-reports|question|shared-files|stop-record|trusted-cas)|base/files/digest|engine/plan/(desired|plan))\\.ts$)",
       },
     ),
     between(

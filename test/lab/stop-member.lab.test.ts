@@ -72,3 +72,10 @@ test("the record explains a host that is off, and no failure after its boot", as
   expect(await records()).toEqual(["0", "0", "0"]);
   await nothingToDo(operator);
 }, 300_000);
+
+test("the record does not explain a member that has run since without a reboot", async () => {
+  await quorate(0, "stop", "etcd-host1", "--yes");
+  await host.must("systemctl start etcd && systemctl stop etcd");
+  expect(await records()).toEqual(["1", "1", "1"]);
+  expect(await quorate(1, "status")).not.toMatch(stopped);
+}, 300_000);

@@ -13,9 +13,11 @@ const reached = (members: readonly MemberSpec[], now: Facts): MemberSpec[] =>
 
 /** A record that is there already may be of an earlier stop, so each run writes it anew. */
 export const noteStopFirst: Rule = ({ spec, only: [stopped] = [] }, now) => {
-  if (stopped === undefined || now.found?.stopNoted === true) return undefined;
+  if (stopped === undefined) return undefined;
   const { serving, process } = factsAbout(now, { name: stopped });
   const hosts = reached(spec.members, now);
+  const isOnAll = hosts.every((member) => factsAbout(now, member).stopsNoted?.includes(stopped) === true);
+  if (isOnAll && now.found?.stopNoted === true) return undefined;
   const steps = hosts.map((member): NoteStop => ({
     kind: "note-stop",
     member: member.name,
