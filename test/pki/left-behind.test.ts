@@ -34,6 +34,16 @@ test("the next rotation waits only for clients that the members accept", async (
   expect((await openAuthority(spec).trustAnchors()).waiting).toEqual(["app"]);
 });
 
+test("a certificate that is issued before the new CA signs is known to be of the old one", async () => {
+  const spec = await rotated();
+  const isOld = async (): Promise<boolean> => (await issueClient(spec, "app")).isOfOldCa === true;
+  expect(await isOld()).toBe(false);
+  await makeNextCa(spec);
+  expect(await isOld()).toBe(true);
+  await openAuthority(spec).adoptCa();
+  expect(await isOld()).toBe(false);
+});
+
 test("the list says what to do about its certificate, until that is revoked", async () => {
   const spec = await rotated();
   const world = await openWorld(spec);

@@ -25,6 +25,8 @@ export interface ClientRequest {
 }
 
 export interface IssuedClient {
+  /** A change of the CA has begun, and the new CA does not sign yet. */
+  readonly isOfOldCa?: true;
   readonly cert: string;
   readonly commonName: string;
   /** Absolute paths. */
@@ -46,7 +48,8 @@ export async function issueClient(
   invariant(tls !== undefined, `${spec.name} has TLS`);
   demandName(spec, name, request.commonName ?? name);
   const commonName = request.withoutCommonName === true ? "" : (request.commonName ?? name);
-  const ca = successionOf(spec, tls, options).signing();
+  const succession = successionOf(spec, tls, options);
+  const ca = succession.signing();
   if (request.days !== undefined)
     demandWithin((await ca.signer()).validity, request.days, nowOf(options), `--days ${String(request.days)}`);
   const { out, organizations } = request;
@@ -60,7 +63,9 @@ export async function issueClient(
   await publishSet(folder, out === undefined ? issued : { "ca.pem": trusted, "client.pem": cert }, "keep");
   const at = out ?? join(folder, "live");
   const files = { ca: join(at, "ca.pem"), cert: join(at, `${called}.pem`), key: join(at, `${called}-key.pem`) };
-  return { cert, commonName, files };
+  const { desired, signing } = await succession.trustAnchors();
+  const isOfOldCa = signing.length > 0 && desired.length > 0 && !signing.some((root) => desired.includes(root));
+  return { cert, commonName, files, ...(isOfOldCa && { isOfOldCa }) };
 }
 
 /** The name is also a file name: no slash, no leading dot, no character that a shell or a reader could misread. */

@@ -3,6 +3,7 @@ import { issueClient, type ClientRequest, type IssuedClient } from "../../adapte
 import { demandNotKept } from "../../platforms/of-cluster.js";
 import { demandTls } from "../check-options.js";
 import type { Context } from "../context.js";
+import { quorateText } from "../../base/errors/instructions.js";
 
 export interface IssueOptions extends ClientRequest {
   /** The client's name in the records. */
@@ -16,5 +17,10 @@ export async function issueCertificate(context: Context, { name, ...request }: I
   demandTls(spec, context.file);
   const { passphrase, warn } = context.options;
   const out = request.out && resolve(context.cwd, request.out);
-  return issueClient(spec, name, { ...request, out }, { passphrase, warn });
+  const issued = await issueClient(spec, name, { ...request, out }, { passphrase, warn });
+  if (issued.isOfOldCa === true)
+    warn?.(
+      `this certificate is of the old CA, since not every member trusts the new one yet; run ${quorateText(spec, "up")}, and then issue it again`,
+    );
+  return issued;
 }
