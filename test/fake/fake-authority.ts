@@ -172,7 +172,9 @@ export class FakeAuthority implements Authority {
       const issuers = [tagOf(issuerIn(leaf))].filter((ca) => this.#expired?.[ca] === undefined);
       return issuerIn(leaf) === "" ? undefined : { names: placesIn(leaf), issuers };
     });
-    return this.#revocations.length === 0 ? described : { ...described, revocations: [...this.#revocations] };
+    return this.#revocations.length === 0
+      ? described
+      : { ...described, revoked: this.#revocations.map(({ serial }) => serial), revocations: [...this.#revocations] };
   }
 
   async upcoming(sets: Readonly<Record<string, InstalledSet>>) {

@@ -10,7 +10,7 @@ import { FakeWorld } from "../fake/fake-world.js";
 import { restore, running } from "../fake/restoring.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 import { spreadPoints } from "../support/matrix.js";
-import { killedAtAction } from "./killed-at-action.js";
+import { die, killedAtAction } from "./killed-at-action.js";
 
 const first = sampleSpec();
 const old = "/var/lib/etcd";
@@ -242,6 +242,29 @@ describe("a failure", () => {
     machine.beforeAction = undefined;
     world.clock.advance(60_000);
     await reach(world, everything);
+  });
+
+  it.each([
+    ["the file that names the move", newDisk],
+    ["the file of before", first],
+  ])("of the other members' data during a move leaves the last copy ready for a recovery, with %s", async (_, spec) => {
+    const world = await formed();
+    await attempt(world, {
+      spec: newDisk,
+      onEvent(_event, session) {
+        world.machine("b").beforeAction = (action) => void (action.do === "stage-copy" && die(session));
+      },
+    });
+    const { files, member } = Object.assign(world.machine("b"), { beforeAction: undefined });
+    expect(files.text(member.paths.unit)).toContain("Held by quorate");
+    for (const name of ["a", "c"]) world.machine(name).loseData();
+    const { plan, report } = await attempt(world, { spec });
+    expect([report?.outcome, plan?.problems.some(({ next }) => next?.includes("destroy"))]).toEqual([
+      "degraded",
+      false,
+    ]);
+    expect(files.text(member.paths.unit)).not.toContain("Held by quorate");
+    expect(files.stat(`${spec.members[1]?.paths.data}/member/snap/db`)).toBeDefined();
   });
 
   it("of the start after the copy does not bring the old directory back", async () => {

@@ -55,7 +55,8 @@ describe.each(sicknesses)("a host with $code", ({ code, sicken }) => {
     const run = await attempt(world, { spec });
     expect([run.error, run.report?.outcome, problemsOf(run)]).toEqual([undefined, "done", [`warn ${code} ${name}`]]);
     expect(await serving(world, spec)).toEqual(spec.members.map((member) => member.name));
-    expect(done().filter((action) => action !== "stop etcd")).toEqual([]);
+    const disabling = ["disable etcd", "remove /var/lib/quorate/tutorial/bootstrap.env"];
+    expect(done().filter((action) => action !== "stop etcd")).toEqual(code === "E_NO_SPACE" ? disabling : []);
     expect(world.machine(name).supervisor.process).toBeUndefined();
 
     const again = await attempt(world, { spec });
@@ -79,6 +80,21 @@ describe.each(sicknesses)("a host with $code", ({ code, sicken }) => {
     }
   });
 
+  it("does not count as a voter after its removal, when the others have stopped and one of them is off", async () => {
+    const world = await formed();
+    sicken(world.machine("b"));
+    const spec = without("b");
+    await attempt(world, { spec });
+    await attempt(world, { spec, goal: "stopped" });
+    expect((await attempt(world, { spec })).report?.outcome).toBe("done");
+    await attempt(world, { spec, goal: "stopped" });
+    world.machine("d").powerOff();
+    await attempt(world, { spec });
+    world.clock.advance(5_000);
+    world.etcd.settle();
+    expect(await serving(world, spec)).toEqual(["a", "c"]);
+  });
+
   it("is forgotten on request", async () => {
     const world = await formed();
     sicken(world.machine("b"));
@@ -91,9 +107,28 @@ describe.each(sicknesses)("a host with $code", ({ code, sicken }) => {
     const world = await formed();
     sicken(world.machine("b"));
     const run = await restore(world, { spec: without("b") });
-    expect([run.error, run.report?.outcome, problemsOf(run)]).toEqual([undefined, "done", [`warn ${code} b`]]);
+    expect([run.error, run.report?.outcome, problemsOf(run)]).toEqual([
+      undefined,
+      "done",
+      [`warn ${code} b`, ...(code === "E_READ_ONLY" ? ["warn E_OLD_MEMBER b"] : [])],
+    ]);
+    world.machine("b").powerOff();
+    if (code === "E_NO_SPACE") world.machine("b").powerOn();
     expect(world.machine("b").supervisor.process).toBeUndefined();
     expect(run.plan?.stages.at(-1)?.quorum).toMatch(/^3 of 3 voters /);
+  });
+
+  it("keeps a first revocation from taking effect, and the plan says who still accepts the certificate", async () => {
+    const world = await formed();
+    sicken(world.machine("b"));
+    const at = new Date(world.clock.now()).toISOString();
+    world.operator.authority.revoke({ name: "leaked", serial: "0A", reason: "key-compromise", at });
+    const { plan, report } = await attempt(world);
+    const { message } = plan?.problems.find((problem) => problem.code === "E_CRL_NOT_IN_FORCE") ?? {};
+    expect([report?.outcome, message]).toEqual([
+      "degraded",
+      "after this run, a, b and c may still accept revoked certificates",
+    ]);
   });
 
   it("refuses a restore that names it", async () => {

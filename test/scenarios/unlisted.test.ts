@@ -50,6 +50,9 @@ describe("a stopped cluster whose file has other members than before", () => {
       },
     });
     await scenario.stop({ spec: only("a") });
+    // With the member list in the records, the removal would be known.
+    const { ledger } = scenario.world.session();
+    await ledger.recordFormed({ ...(await ledger.formed())!, members: undefined });
     const { plan } = await scenario.up({ spec: only("a") });
     expect(plan?.problems.find(({ code }) => code === "E_NO_QUORUM")?.next).toContain("--remove b");
     const last = await scenario.up({ spec: only("a"), remove: ["b"] });

@@ -148,4 +148,17 @@ describe("`revocation: false` after a revocation", () => {
     expect(restartsIn(run)).toEqual(Array(3).fill("restart it: new settings without the CRL"));
     expect((await attempt(world, { spec })).plan?.problems).toEqual([]);
   });
+
+  it("is also named when stopped members get their new units with a move of their data", async () => {
+    const world = await running();
+    const at = new Date(world.clock.now()).toISOString();
+    world.operator.authority.revoke({ name: "leaked", serial: "0A", reason: "key-compromise", at });
+    await attempt(world);
+    await attempt(world, { goal: "stopped" });
+    const members = world.spec.members.map((one) => ({ ...one, paths: { ...one.paths, data: "/srv/etcd" } }));
+    const { plan } = await attempt(world, {
+      spec: { ...world.spec, members, tls: { ...world.spec.tls!, revocation: false } },
+    });
+    expect(plan?.problems.map(({ code }) => code)).toContain("E_CRL_DROPPED");
+  });
 });

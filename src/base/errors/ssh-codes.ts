@@ -11,7 +11,7 @@ export const sshCodes = {
   },
   E_SSH_REFUSED: {
     title: "a host refuses SSH connections",
-    next: "if logins have just worked, wait a minute for a rate limit to end; otherwise start sshd there, or correct `ssh.port`",
+    next: "if the host is rebooting or limits the rate of logins, wait a minute; otherwise start sshd there, or correct `ssh.port`",
   },
   E_SSH_TIMEOUT: {
     title: "a host does not answer SSH connections",

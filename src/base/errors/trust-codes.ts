@@ -119,6 +119,10 @@ export const trustCodes = define({
     title: "a change will refuse clients that are served now",
     next: "give every client a certificate and an https URL first",
   },
+  E_CRL_NOT_IN_FORCE: {
+    title: "a revocation does not reach every member",
+    next: "correct what keeps the member from getting the CRL or from being restarted",
+  },
   E_CRL_DROPPED: {
     title: "a change makes revoked certificates valid again",
     next: "remove `revocation: false` from the cluster file, or change the CA first",

@@ -6,9 +6,10 @@ import type { HazardContext } from "./hazards.js";
 import { diskProblems } from "./hazards/disks.js";
 import { needsIn, unmetNeeds } from "./hazards/needs.js";
 import { hazardsOfSteps } from "./hazards/of-steps.js";
-import { leavingAlone, leftAloneProblem } from "./left-alone.js";
+import { leavingAlone, leftAloneProblems } from "./left-alone.js";
 import { refused, type Plan, type Problem } from "./plan.js";
 import { kindOf, type Step } from "../steps/kinds.js";
+import { planSettlingMoves } from "./settle-moves.js";
 
 interface Checked {
   readonly plan: Plan;
@@ -18,6 +19,8 @@ interface Checked {
 
 /** @param found the problems of the goal's own hazards */
 export function checkedPlan(context: HazardContext, found: readonly Problem[]): Plan {
+  const settling = planSettlingMoves(context, found);
+  if (settling !== undefined) return settling;
   const { plan, lacks } = check(context, found);
   const isDesired = ({ member = "" }: Problem): boolean => context.facts.members[member]?.membership === "desired";
   const ofFormer = lacks.filter((lack) => !isDesired(lack));
@@ -50,8 +53,8 @@ function needsBehindRefusals(context: HazardContext, found: readonly Problem[]):
 }
 
 function planWithout(context: HazardContext, found: readonly Problem[], lacks: readonly Problem[]): Plan {
-  const facts = lacks.map(({ member = "" }) => member).reduce(leavingAlone, context.facts);
-  return check({ ...context, facts }, [...found, ...lacks.map((lack) => leftAloneProblem(context, lack))]).plan;
+  const facts = lacks.reduce((now, { member = "" }) => leavingAlone(context, now, member), context.facts);
+  return check({ ...context, facts }, [...found, ...lacks.flatMap((lack) => leftAloneProblems(context, lack))]).plan;
 }
 
 /** A new cluster has nothing to cure, and its operator can correct the host first. */

@@ -7,6 +7,9 @@ import { hasReadOnlyData, isUnwritable } from "../observe/writable-disks.js";
 import type { Situation } from "./situation.js";
 import type { Salvageable, Survivor } from "./survivor.js";
 import { isSaidGone } from "./voters.js";
+import { again, byHand, onlyIf } from "../../base/errors/advice.js";
+import { adviceFor } from "../../platforms/of-cluster.js";
+import type { Objection } from "./diagnosis.js";
 
 function holds(
   test: (member: MemberSpec, host: Reachable | undefined) => boolean,
@@ -37,3 +40,22 @@ export function usualSurvivor(
   const copies = judgeCopies(survivors);
   return candidates.find((one) => isWritable(one) && copies.mayHaveMoreKeys(one).length === 0) ?? first;
 }
+
+/** Their data would give the quorum back without any loss, so only the operator can give such members up. */
+export const doubtsAboutUnwritable = (situation: Situation, names: readonly string[]): Objection[] =>
+  names
+    .filter((name) => !isSaidGone(situation, name))
+    .map((name) => ({
+      code: "E_READ_ONLY",
+      member: name,
+      message: `${name} has sound data, and cannot start on its read-only disk`,
+      ...adviceFor(
+        situation.spec,
+        byHand`on the host of ${name}, check its disk and mount it for writing`,
+        again,
+        onlyIf("the disk is lost", {
+          kind: "recover",
+          gone: [...new Set([...(situation.options.gone ?? []), ...names])],
+        }),
+      ),
+    }));

@@ -11,7 +11,7 @@ import type { Situation } from "./situation.js";
 import { isDecided, soundVoters, whyNoRestart, wreckWithoutQuorum } from "./surveyed-wreck.js";
 import { isSalvageable, type Salvageable, type Survivor } from "./survivor.js";
 import { doubtsAbout, type Voter } from "./voters.js";
-import { cannotStart, usualSurvivor } from "./unwritable-members.js";
+import { cannotStart, doubtsAboutUnwritable, usualSurvivor } from "./unwritable-members.js";
 
 const objection = (code: Objection["code"], message: string, next?: string): Objection => ({
   code,
@@ -81,13 +81,15 @@ function recovery(
   const objections = doubtsAbout(situation, survivors, voters);
   const lost = objections.length > 0 ? "The quorum may be lost." : "The quorum is lost.";
   const unwritable = candidates.map(({ name }) => name).filter((name) => cannotStart(situation, name));
+  const why = whyNoRestart(situation, candidates, voters) ?? "too-few";
+  if (why === "unwritable") objections.push(...doubtsAboutUnwritable(situation, unwritable));
   const behind = {
     "too-few": "",
     unwritable: ` ${namesText(unwritable)} cannot start on a disk that cannot be written.`,
     moved: " The member list has addresses that their hosts no longer have.",
     "no-election": " Their logs do not yet count one of them as a voter.",
     incomplete: ` They lack committed entries that ${first.name} has.`,
-  }[whyNoRestart(situation, candidates, voters) ?? "too-few"];
+  }[why];
   const summary = `${isDecided(situation) ? "A recovery is unfinished." : lost} ${counted}${behind}`;
   if (!spec.members.some(({ name }) => name === chosen.name)) {
     const message = `the cluster file does not have the survivor ${chosen.name}`;

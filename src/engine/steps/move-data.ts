@@ -1,7 +1,7 @@
 import { clientUnitsOf } from "../../cluster-file/clients/listed-client.js";
 import { withMember } from "../observe/facts.js";
 import { installing, withUnit } from "./install-unit.js";
-import { filesIn, writable } from "./needs.js";
+import { filesIn, machine, trust, writable } from "./needs.js";
 import { relocate, relocated, relocationText, type Relocating } from "./relocation.js";
 import type { StepBase, StepKind } from "./step.js";
 
@@ -19,7 +19,7 @@ export const moveData: StepKind<MoveData> = {
   kind: "move-data",
   risk: "data",
   actsOn: "host",
-  needs: () => [...filesIn("unit"), ...writable("data")],
+  needs: () => [machine, trust, ...filesIn("unit"), ...writable("data")],
   timeoutMs: 60_000,
   disturbs: () => ({ kind: "stop" }),
   writes: ({ file }) => [file],

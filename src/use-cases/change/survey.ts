@@ -47,6 +47,7 @@ import { observeClients } from "../../engine/observe/clients/observe-clients.js"
 import { listedProblemsAfter } from "../../engine/plan/clients/listed-problems.js";
 import { clientSceneOf } from "../../engine/plan/clients/scene.js";
 import { allowancesOf } from "../../engine/plan/allowances.js";
+import { withRemovedMembers } from "../../engine/observe/removed-members.js";
 
 export type { PlanOptions, Survey };
 
@@ -156,7 +157,9 @@ export function planOf(surveyed: Survey, options: PlanOptions = {}): Plan {
   const spec = withRevocation(surveyed.spec, observation);
   const goal = options.goal ?? "running";
   const moveAside = options.moveAside ?? [];
-  const facts = withUpkeep(factsOf(spec, observation, versions, formed, saved), upkeep);
+  const observed = withUpkeep(factsOf(spec, observation, versions, formed, saved), upkeep);
+  // A repair reads the member list from the disks.
+  const facts = goal === "running" ? withRemovedMembers(spec, observation, formed, observed) : observed;
   const clusterId =
     resultOf(surveyed.restoration)?.clusterId ?? (facts.formed === "no" ? plannedClusterId(spec) : facts.formed);
   const pathWarnings: Problem[] = warnings.map((message) => ({

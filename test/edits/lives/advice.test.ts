@@ -26,6 +26,14 @@ describe("the operator of a life", () => {
     expect(adviceIn(answer, [{ ...full, isCurable: false }], []).commands).toEqual([["recover"]]);
   });
 
+  test("leaves out what is to be done otherwise, if the condition before it holds", () => {
+    const unknownIf = (condition: string) =>
+      adviceIn(refusal({ message: "refused", next: `if ${condition}, wait a minute; otherwise start sshd` }), [], [])
+        .unknown;
+    expect(unknownIf("the host is rebooting")).toEqual([]);
+    expect(unknownIf("it rains")).toEqual([expect.stringContaining("start sshd")]);
+  });
+
   test("gives new certificates to the clients that a change of the CA waits for", () => {
     const answer = refusal({ code: "E_CA_WAITS", message: "application has a certificate of the old CA" });
     expect(adviceIn(answer, [], ["application", "guest-1"])).toMatchObject({

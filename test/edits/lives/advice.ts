@@ -57,7 +57,8 @@ function stepsOf({ steps, next = "" }: Report): readonly AdvisedStep[] {
   const sentences = next.split(/(?<=[.;])\s+/).filter(Boolean);
   return sentences.map((sentence) => {
     const [, condition, text = sentence] = /^(?:or,? )?if (.+?)[,:] (.*)$/i.exec(sentence) ?? [];
-    return { text, commands: commandsIn(text), ...(condition === undefined ? {} : { if: condition }) };
+    const step = { text, commands: commandsIn(text), ...(condition === undefined ? {} : { if: condition }) };
+    return /^otherwise\b/i.test(sentence) ? { ...step, otherwise: true } : step;
   });
 }
 
@@ -68,7 +69,7 @@ function holds(condition: string, isLost: boolean): boolean {
     [/\b(data|it) is (gone|lost)\b|data is right\b|^quorate (issues|has created)/, true],
     [/\bgone\b|for good|destroyed|will (not|never) (return|come back)|\blost\b|cannot be (mended|repaired)/, isLost],
     [/^that is impossible$/, true],
-    [/^it is still wanted$|^it does not run$/, true],
+    [/^it is still wanted$|^it does not run$|^the host is rebooting\b/, true],
   ];
   return known.find(([pattern]) => pattern.test(condition))?.[1] ?? false;
 }

@@ -10,6 +10,7 @@ import { restorationOf, unlessChecked } from "../restoration.js";
 import {
   beginRestore,
   correctCertificates,
+  disableLeftAlone,
   exchangeEverywhere,
   installCertificates,
   retireOld,
@@ -57,6 +58,7 @@ export const restored: GoalKind<"restored"> = {
     correctCertificates,
     openToClients,
     checkOpen,
+    disableLeftAlone,
     ...clientsComeBack,
     forgetEndedStops,
     endRestore,

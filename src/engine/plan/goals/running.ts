@@ -38,6 +38,7 @@ import { isPaused } from "../../observe/clients/client-facts.js";
 import { resumeApiServers, updateClients, updateConfigMap } from "../clients/client-stages.js";
 import { forClients, unfitClientHazards } from "../clients/with-clients.js";
 import { forgetEndedStops } from "../rules/stop-records.js";
+import { unenforcedCrl } from "../unenforced-crl.js";
 
 /** The cluster runs as the file says. */
 export const running: GoalKind<"running"> = {
@@ -119,6 +120,7 @@ export const running: GoalKind<"running"> = {
   unmended: (spec, observation, plan) => [
     ...crashLoopingMembers(spec, observation, plan),
     ...foreignListLeft(spec, observation, plan),
+    ...unenforcedCrl(spec, observation, plan),
   ],
   nothingToDo: (cluster, but) => `Nothing to do: ${cluster} is as the file says${but}.`,
   fulfilsFile: true,

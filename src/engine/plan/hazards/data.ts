@@ -105,7 +105,7 @@ const isLeftAlone = (facts: Facts): boolean => facts.formed !== "no" && canServe
 /** If the others can serve without the member, they start first, and can then list whether it had started. */
 function leaveAlone({ spec, facts }: HazardContext, problem: Problem): Problem {
   if (isLeftAlone(facts)) return { ...problem, severity: "degraded", next: mountFirst };
-  const isAllLost = Object.values(facts.members).every(({ data }) => data === "absent");
+  const isAllLost = Object.values(facts.members).every(({ data, move }) => data === "absent" && move === undefined);
   return isAllLost ? { ...problem, ...adviceFor(spec, ...beginAnew(spec)) } : problem;
 }
 

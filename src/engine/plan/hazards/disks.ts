@@ -71,7 +71,11 @@ function pathsOf(spec: Spec, member: MemberSpec, directory: Directory): string[]
   return [directory === "unit" ? dirname(member.paths.unit) : member.paths.binaries];
 }
 
-const needed = (bytes: number): Room => ({ bytes, severity: "refuse", text: (size) => `${size} are needed` });
+const needed = (bytes: number): Room => ({
+  bytes,
+  severity: "refuse",
+  text: (size) => `${size} ${bytes === filesRoom ? "is" : "are"} needed`,
+});
 
 const toGrow: Room = {
   bytes: dataRoom,

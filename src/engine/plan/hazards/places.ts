@@ -152,7 +152,7 @@ export function elsewhere(context: HazardContext, member: MemberSpec, now: Membe
     context.spec,
     withFile(
       isGone
-        ? byHand`the data of ${name} was not found whole in either place: mount its disk, or finish moving it, and run the same command again; if it is gone for good, run ${quorate("up", "--replace-data", name)}`
+        ? byHand`the data of ${name} was not found whole in either place: mount its disk, or finish moving it, and run the same command again; if it is gone for good, run ${quorate(request.goal === "recovered" ? "recover" : "up", "--replace-data", name)}`
         : byHand`put the field or its link back as it was; or run ${quorate("stop")}, move the directory on each host (a copy that was made before is out of date), and run ${quorate("up")}`,
     ),
     withoutFile(byHand`start ${name} with the directory that has its data`),

@@ -31,7 +31,7 @@ export function disabling({ spec }: PlanRequest, now: Facts, members: readonly M
       supervised,
     }));
   // As in `disable-member`: without a quorum, etcd would wait for requests that cannot end.
-  return [...disabled, ...stopsOfLeftAlone(members, now).map((step) => ({ ...step, graceSeconds: 0.3 }))];
+  return [...disabled, ...stopsOfLeftAlone(spec, members, now, 0.3)];
 }
 
 /** Adopted members get quorate's unit too: their own is disabled, and would not let them join. */

@@ -52,6 +52,7 @@ export const removeFormerMembers: Rule = (request, now) => {
 export const stopLeftAlone: Rule = ({ spec }, now) => ({
   title: "stop the removed members whose hosts cannot be written",
   steps: stopsOfLeftAlone(
+    spec,
     spec.former.filter(({ name }) => now.members[name]?.listed === "absent"),
     now,
   ),

@@ -11,6 +11,7 @@ import { behindFence, forStartTogether, membersAt, recordFile, restorationOf } f
 import { retire } from "./remove-members.js";
 import { preparations } from "./restore-stage.js";
 import { supervisorOf } from "../../../adapters/host/places/supervisors.js";
+import { stopsOfLeftAlone } from "./stop.js";
 
 export const beginRestore: Rule = (request, now) => ({
   title: "begin: from here on, the restore has to be finished or undone",
@@ -59,6 +60,12 @@ export const retireOld: Rule = (request, now) => {
   });
   return { title: "clean up the hosts of former members", steps };
 };
+
+/** Only after the check, since the way back does not enable these units again. */
+export const disableLeftAlone: Rule = ({ spec }, now) => ({
+  title: "disable the old members whose hosts cannot be cleaned up",
+  steps: stopsOfLeftAlone(spec, spec.former, now),
+});
 
 /** After the stop: certificates of a new CA would cut running members off. */
 export const installCertificates: Rule = (request, now) => ({

@@ -1,7 +1,9 @@
-import { everyone, type MemberSpec } from "../../../cluster-file/spec.js";
+import { everyone, type MemberSpec, type Spec } from "../../../cluster-file/spec.js";
 import type { Rule } from "../request.js";
 import type { Facts } from "../../observe/facts.js";
-import type { StopMember } from "../../steps/stop-member.js";
+import { bootstrapPath } from "../../observe/question.js";
+import type { Step } from "../../steps/kinds.js";
+import { supervisorOf } from "../../../adapters/host/places/supervisors.js";
 
 /**
  * Stop members one at a time and the leader last: if all stopped at once, the leader would wait to transfer leadership,
@@ -23,11 +25,23 @@ export const stopAll: Rule = ({ spec }, now) => {
   };
 };
 
-/** A stop writes nothing, so it is the one step that a host gets which the plan leaves alone. */
-export const stopsOfLeftAlone = (members: readonly MemberSpec[], now: Facts): StopMember[] =>
-  members
-    .filter(({ name }) => {
-      const { isLeftAlone, process, occupied } = now.members[name] ?? {};
-      return isLeftAlone === true && process !== "stopped" && occupied !== true;
-    })
-    .map(({ name, unit }) => ({ kind: "stop-member", member: name, unit }));
+/**
+ * The only steps that a host gets which the plan leaves alone. A stop writes nothing. The unit is disabled too where
+ * its facts say that it is enabled, which they do only if its disk allows that.
+ * @param graceSeconds of a stop alone; by default that of the step
+ */
+export function stopsOfLeftAlone(
+  spec: Spec,
+  members: readonly MemberSpec[],
+  now: Facts,
+  graceSeconds?: number,
+): Step[] {
+  return members.flatMap((member): Step[] => {
+    const { name, unit } = member;
+    const { isLeftAlone, process, enabled, occupied } = now.members[name] ?? {};
+    if (isLeftAlone !== true || occupied === true) return [];
+    if (enabled === "yes" && supervisorOf(spec).startsAtBoot)
+      return [{ kind: "disable-member", member: name, unit, bootstrap: bootstrapPath(member), supervised: true }];
+    return process === "stopped" ? [] : [{ kind: "stop-member", member: name, unit, graceSeconds }];
+  });
+}
