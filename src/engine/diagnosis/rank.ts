@@ -7,6 +7,7 @@ import { withTriage } from "./members/advised-repair.js";
 import { withoutRefused } from "./refused-repair.js";
 import { siteOf } from "./site-of.js";
 import { withWritableDisks } from "./room-first.js";
+import { afterUnfinished } from "./unfinished-first.js";
 
 export function findingsIn(evidence: ClusterEvidence, judges: readonly Judge[]): Finding[] {
   const site = siteOf(evidence);
@@ -16,7 +17,8 @@ export function findingsIn(evidence: ClusterEvidence, judges: readonly Judge[]):
       const isKept = remedies === judged.remedies;
       const found = withLoss(isKept ? judged : { ...judged, remedies, restoreIsUseless: undefined }, evidence);
       const possible = judged.isPast === true ? found.remedies : withWritableDisks(found.remedies, evidence);
-      return { id: one.id, ...found, ...instructionsFor(withoutRefused(possible, evidence), site) };
+      const accepted = afterUnfinished(withoutRefused(possible, evidence), evidence, site);
+      return { id: one.id, ...found, ...instructionsFor(accepted, site) };
     }),
   );
 }

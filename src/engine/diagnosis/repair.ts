@@ -93,9 +93,11 @@ export function repairFor(diagnosis: Diagnosis, evidence: ClusterEvidence): Repa
 }
 
 /** All other jobs refuse until it has ended. */
-function continuation({ findings }: Diagnosis, { unfinished, access }: ClusterEvidence): Repair | undefined {
+function continuation({ findings }: Diagnosis, { unfinished, access }: ClusterEvidence): Repair | NoRepair | undefined {
   const finding = findings.find(({ id }) => id === "unfinished-restore" || id === "unfinished-recovery");
   if (finding === undefined || !hasRepairs(access)) return undefined;
+  // A restore that is partly undone goes on only with `--undo`, for which there is no repair.
+  if (unfinished?.undo !== undefined) return { kind: "none", reason: "person", finding };
   return { kind: unfinished?.restore === undefined ? "recover" : "restore", finding, mayLoseData: true, unless: [] };
 }
 

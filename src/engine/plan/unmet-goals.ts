@@ -1,8 +1,9 @@
 /** What a finished plan does not reach of the state in the cluster file, with the reasons. */
-import { byHand, quorate, withBlank } from "../../base/errors/advice.js";
+import { byHand, namesText, onlyIf, quorate, withBlank } from "../../base/errors/advice.js";
+import type { Instructions, Remedy } from "../../base/errors/remedy.js";
 import { adviceFor } from "../../platforms/of-cluster.js";
 import { factsAbout, type Facts, type MemberFacts } from "../observe/facts.js";
-import { formatQuorum, isLive, quorum, reliableQuorum } from "../observe/quorum.js";
+import { canAgree, formatQuorum, isLive, isVoter, quorum, reliableQuorum } from "../observe/quorum.js";
 import type { MemberSpec } from "../../cluster-file/spec.js";
 import { floorOf, isComplete, unsettledMember } from "./goal-version.js";
 import { awayMembers } from "./hazards/membership.js";
@@ -20,10 +21,11 @@ import { awaitedCertificates } from "./clients/awaited-clients.js";
 export function unmetGoals(request: PlanRequest, after: Facts, begun: boolean, before: Facts): Problem[] {
   const severity = begun ? "degraded" : "refuse";
   const problem: typeof refuse = (...found) => ({ ...refuse(...found), severity });
+  const toQuorum = wayToQuorum(request, after);
   const problems = request.spec.members.flatMap((member): Problem[] => {
     const facts = factsAbout(after, member);
     if (facts.listed === "absent" || facts.learner)
-      return [problem("E_NOT_JOINED", member.name, describeNotJoined(member, facts, after))];
+      return [problem("E_NOT_JOINED", member.name, describeNotJoined(member, facts, after), toQuorum)];
     if (facts.listedPeerUrl !== "" && facts.listedPeerUrl !== member.peer.url)
       return [
         problem(
@@ -48,7 +50,7 @@ export function unmetGoals(request: PlanRequest, after: Facts, begun: boolean, b
   problems.push(
     ...staying.map(([name, { listed, listedPeerUrl }]) => {
       const message = `${name} cannot be removed yet: ${formatQuorum(reliableQuorum(after))}`;
-      if (listed !== "unstarted") return problem("E_NOT_LEFT", name, message);
+      if (listed !== "unstarted") return problem("E_NOT_LEFT", name, message, toQuorum);
       const advice = adviceFor(
         request.spec,
         byHand`start it first: name a member with the peer URL ${listedPeerUrl} in the file, and run ${quorate("up")}`,
@@ -79,6 +81,21 @@ export function unmetGoals(request: PlanRequest, after: Facts, begun: boolean, b
     ...trustUnmetGoals(request, after, severity),
     ...authUnmetGoals(request, after, severity),
   ];
+}
+
+/** etcd changes its members only with a quorum. @returns undefined unless that is lost with hosts that do not answer */
+function wayToQuorum({ spec }: PlanRequest, after: Facts): Instructions | undefined {
+  const lost = Object.entries(after.members).filter(
+    ([, member]) => isVoter(member) && member.listed === "started" && !isLive(member) && member.reachable !== "yes",
+  );
+  if (canAgree(after) || lost.length === 0) return undefined;
+  const gone = lost.map(([name]) => name);
+  const recover: Remedy = { kind: "recover", gone };
+  const bringBack = byHand`bring ${namesText(gone)} back, and run the same command again`;
+  const [they, are] = gone.length === 1 ? ["it", "is"] : ["they", "are"];
+  return lost.every(([, { membership }]) => membership === "former")
+    ? adviceFor(spec, recover, onlyIf(`${they} can still run with the old data`, bringBack))
+    : adviceFor(spec, bringBack, onlyIf(`${they} ${are} gone for good`, recover));
 }
 
 function rolling(request: PlanRequest, after: Facts, problem: typeof refuse): Problem[] {

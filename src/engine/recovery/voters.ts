@@ -82,8 +82,11 @@ export function doubtsAbout(
   });
 }
 
-/** `--gone` takes a member's name, its ID, or the address of its peer port. */
+/** `--gone` takes a member's name, its ID, or the address of its peer port, also as doctor's NAME@HOST:PORT. */
 export function isSaidGone({ options }: Situation, name: string, entry?: ListedMember): boolean {
-  const words = [name, entry?.id, ...peerAddressesOf(entry?.peerUrls ?? [])];
-  return options.gone?.some((word) => words.includes(word) || isSuccessorOf(word, name)) === true;
+  const addresses = peerAddressesOf(entry?.peerUrls ?? []);
+  const words = [name, entry?.id, ...addresses];
+  const isMeant = (word: string): boolean =>
+    words.includes(word) || isSuccessorOf(word, name) || addresses.some((address) => word.endsWith(`@${address}`));
+  return options.gone?.some(isMeant) === true;
 }

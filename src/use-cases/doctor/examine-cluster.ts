@@ -7,6 +7,7 @@ import type { ClusterEvidence, MemberEvidence } from "../../engine/diagnosis/evi
 import { withCollected, type Collected } from "../../engine/diagnosis/evidence/merge.js";
 import { evidenceOf, type Answers } from "../../engine/diagnosis/evidence/of-observation.js";
 import { withLineage } from "../../engine/observe/founded-anew.js";
+import { readListing } from "../../engine/observe/member-list.js";
 import { reachableHost, type Observation } from "../../engine/observe/observation.js";
 import { observeMembers } from "../../engine/observe/observe-members.js";
 import { observeEndpoints, withLinks, withPublished } from "../../engine/observe/observe.js";
@@ -108,7 +109,11 @@ export async function examineCluster(
     observing,
     observing.then(({ observation }) => askMembers(spec, world, observation)),
     observeLogs(spec, bounded),
-  ]).then(async ([{ answered }, asked, hosts]) => {
+  ]).then(async ([apis, askedFirst, hosts]) => {
+    const { answered } = apis;
+    const asked = isListedAlike(spec, apis.observation, hosts)
+      ? askedFirst
+      : await askMembers(spec, world, await withPublished(spec, world, { ...apis.observation, etcd: answered, hosts }));
     const answers = {
       ...asked,
       observation: await withLineage(spec, world, { ...asked.observation, hosts }, answered),
@@ -138,6 +143,12 @@ interface ObservedApis {
 async function observeApis(spec: Spec, world: World): Promise<ObservedApis> {
   const first = { at: world.clock.now(), hosts: {}, trust: {}, etcd: await observeEndpoints(spec, world) };
   return { observation: await withPublished(spec, world, first), answered: first.etcd };
+}
+
+/** A member whose peer URL is about to change is recognised only by the ID in its data, which its host shows. */
+function isListedAlike(spec: Spec, observation: Observation, hosts: Observation["hosts"]): boolean {
+  const { unexpectedMembers } = readListing(spec, { ...observation, hosts });
+  return [...readListing(spec, observation).unexpectedMembers.keys()].every((name) => unexpectedMembers.has(name));
 }
 
 async function askMembers(spec: Spec, world: World, observation: Observation): Promise<Answers> {

@@ -49,8 +49,8 @@ export interface ClusterEvidence {
   readonly surveyed?: Wreck | undefined;
   /** Why the plan of the repair that the rest of the evidence calls for is refused. */
   readonly refusal?: RefusalEvidence | undefined;
-  /** The members whose hosts have the record of a restore or a recovery that has begun. */
-  readonly unfinished?: Readonly<Partial<Record<"restore" | "recovery", readonly string[]>>> | undefined;
+  /** The members whose hosts have the record of a restore or a recovery that has begun. undo: of its undoing. */
+  readonly unfinished?: Readonly<Partial<Record<"restore" | "recovery" | "undo", readonly string[]>>> | undefined;
   /** What is wrong with the clients that the cluster file lists; absent when they were not asked. */
   readonly listedClients?: readonly ListedClientEvidence[] | undefined;
   readonly usage?: UsageEvidence | undefined;

@@ -17,6 +17,7 @@ import type { Answers } from "./of-observation.js";
 
 export function unfinishedIn(members: readonly MemberSpec[], observation: Observation): ClusterEvidence["unfinished"] {
   const restore = members.filter((member) => restoreFacts(observation, member).restore !== undefined);
+  const undo = restore.filter((member) => restoreFacts(observation, member).restore?.undone === true);
   const recovery = members.filter(({ name }) => {
     const data = reachableHost(observation, name)?.data;
     const record = data?.kind === "member" ? latestRecovery(observation, data.clusterId) : undefined;
@@ -25,6 +26,7 @@ export function unfinishedIn(members: readonly MemberSpec[], observation: Observ
   if (restore.length + recovery.length === 0) return undefined;
   return {
     ...(restore.length > 0 && { restore: restore.map(({ name }) => name) }),
+    ...(undo.length > 0 && { undo: undo.map(({ name }) => name) }),
     ...(recovery.length > 0 && { recovery: recovery.map(({ name }) => name) }),
   };
 }

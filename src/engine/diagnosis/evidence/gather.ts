@@ -7,6 +7,7 @@ import { saysNoLeader } from "../../observe/failed-request.js";
 import { isFounder, withLineage } from "../../observe/founded-anew.js";
 import { isTimeout, type Observation } from "../../observe/observation.js";
 import { observeEndpoints, perMember, withLinks } from "../../observe/observe.js";
+import { withSource } from "../../observe/observe-source.js";
 import { questionFor } from "../../observe/question.js";
 import type { Observed } from "./of-observation.js";
 
@@ -14,11 +15,12 @@ import type { Observed } from "./of-observation.js";
 const probeMs = 1_000;
 const metricsMs = 2_500;
 
-/** Observes every host with its member's log, in one round trip each. */
+/** Observes every host with its member's log, in one round trip each unless its data is to move. */
 export const observeLogs = (spec: Spec, world: Pick<World, "host">): Promise<Observation["hosts"]> =>
-  perMember(everyone(spec), (member) =>
-    world.host(member.name).observe({ ...questionFor(spec, member, []), log: true }),
-  );
+  perMember(everyone(spec), async (member) => {
+    const observed = await world.host(member.name).observe({ ...questionFor(spec, member, []), log: true });
+    return withSource(spec, world, member.name, observed);
+  });
 
 /** Adds quorate's own certificates to what was observed, and without a cluster file what listens at silent ports. */
 export async function gatherLogin(

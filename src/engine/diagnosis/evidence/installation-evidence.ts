@@ -42,6 +42,8 @@ export interface Installed {
   readonly listensForPeers: boolean;
   /** The member marker shows that it has had data. */
   readonly isMarked: boolean;
+  /** A move of its files is unfinished, so its unit starts nothing. */
+  readonly isHeld?: boolean | undefined;
   /** Its data directory has `member`, without a write-ahead log that can be read. */
   readonly lacksLog: boolean;
   readonly addresses: readonly string[];

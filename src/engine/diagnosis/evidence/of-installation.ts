@@ -6,6 +6,7 @@ import { syntaxErrorIn } from "../../../base/files/yaml.js";
 import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
 import { placeOf } from "../../../cluster-file/target.js";
 import { runsNoProcess } from "../../observe/observation.js";
+import { presentData } from "../../observe/present-data.js";
 import { dataFolders, trustPaths } from "../../observe/question.js";
 import { manifestCopies } from "../../observe/static-pod.js";
 import { certificatesInPem, described } from "./certificates.js";
@@ -34,11 +35,12 @@ export function leavesOn(spec: Spec, member: MemberSpec, { texts }: Reachable): 
 
 type OnHost = Pick<MemberEvidence, "installation" | "host" | "data" | "log" | "settings">;
 
-export function evidenceOn(spec: Spec, member: MemberSpec, host: HostObservation, now: number): OnHost {
-  if (host.reach !== "reachable") {
-    const { message: why, next } = host.error;
+export function evidenceOn(spec: Spec, member: MemberSpec, observed: HostObservation, now: number): OnHost {
+  if (observed.reach !== "reachable") {
+    const { message: why, next } = observed.error;
     return { installation: { state: "unseen", why, next }, host: { state: "unreachable", why } };
   }
+  const { place, host, isHeld } = presentData(spec, member, observed);
   const { service, data, listeners } = host;
   const digest = service.logTail.length === 0 ? undefined : digestLines(service.logTail, { isLive: true, now });
   const tlsFaults = tlsFileFaults(spec, member, host);
@@ -48,16 +50,17 @@ export function evidenceOn(spec: Spec, member: MemberSpec, host: HostObservation
       isStopped: runsNoProcess(host),
       listensForPeers: listeners.some(({ port }) => port === member.peer.port),
       isMarked: host.marker !== undefined,
-      lacksLog: data.kind === "foreign" && data.found.includes("member"),
+      ...(isHeld && { isHeld }),
+      lacksLog: place !== undefined && data.kind === "foreign" && data.found.includes("member"),
       addresses: host.addresses,
       proxies: service.proxies ?? [],
       certificates: leavesOn(spec, member, host).map(described),
       ...(tlsFaults.length > 0 && { tlsFaults }),
       node: nodeOf(member, host),
     },
-    host: hostOf(spec, member, host),
-    data: {
-      path: member.paths.data,
+    host: hostOf(spec, place ?? member, host),
+    data: place && {
+      path: place.paths.data,
       content: data.kind === "denied" ? "unreadable" : data.kind,
       databaseBytes: host.databaseBytes,
       holders: host.dataUsers?.map(({ pid }) => pid),

@@ -9,6 +9,7 @@ import { hasLostData } from "./ending/data-missing.js";
 import { startOf, type Reason } from "./ending/ending.js";
 import { everyEnding } from "./ending/judges.js";
 import { lastingEnd } from "./ending/runs.js";
+import { lostOutsideFile, silentVotersOutsideFile } from "./leader/outside-file.js";
 import { eventsOfLastRun } from "./log-events.js";
 import { removalOf, stoppedPods } from "./nodes/nodes.js";
 import { isSshFailure } from "./of-access.js";
@@ -26,6 +27,7 @@ import {
 } from "./of-observed.js";
 import { freeSpace, mendAlike, unwritableDisk, waysAround } from "./space/sick-disks.js";
 import { stoppedOnRequest } from "./stopped-on-request.js";
+import { unfinishedMove } from "./unfinished-move.js";
 
 /** Members are stopped or fenced on purpose meanwhile, and other commands refuse. */
 const unfinished = (run: "restore" | "recovery", verb: string, remedy: string): Judge =>
@@ -35,12 +37,14 @@ const unfinished = (run: "restore" | "recovery", verb: string, remedy: string): 
     remedy,
     degrades: true,
     isFirst: true,
-    leadsTo: ["manifest-stopped", "stopped-by-signal", "started-empty"],
+    leadsTo: ["manifest-stopped", "not-running", "stopped-by-signal", "started-empty"],
     sight(evidence) {
       const begun = evidence.unfinished?.[run];
       if (begun === undefined) return [];
       const held = givenMembers(evidence).filter((member) => isSilent(member) || stoppedPods(member).length > 0);
-      const remedies = [byHand`unless it still runs, run ${quorate(verb)}, which continues it`];
+      const isUndoing = run === "restore" && evidence.unfinished?.undo !== undefined;
+      const command = isUndoing ? quorate(verb, "--undo") : quorate(verb);
+      const remedies = [byHand`unless it still runs, run ${command}, which continues it`];
       return [
         { members: held.length > 0 ? namesIn(held) : begun, what: `a ${run} is unfinished`, evidence: [], remedies },
       ];
@@ -93,8 +97,16 @@ const notRunning = judgeBySight({
       .filter((member) => member.stop === undefined || lacksLog(member))
       .filter((member) => !hasLostData(member) && failureOf(evidence, member).length === 0);
     const withoutLog = namesIn(stopped.filter(lacksLog));
-    const whole = namesIn(stopped.filter((member) => !lacksLog(member)));
+    const { successors = [], remedies = [] } = lostOutsideFile(evidence) ?? {};
+    const waiting = namesIn(stopped).filter((name) => successors.includes(name) && !withoutLog.includes(name));
+    const whole = namesIn(stopped.filter((member) => !lacksLog(member) && !waiting.includes(member.name)));
     const sightings: Sighting[] = [
+      {
+        members: waiting,
+        what: `${namesText(waiting)} cannot join, since the cluster has no quorum`,
+        evidence: [],
+        remedies,
+      },
       {
         members: withoutLog,
         what: `etcd does not run on ${namesText(withoutLog)}, whose data has no readable write-ahead log`,
@@ -179,12 +191,14 @@ const isOutOfReach = ({ api, installation }: MemberEvidence): boolean =>
 function withoutHost(evidence: ClusterEvidence, member: MemberEvidence): Remedy {
   if (areNodesKept(evidence)) return removalOf(evidence, member);
   if (evidence.members.some(isLed)) return byHand`see docs/guides/members.md#replace-a-host`;
-  return { kind: "recover", gone: namesIn(silentMembers(evidence).filter(isOutOfReach)) };
+  const gone = [...silentMembers(evidence).filter(isOutOfReach), ...silentVotersOutsideFile(evidence)];
+  return { kind: "recover", gone: namesIn(gone) };
 }
 
 export const hostJudges: readonly Judge[] = [
   unfinished("restore", "restore", "continue it with `quorate restore`, or undo it"),
   unfinished("recovery", "recover", "continue it with `quorate recover`"),
+  unfinishedMove,
   processFailed,
   stoppedOnRequest,
   notRunning,

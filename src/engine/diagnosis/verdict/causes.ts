@@ -41,6 +41,7 @@ const inOrder = [
   "kubelet-stopped",
   "unfinished-restore",
   "unfinished-recovery",
+  "unfinished-move",
   "old-members",
   "data-replaced",
   "data-misplaced",

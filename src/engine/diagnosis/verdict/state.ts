@@ -14,9 +14,12 @@ export function findingsOf(answers: Answers, judged: Judged): Findings {
   const members = judgeMembers(answers, judged.causes, alarms ?? []);
   const learners = serving.filter(({ status }) => status.isLearner).map(({ name }) => name);
   const voters = members.filter(({ name, voter }) => voter ?? !learners.includes(name));
-  const leaders = serving
-    .filter(({ name, status, isProxy }) => !isProxy && status.leaderId === status.memberId && hasRead(answers, name))
-    .map(({ name }) => name);
+  const leading = serving.filter(
+    ({ name, status, isProxy }) => !isProxy && status.leaderId === status.memberId && hasRead(answers, name),
+  );
+  // Without its host, a member with a new peer URL in the file is asked twice: as the file's, and as the listed one.
+  const urls = leading.map(({ name, url }) => url ?? spec.members.find((one) => one.name === name)?.client.url ?? name);
+  const leaders = leading.filter((_, index) => urls.indexOf(urls[index] ?? "") === index).map(({ name }) => name);
   const quorum = countVoters(voters);
   const isServed = quorum.live > 0 || serving.some(({ name, isProxy }) => isProxy === true && hasRead(answers, name));
   return { ...judged, answers, alarms, members, voters, leaders, quorum, isServed };

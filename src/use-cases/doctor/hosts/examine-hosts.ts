@@ -3,6 +3,8 @@ import type { Reachable } from "../../../adapters/host/host.js";
 import { restarters, supervisorOf } from "../../../adapters/host/places/supervisors.js";
 import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
 import { placeOf } from "../../../cluster-file/target.js";
+import { withSource } from "../../../engine/observe/observe-source.js";
+import { presentData } from "../../../engine/observe/present-data.js";
 import { questionFor } from "../../../engine/observe/question.js";
 import type { World } from "../../../world/world.js";
 import { withHostDeadline } from "./deadline.js";
@@ -20,14 +22,15 @@ export function examineHosts(spec: Spec, world: World, options: HostOptions = {}
   return Promise.all(
     spec.members.map(async (member) => {
       const host = bounded.host(member.name);
-      const observed = await host.observe(questionFor(spec, member, []));
+      const observed = await withSource(spec, bounded, member.name, await host.observe(questionFor(spec, member, [])));
       if (observed.reach === "unreachable") return unreachedHost(member.name, whyOf(observed.error, member.name));
       return examineHost(host, subjectOf(spec, member, observed), world.clock, options);
     }),
   );
 }
 
-export function subjectOf(spec: Spec, member: MemberSpec, observed: Reachable): HostSubject {
+export function subjectOf(spec: Spec, member: MemberSpec, found: Reachable): HostSubject {
+  const { place, host: observed } = presentData(spec, member, found);
   const { pid, state, restarts } = observed.service;
   const start = startWithDropIns(member, observed);
   const logSource = supervisorOf(spec).logSource(member);
@@ -45,7 +48,7 @@ export function subjectOf(spec: Spec, member: MemberSpec, observed: Reachable): 
     flags: Object.keys(start?.flags ?? {}).length === 0 ? undefined : start?.flags,
     lacksFlags: start?.hasAllFlags === false,
     definitions: [member.paths.unit, ...(observed.ownStart?.dropIns ?? []).map(({ path }) => path)],
-    place: member,
+    place,
     version: start?.version,
     peers: otherPeers(spec, member),
   };

@@ -5,6 +5,7 @@ import { lastingEnd } from "../ending/runs.js";
 import { lackOfQuorum } from "../peers/outage.js";
 import { namesOf, rosterOf } from "../peers/roster.js";
 import { absentVoters, hasFiles, isExamined, lastResort } from "./absent.js";
+import { lostOutsideFile } from "./outside-file.js";
 import { isQuorumLost } from "./votes.js";
 
 /** A refused connection does not tell a stopped member from a firewall, so this is never certain. */
@@ -21,6 +22,7 @@ export const quorumLost: Judge = {
     const members = namesOf(stopped.map(({ peer }) => peer));
     const left = voters - absent.length;
     const hasEnded = evidence.verdict === undefined && evidence.members.some((one) => lastingEnd(one) !== undefined);
+    const outside = lostOutsideFile(evidence);
     return [
       {
         members,
@@ -30,13 +32,13 @@ export const quorumLost: Judge = {
         certainty: "likely",
         what: `${namesText(members)} ${members.length === 1 ? "does" : "do"} not run, or cannot be reached`,
         evidence: stopped.slice(0, 2).map(({ sign }) => sign),
-        remedies: [
+        remedies: outside?.remedies ?? [
           { kind: "start", members },
           onlyIf("they run", byHand`check that they have the listed peer URLs, and that no firewall is in between`),
           lastResort(evidence),
         ],
         prevent: voters % 2 === 0 ? "have an odd number of voters" : undefined,
-        explains: lackOfQuorum,
+        explains: outside ? [...lackOfQuorum, { id: "not-running", members: outside.successors }] : lackOfQuorum,
       },
     ];
   },
