@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { wayBack } from "../../src/use-cases/change/undo.js";
 import { attempt } from "../fake/attempt.js";
-import { CountingWorld, restore } from "../fake/restoring.js";
+import { CountingWorld, killedIn, restore } from "../fake/restoring.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 
 const edited = { spec: sampleSpec({ members: 1, settings: { "max-snapshots": "7" } }), file: "edited", downtime: true };
@@ -44,6 +44,14 @@ describe.each(Object.entries(operations))("after an edit and a run of the kind %
       lasting: [{ run: report?.run, kind }],
     });
   });
+});
+
+it("the undo of a restore that a later run has finished is refused too", async () => {
+  const { world } = await afterEdit();
+  const { events } = await restore(world, { ...edited, ...killedIn("exchange the data") });
+  world.clock.advance(1_000);
+  await restore(world, edited);
+  await expect(wayBack(world.session(), events[0]?.run ?? "")).rejects.toMatchObject({ code: "E_NO_WAY_BACK" });
 });
 
 it("the undo of a stop is refused, and reverts no edit", async () => {

@@ -43,6 +43,13 @@ describe("quorate stop MEMBER", () => {
     expect(await stands(world, "a")).toBe(true);
   });
 
+  it.each([{ readOnly: true }, { freeBytes: 0 }])("is refused while another voter's disk has %j", async (disk) => {
+    const world = await running();
+    Object.assign(world.machine("c"), disk);
+    expect(found(await stop(world, "a"))).toEqual(["refuse E_NO_SPARE"]);
+    expect((await stop(world, "c")).report?.outcome).toBe("done");
+  });
+
   it("is ended by `up`, which starts the member and removes the records", async () => {
     const world = await running();
     await stop(world, "b");

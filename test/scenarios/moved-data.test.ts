@@ -7,7 +7,7 @@ import { summary } from "../../src/render/plan-text.js";
 import { attempt, type Attempt, type AttemptOptions } from "../fake/attempt.js";
 import type { FakeMachine } from "../fake/fake-machine.js";
 import { FakeWorld } from "../fake/fake-world.js";
-import { restore, running } from "../fake/restoring.js";
+import { killedIn, restore, running } from "../fake/restoring.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 import { spreadPoints } from "../support/matrix.js";
 import { die, killedAtAction } from "./killed-at-action.js";
@@ -228,6 +228,24 @@ describe("a sick disk", () => {
     expect(await refusalsOf(world, { spec: first })).toEqual(["E_DATA_ELSEWHERE c"]);
     machine.files.rename("/srv/etcd", "/srv/unmounted");
     expect(await refusalsOf(world, { spec: first })).toEqual(["E_DATA_ELSEWHERE c"]);
+  });
+});
+
+describe("an edit of the file while a restore has only its end left", () => {
+  it.each([
+    ["a new user", as("store")],
+    ["a new disk", newDisk],
+    ["a new setting", sampleSpec({ settings: { "heartbeat-interval": "50" } })],
+  ])("stops no member in the restore, and is left to `up`: %s", async (_, spec) => {
+    const world = await running();
+    await restore(world, killedIn("end the restore"));
+    const ended = await restore(world, { spec });
+    const kinds = new Set(ended.plan?.stages.flatMap(({ steps }) => steps.map(({ kind }) => kind)));
+    expect([ended.report?.outcome, kinds], said(ended)).toEqual([
+      "degraded",
+      new Set(["check-restored", "note-restore"]),
+    ]);
+    await reach(world, spec);
   });
 });
 

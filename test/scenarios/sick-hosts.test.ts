@@ -10,6 +10,7 @@ import { CountingWorld, restore } from "../fake/restoring.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 import { applyPlan } from "../../src/use-cases/change/apply-plan.js";
 import { planAgain } from "../../src/use-cases/change/plan-again.js";
+import { objectionToPlan } from "../../src/use-cases/heal/admit.js";
 
 const four = sampleSpec({ members: 4 });
 const without = (name: string): Spec => ({ ...four, members: four.members.filter((member) => member.name !== name) });
@@ -207,6 +208,19 @@ it("a disk that fills up during a restart fails the run with the ways out", asyn
   });
   expect(report?.failure?.remedies).toMatchObject([{ kind: "free-space", members: ["c"] }, { kind: "repeat" }, {}]);
   expect(await serving(world)).toEqual(["a", "b", "c"]);
+});
+
+it("a replaced member that a reboot has started on its read-only host does not keep healing from the others", async () => {
+  const world = await formed();
+  world.machine("b").readOnly = true;
+  const spec = without("b");
+  await attempt(world, { spec });
+  world.machine("b").powerOff();
+  world.machine("b").powerOn();
+  world.machine("c").supervisor.stop();
+  const { surveyed, plan } = await settledPlan(spec, world.session(undefined, spec));
+  expect(plan.stages.flatMap(({ steps }) => steps.map(({ kind }) => kind))).toContain("stop-member");
+  expect(objectionToPlan({ kind: "rebuild", member: "c" }, plan, surveyed)).toBeUndefined();
 });
 
 describe("stopped members", () => {

@@ -34,14 +34,15 @@ export interface RecoveryRecord {
   readonly fence?: false;
   /** The operator asked for the data as it was. */
   readonly exact?: true;
-  /** The old quorum returned before any data was exchanged, so the recovery has ended without removing a member. */
+  /** The old quorum has returned, so the recovery has ended, and the members have stayed. */
   readonly isWithdrawn?: true;
 }
 
-export const withdrawn = (record: RecoveryRecord): RecoveryRecord => ({
+/** @param removes the survivor's ID if its data is unknown, so that it can only return as an old member */
+export const withdrawn = (record: RecoveryRecord, removes: readonly string[]): RecoveryRecord => ({
   ...record,
   phase: "done",
-  removes: [],
+  removes,
   bumpTo: "0",
   isWithdrawn: true,
 });

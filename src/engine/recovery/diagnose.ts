@@ -23,6 +23,7 @@ import { withQuorum } from "./with-quorum.js";
 import { withoutQuorum } from "./without-quorum.js";
 import { findUnheard } from "../observe/unheard-peers.js";
 import { neverFormed } from "./never-formed.js";
+import { readListing } from "../observe/member-list.js";
 
 /** @throws QuorateError E_HOST_* when a host fails while its files are read, E_SNAPSHOT */
 export async function diagnose(situation: Situation, world: World): Promise<Diagnosed> {
@@ -143,14 +144,22 @@ function unfinished(situation: Situation): Diagnosis | undefined {
   return { ...continued, record: skipsBump ? { ...recovery, bumpTo: "0" } : recovery };
 }
 
-/** The old quorum has returned, and the survivor's own record shows that its data was not exchanged. */
+/** The old quorum has returned. Only the survivor's own record shows whether its data was exchanged. */
 function needless(situation: Situation, recovery: RecoveryRecord): Diagnosis {
-  const { facts } = situation;
+  const { spec, facts, observation } = situation;
   const { survivor } = recovery;
   const found = `A recovery from ${survivor} was begun, and the members have their quorum again.`;
-  if (facts.members[survivor]?.reachable === "yes" || isSaidGone(situation, survivor)) {
-    const summary = `${found} It has changed no data, and is withdrawn.`;
-    return { case: "unfinished", summary, members: [], withdrawn: withdrawn(recovery) };
+  const withdrawal = (text: string, removes: readonly string[]): Diagnosis => ({
+    case: "unfinished",
+    summary: `${found} ${text}`,
+    members: [],
+    withdrawn: withdrawn(recovery, removes),
+  });
+  if (facts.members[survivor]?.reachable === "yes") return withdrawal("It has changed no data, and is withdrawn.", []);
+  if (isSaidGone(situation, survivor)) {
+    const id = readListing(spec, observation).entries.get(survivor)?.id;
+    const loss = `It is withdrawn. If ${survivor} has served the recovered data, what clients wrote there is lost.`;
+    return withdrawal(loss, id === undefined ? [] : [id]);
   }
   return unclear(found, {
     code: "E_MAY_SERVE",

@@ -56,8 +56,12 @@ async function prepareCase(
 ): Promise<PreparedCase | Fenced> {
   const { diagnosis, planning } = recovery;
   if (diagnosis.needsFence === true) return { kind: "fenced" };
+  const givesUpSurvivor = (diagnosis.withdrawn?.removes.length ?? 0) > 0;
   const needsName =
-    diagnosis.case === "quorum-lost" || diagnosis.case === "old-members" || losesWrites(diagnosis.setAside);
+    diagnosis.case === "quorum-lost" ||
+    diagnosis.case === "old-members" ||
+    losesWrites(diagnosis.setAside) ||
+    givesUpSurvivor;
   const question = needsName ? `This may lose writes of ${spec.name}.` : `Repair ${spec.name}?`;
   const change = { spec, world, planning, question, needsName };
   return { kind: "case", recovery, prepared: await prepare(context, change, options, recovery) };

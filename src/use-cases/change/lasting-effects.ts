@@ -36,7 +36,7 @@ const ca: LastingEffect = {
 
 interface RecordedRun {
   readonly plan: Plan;
-  /** It has come to its end. A repair that has not is either continued by a later run, or taken back. */
+  /** It has come to its end, by itself or through a later run. A repair that has not was taken back, or still can be. */
   readonly hasEnded: boolean;
   /** Its cluster file differs from that of the run before, and so may have named another CA. */
   readonly changesFile: boolean;

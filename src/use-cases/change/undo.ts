@@ -82,15 +82,17 @@ async function appliedRuns({ ledger, authority, clock }: World, names: readonly 
   const starts = journals.flatMap((journal, index) => {
     const [past, begun] = [pastOf(names[index] ?? "", journal), applied(journal)];
     if (past === undefined || begun === undefined) return [];
-    return [{ past, plan: begun.plan, at: begun.at, hasEnded: hasEnded(journal, past.run) }];
+    return [{ past, plan: begun.plan, at: begun.at, hasEnded: hasComeToEnd(journal, past.run) }];
   });
   const revocations = authority.describe?.({}, clock.now()).revocations ?? [];
-  return starts.map(({ past, at, ...run }, index): Applied => {
+  return starts.map(({ past, at, plan }, index): Applied => {
     const earlier = starts[index - 1];
     const changesFile = past.file !== earlier?.past.file;
     // A revocation is recorded first, and the next run takes it to the members.
     const revoked = revocations.filter((one) => one.at > (earlier?.at ?? "") && one.at <= at);
-    return { past, changesFile, effect: lastingEffectOf({ ...run, changesFile }) ?? revocationEffect(revoked) };
+    // A later run has finished a repair that was interrupted.
+    const hasEnded = starts.slice(index).some((later) => later.plan.goal === plan.goal && later.hasEnded);
+    return { past, changesFile, effect: lastingEffectOf({ plan, hasEnded, changesFile }) ?? revocationEffect(revoked) };
   });
 }
 
@@ -104,14 +106,14 @@ export async function firstUnfinishedRun({ ledger }: World): Promise<string | un
     const journal = await ledger.read(run);
     const past = pastOf(run, journal);
     if (past === undefined) continue;
-    if (hasEnded(journal, run))
+    if (hasComeToEnd(journal, run))
       return past.file === unfinished[0]?.file ? undefined : unfinished.findLast(({ file }) => file !== past.file)?.run;
     unfinished.push(past);
   }
   return undefined;
 }
 
-function hasEnded(journal: string, run: string): boolean {
+function hasComeToEnd(journal: string, run: string): boolean {
   const end = parseJournal(journal, run).find((event) => event.type === "run-finished");
   return end?.outcome === "done" || end?.outcome === "degraded";
 }

@@ -43,6 +43,9 @@ export function objectionToPlan(action: HealAction, plan: Plan, survey: Survey):
 
 function isMeant(step: Step, action: HealAction, { before }: Plan): boolean {
   if (step.kind === "retire-member" || kindOf(step).risk === "none") return true;
+  // A removed member runs again after a reboot of its read-only host.
+  const { membership, listed } = before.members[step.member] ?? {};
+  if (kindOf(step).process === "stops" && membership === "former" && listed === "absent") return true;
   if (action.kind === "retire" || relocationIn(step) !== undefined) return false;
   if (action.kind === "remove-learner")
     return step.kind === "remove-member" && before.members[step.member]?.learner === true;

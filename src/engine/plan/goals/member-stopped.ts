@@ -12,6 +12,7 @@ import type { Rule } from "../request.js";
 import { transferFirst } from "../rules/reliable-members.js";
 import { noteStopFirst } from "../rules/stop-records.js";
 import type { GoalKind } from "./goal.js";
+import { diskTrouble, disksOfMembers } from "../../observe/disk-room.js";
 
 /** A failed member is stopped too, since its supervisor may be about to start it again. */
 const needsStop = ({ reachable, isLeftAlone, process }: MemberFacts): boolean =>
@@ -41,10 +42,23 @@ const keepsQuorum: HazardCheck = ({ spec, facts, request: { only: [name] = [] } 
   return [refuse(refusal.code, name, refusal.message, adviceFor(spec, ...remedies))];
 };
 
+/** A member on a full or read-only disk may still serve, but it ends at one of its next writes. */
+const keepsSoundQuorum: HazardCheck = ({ spec, facts, observation, request: { only: [name] = [] } }) => {
+  if (name === undefined || !needsStop(factsAbout(facts, { name }))) return [];
+  const troubles = Object.entries(disksOfMembers(spec, observation)).flatMap(([other, disks = []]) => {
+    const sick = disks.find(({ state }) => state === "full" || state === "read-only");
+    return other === name || sick === undefined ? [] : (diskTrouble(other, sick) ?? []);
+  });
+  if (troubles.length === 0 || quorum(facts).spare > troubles.length) return [];
+  const message = `${troubles.join(", and ")}, so ${name} must stay up`;
+  const advice = adviceFor(spec, byHand`mend that disk or replace its host, as ${quorate("doctor")} advises`, again);
+  return [refuse("E_NO_SPARE", name, message, advice)];
+};
+
 /** One member, the first of `only`, does not run, and the hosts have a record of that. The others serve. */
 export const memberStopped: GoalKind<"member-stopped"> = {
   goal: "member-stopped",
   rules: [noteStopFirst, stopNamed],
-  hazards: [unitHazards, occupiedHazards, accessHazards, keepsQuorum],
+  hazards: [unitHazards, occupiedHazards, accessHazards, keepsQuorum, keepsSoundQuorum],
   nothingToDo: (cluster, but) => `Nothing to do: no member of ${cluster} is to be stopped${but}.`,
 };

@@ -87,8 +87,10 @@ export const ownerHazards: HazardCheck = ({ spec, request, observation, facts })
 };
 
 /** A restore gives its new data to `service.user`, but leaves the keys that a member has to their owner. */
-export const keyOwnerHazards: HazardCheck = ({ spec, observation, facts }) =>
+export const keyOwnerHazards: HazardCheck = ({ spec, observation, facts, request: { restoration } }) =>
   spec.members.flatMap((member): Problem[] => {
+    // Once clients have returned, the rest of the restore leaves a new user to `up`.
+    if (restoration?.isChecked === true && !restoration.fence) return [];
     const { user } = spec.service;
     const before = factsAbout(facts, member).otherOwner?.owner ?? user;
     const stats = reachableHost(observation, member.name)?.stats;

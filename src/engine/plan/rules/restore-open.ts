@@ -89,8 +89,20 @@ export const noteChecked: Rule = (request, now) => ({
   })),
 });
 
+/**
+ * The cluster file was edited after clients had returned to the restored data. The restore then ends without that edit,
+ * since it would stop all members together. `up` applies it to one at a time.
+ */
+function isLeftToUp(request: PlanRequest, now: Facts, member: MemberSpec): boolean {
+  const { isChecked, fence } = restorationOf(request);
+  if (!isChecked || fence) return false;
+  const { process, config, arch, move, otherOwner } = factsAbout(now, member);
+  const runsOtherwise = process === "up" && config !== desiredOf(request.spec, member, request.version, arch).config;
+  return runsOtherwise || move !== undefined || otherOwner !== undefined;
+}
+
 export const openToClients: Rule = (request, now) => {
-  const members = membersAt(request, now, "checked");
+  const members = membersAt(request, now, "checked").filter((member) => !isLeftToUp(request, now, member));
   return runAs(request.spec, request, now, members, "start the members for clients", forStartTogether);
 };
 
@@ -107,6 +119,8 @@ export const endRestore: Rule = (request, now) => ({
       ...recordFile(request, member, "done"),
       remove: [stagedPath(member), keptPath(member), ...staged],
     };
-    return facts.unit === digestOf(unit.text) && facts.enabled === "yes" ? [done] : [usual, done];
+    const keepsUnit =
+      (facts.unit === digestOf(unit.text) && facts.enabled === "yes") || isLeftToUp(request, now, member);
+    return keepsUnit ? [done] : [usual, done];
   }),
 });
