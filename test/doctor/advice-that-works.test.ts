@@ -16,6 +16,7 @@ import type { FakeWorld } from "../fake/fake-world.js";
 import { killedIn, restore, running, undo } from "../fake/restoring.js";
 import { onMachines } from "../scenarios/changes.js";
 import { die } from "../scenarios/killed-at-action.js";
+import { deviationsFrom } from "../../src/engine/conformance/judge.js";
 
 // With TLS, doctor would dial the members for their certificates.
 const plain = { tls: false };
@@ -126,6 +127,26 @@ describe("with new peer ports that are not applied yet", () => {
       state: "healthy",
       summary: "3 of 3 voters serve, 1 to spare",
     });
+  });
+
+  it("a repair that ends with them advises up, and not itself", async () => {
+    const world = await running(plain);
+    const spec = newPorts(world.spec);
+    const observation = await observe(spec, world.session(world.operator, spec), []);
+    const left = deviationsFrom({ spec, goal: "rebuilt", version: "3.5.30" }, { observation, unexpectedMembers: [] });
+    const ofList = left.filter(({ found }) => found.includes("list"));
+    expect(ofList).toHaveLength(6);
+    for (const { commands } of ofList) expect(commands).toEqual([["quorate", "up"]]);
+  });
+});
+
+describe("with a member in the file that has not joined yet", () => {
+  it("doctor and status lead with up", async () => {
+    const world = await running(plain);
+    const spec = onMachines({ a: "a", b: "b", d: "d" }, plain);
+    world.add(spec);
+    expect(commandsOf(await doctor(world, spec))).toEqual(["quorate up"]);
+    expect((await status(world, spec)).commands).toEqual([["quorate", "up"]]);
   });
 });
 

@@ -52,6 +52,13 @@ const asFileSays: Check = (expected, evidence) => {
     .map((deviation) => (deviation.next === undefined ? { ...deviation, remedies } : deviation));
 };
 
+/** A repair applies no edit of the cluster file, so running it again would leave the member list as it is. */
+const membershipAfterRepair: Check = (expected, evidence) => {
+  const remedies = [byHand`run ${quorate("up")}, which gives the cluster the members of its file`];
+  const isForUp = ({ unknown }: Deviation): boolean => unknown !== true && hasClusterFile(expected.spec);
+  return membership(expected, evidence).map((one) => (isForUp(one) ? { ...one, remedies } : one));
+};
+
 const files: Check<Connection> = (expected, { observation }) => [
   ...fragmentDeviations(expected, observation),
   ...unseenFileDeviations(observation),
@@ -96,7 +103,7 @@ export const judges: Readonly<Record<Goal, readonly Check[]>> = {
   restarted: [service],
   ...upkeepJudges,
   recovered: [recoveryDeviations, answers],
-  rebuilt: [service, membership, alarms, answers, (_expected, evidence) => dataDeviations(evidence)],
+  rebuilt: [service, membershipAfterRepair, alarms, answers, (_expected, evidence) => dataDeviations(evidence)],
 };
 
 /** A node that was reset, or whose member was removed on request, waits for `kubeadm join`. The plan reports that. */

@@ -99,13 +99,20 @@ const notRunning = judgeBySight({
     const withoutLog = namesIn(stopped.filter(lacksLog));
     const { successors = [], remedies = [] } = lostOutsideFile(evidence) ?? {};
     const waiting = namesIn(stopped).filter((name) => successors.includes(name) && !withoutLog.includes(name));
-    const whole = namesIn(stopped.filter((member) => !lacksLog(member) && !waiting.includes(member.name)));
+    const unjoined = namesIn(stopped.filter((member) => awaitsJoin(member, evidence)));
+    const whole = namesIn(stopped).filter((name) => ![...withoutLog, ...waiting, ...unjoined].includes(name));
     const sightings: Sighting[] = [
       {
         members: waiting,
         what: `${namesText(waiting)} cannot join, since the cluster has no quorum`,
         evidence: [],
         remedies,
+      },
+      {
+        members: unjoined,
+        what: `the cluster file has ${namesText(unjoined)}, and etcd's member list does not yet`,
+        evidence: [],
+        remedies: [byHand`run ${quorate("up")}`],
       },
       {
         members: withoutLog,
@@ -123,6 +130,14 @@ const notRunning = judgeBySight({
     return sightings.filter(({ members }) => members.length > 0);
   },
 });
+
+/** It has never had data, so nothing is to be repaired: the change of the cluster file that adds it is not applied. */
+function awaitsJoin(member: MemberEvidence, { members }: ClusterEvidence): boolean {
+  const installed = installedOf(member);
+  if (installed === undefined || installed.node !== undefined || installed.isMarked || installed.lacksLog) return false;
+  const hasNoData = member.data?.content === "empty" || member.data?.content === "absent";
+  return hasNoData && member.compared?.isUnlisted === true && members.some(isLed);
+}
 
 /** kubelet has tried that already. So the start would only fail again. */
 function beforeStart(stopped: readonly MemberEvidence[]): Remedy[] {
