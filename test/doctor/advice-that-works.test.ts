@@ -17,6 +17,7 @@ import { killedIn, restore, running, undo } from "../fake/restoring.js";
 import { onMachines } from "../scenarios/changes.js";
 import { die } from "../scenarios/killed-at-action.js";
 import { deviationsFrom } from "../../src/engine/conformance/judge.js";
+import { awaitedVotersIn } from "../../src/engine/plan/hazards/recovery.js";
 
 // With TLS, doctor would dial the members for their certificates.
 const plain = { tls: false };
@@ -71,6 +72,16 @@ describe("without a quorum, and with successors for the lost hosts in the file",
     };
     expect(await codesWith({})).toContain("E_MAY_SERVE");
     expect(await codesWith({ gone })).not.toContain("E_MAY_SERVE");
+  });
+
+  it("doctor continues an unfinished recovery with the voters that its plan waits for", async () => {
+    const [world, spec] = await lost();
+    const backups = (): Promise<never> => Promise.reject(new QuorateError("E_VAULT", "there is no vault"));
+    const session = { ...world.session(world.operator, spec), backups };
+    const awaitedVoters = awaitedVotersIn((await planRecovery(spec, session)).plan);
+    const evidence = await examineCluster(spec, session, { sampleMs: 500 });
+    const [first] = diagnose({ ...evidence, unfinished: { recovery: ["c"] }, awaitedVoters }).findings;
+    expect(first?.commands[0]?.join(" ")).toBe("quorate recover --gone a@10.64.3.7 --gone b@10.64.3.8");
   });
 
   it("up advises recover", async () => {

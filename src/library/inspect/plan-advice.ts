@@ -17,6 +17,7 @@ import type { JobEvent } from "../events.js";
 import { restore } from "../restore/restore.js";
 import { recover } from "../upkeep/recover.js";
 import { runRepair } from "../upkeep/run-repair.js";
+import { awaitedVotersIn } from "../../engine/plan/hazards/recovery.js";
 
 type Options = Pick<ChangeOptions, "signal">;
 type Planned = Pick<ClusterEvidence, "surveyed" | "refusal">;
@@ -50,6 +51,8 @@ export async function withPlan(
     const why = "the data is large, so the plan of the repair was not made; its command shows it before it asks";
     return { ...evidence, sources: [...evidence.sources, { kind: "data", state: "skipped", why }] };
   }
+  if (evidence.unfinished?.recovery !== undefined && hasRepairs(evidence.access))
+    return { ...evidence, awaitedVoters: await votersAwaitedBy(context, options) };
   let planned: Planned = {};
   if (repair !== undefined) planned = await planOf(context, repair, options);
   else if (needsSurvey(evidence, backup)) planned = await surveyOf(context, options);
@@ -76,6 +79,12 @@ const needsSurvey = (evidence: ClusterEvidence, backup: NewestBackup): boolean =
 async function surveyOf(context: Context, options: Options): Promise<Planned> {
   const result = await recover(observing(context), { ...options, dryRun: true }).catch(asFailure);
   return result instanceof QuorateError ? {} : { surveyed: result.diagnosis.wreck };
+}
+
+/** The record of a recovery does not say which hosts were gone, so `--gone` has to be given again. */
+async function votersAwaitedBy(context: Context, options: Options): Promise<string[]> {
+  const result = await recover(observing(context), { ...options, dryRun: true }).catch(asFailure);
+  return result instanceof QuorateError ? [] : awaitedVotersIn(result.plan);
 }
 
 /** @returns the size of the largest database that the plan would read */

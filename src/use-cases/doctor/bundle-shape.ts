@@ -284,6 +284,7 @@ export const evidenceShape: z.ZodType = object({
   }),
   login: login.optional(),
   unfinished: optional({ restore: texts, recovery: texts, undo: texts }).optional(),
+  awaitedVoters: texts.optional(),
   listedClients: z.array(listedClient).max(10_000).optional(),
   sources: z.array(source).max(10_000),
   verdict: verdict.optional(),

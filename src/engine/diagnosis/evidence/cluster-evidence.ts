@@ -51,6 +51,8 @@ export interface ClusterEvidence {
   readonly refusal?: RefusalEvidence | undefined;
   /** The members whose hosts have the record of a restore or a recovery that has begun. undo: of its undoing. */
   readonly unfinished?: Readonly<Partial<Record<"restore" | "recovery" | "undo", readonly string[]>>> | undefined;
+  /** The voters without whose hosts an unfinished recovery is refused, unless the operator says that they are gone. */
+  readonly awaitedVoters?: readonly string[] | undefined;
   /** What is wrong with the clients that the cluster file lists; absent when they were not asked. */
   readonly listedClients?: readonly ListedClientEvidence[] | undefined;
   readonly usage?: UsageEvidence | undefined;

@@ -1,5 +1,5 @@
 /** Why members of a cluster file do not run, as far as their hosts and supervisors tell. */
-import { byHand, namesText, onlyIf, quorate } from "../../../base/errors/advice.js";
+import { byHand, namesText, onlyIf, otherwise, quorate } from "../../../base/errors/advice.js";
 import type { Remedy } from "../../../base/errors/remedy.js";
 import type { ClusterEvidence, MemberEvidence } from "../evidence/cluster-evidence.js";
 import type { Judge } from "../finding.js";
@@ -44,12 +44,24 @@ const unfinished = (run: "restore" | "recovery", verb: string, remedy: string): 
       const held = givenMembers(evidence).filter((member) => isSilent(member) || stoppedPods(member).length > 0);
       const isUndoing = run === "restore" && evidence.unfinished?.undo !== undefined;
       const command = isUndoing ? quorate(verb, "--undo") : quorate(verb);
-      const remedies = [byHand`unless it still runs, run ${command}, which continues it`];
+      const { awaitedVoters: gone = [] } = evidence;
+      const remedies =
+        run === "recovery" && gone.length > 0
+          ? continuationWithout(gone)
+          : [byHand`unless it still runs, run ${command}, which continues it`];
       return [
         { members: held.length > 0 ? namesIn(held) : begun, what: `a ${run} is unfinished`, evidence: [], remedies },
       ];
     },
   });
+
+function continuationWithout(gone: readonly string[]): Remedy[] {
+  const [verb, hosts] = gone.length === 1 ? ["is", "its host"] : ["are", "their hosts"];
+  return [
+    onlyIf<Remedy>(`${namesText(gone)} ${verb} gone for good`, { kind: "recover", gone }),
+    otherwise(byHand`bring ${hosts} back, and run ${quorate("recover")}`),
+  ];
+}
 
 /** @param start what starts the member once the cause is gone @returns undefined when its log shows no known cause */
 export function endOf(

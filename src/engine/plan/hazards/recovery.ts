@@ -7,7 +7,7 @@ import { isLive } from "../../observe/quorum.js";
 import type { Diagnosis, Objection } from "../../recovery/diagnosis.js";
 import { settingsHazards } from "../etcd-settings.js";
 import type { HazardCheck, HazardContext } from "../hazards.js";
-import { refuse, type Problem } from "../plan.js";
+import { refuse, type Plan, type Problem } from "../plan.js";
 import { machineHazards } from "./machine.js";
 import { networkHazards } from "./network.js";
 import { closedHazards, ownerHazards, placeHazards, unitHazards } from "./places.js";
@@ -98,3 +98,9 @@ export const recoveryHazards: HazardCheck = ({ spec, facts }) => {
       ),
     );
 };
+
+/** The voters that the plan of a recovery waits for, and that `--gone` would settle. */
+export const awaitedVotersIn = ({ problems, before }: Plan): string[] =>
+  problems
+    .filter(({ code, passing }) => code === "E_MAY_SERVE" && passing !== true)
+    .flatMap(({ member }) => (member === undefined || before.members[member]?.reachable === "yes" ? [] : [member]));
