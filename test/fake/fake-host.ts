@@ -148,6 +148,8 @@ export class FakeHost implements Host {
         paths.flatMap((path) => [one(path)].flatMap((value) => (value === undefined ? [] : [[path, value]]))),
       );
     const texts = look(question.texts, (path) => files.text(path));
+    const nearestFolder = (path: string): string =>
+      files.isFolder(path) ? files.place(path) : nearestFolder(dirname(path));
     const disk = {
       mount: machine.mount,
       freeBytes: machine.freeBytes,
@@ -198,6 +200,7 @@ export class FakeHost implements Host {
           ...disk,
           ...machine.diskAt(path),
           real: files.place(path),
+          ...(files.stat(path) === undefined && { existing: nearestFolder(dirname(path)) }),
         }),
       ),
       service: {

@@ -1,5 +1,5 @@
 /** Whether the directories to which a plan moves data can take it. All are checked before any member stops. */
-import { relative } from "node:path";
+import { dirname, relative } from "node:path";
 import type { Reachable } from "../../../adapters/host/host.js";
 import { byHand } from "../../../base/errors/advice.js";
 import { memberNamed, type MemberSpec } from "../../../cluster-file/spec.js";
@@ -76,12 +76,24 @@ function unfitTarget({ spec }: HazardContext, copy: Copy, all: readonly Copy[]):
   if (kind === "link") return refuse("E_HOST_LINK", name, `${intent}, which is a link that quorate does not follow`);
   if (kind !== "dir")
     return refuse("E_DATA_ELSEWHERE", name, `${intent}, which is not a directory`, "name another directory");
+  if (lacksParent(copy)) {
+    const message = `${intent}, but ${dirname(target)} does not exist, and etcd has to write there to begin a new WAL`;
+    const next = `create it for the user ${spec.service.user}, or name it as \`paths.wal\` instead of \`paths.wal-dir\``;
+    return refuse("E_DATA_ELSEWHERE", name, message, next);
+  }
 
   const found = foreignNames(copy);
   if (found.length === 0) return undefined;
   const message = `${intent}, which is not empty: it has ${found.slice(0, 5).join(", ")}`;
   const remedy = byHand`check what it is: a copy that was made before is out of date. Move it away, or name another directory, and run the same command again`;
   return refuse("E_DATA_ELSEWHERE", name, message, adviceFor(spec, remedy));
+}
+
+/** quorate would create the directories above `paths.wal-dir` for root, unless one of them is the data directory. */
+function lacksParent({ member, relocation, target, host }: Copy): boolean {
+  const { existing, real = target } = host.disks[target] ?? {};
+  const isNamedItself = target === member.paths.walDir && dirname(target) !== member.paths.data;
+  return isNamedItself && relocation.account !== undefined && existing !== undefined && existing !== dirname(real);
 }
 
 function foreignNames({ member, relocation: { unfinished }, part, target, host }: Copy): string[] {
