@@ -10,7 +10,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { needProgram } from "../support/programs.js";
 
 const tools =
-  `cat chmod chown chroot cp cut date dd env find grep head id ln ls mkdir mktemp mv nice readlink realpath rm
+  `cat chmod chown chroot cp cut date dd env find grep gzip head id ln ls mkdir mktemp mv nice readlink realpath rm
   rmdir sed sha256sum sleep sort stat sync tail tee timeout tr truncate uname wc`.split(/\s+/);
 
 /** Debian 12 has uutils 0.0.17, with which no host can work. With QUORATE_TEST_UUTILS, a later one runs these too. */
@@ -32,6 +32,7 @@ const files = [
   "host/lock",
   "host/process-scripts",
   "host/shell",
+  "host/slow-link",
   "host/static-pod-start",
 ].map((name) => `test/${name}.test.ts`);
 

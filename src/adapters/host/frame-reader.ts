@@ -7,7 +7,7 @@ export interface RawAnswer {
   readonly stdout: Buffer;
 }
 
-export type OutputEvent = { readonly ready: true; readonly pid: number } | RawAnswer;
+export type OutputEvent = { readonly ready: true; readonly pid: number; readonly hasGzip?: true } | RawAnswer;
 
 /** Parses standard output. Text before the announcement is from the login shell and is kept for error messages. */
 export class OutputReader {
@@ -23,6 +23,11 @@ export class OutputReader {
     private readonly nonce: string,
     private readonly limit: number,
   ) {}
+
+  /** Whether a part of an answer has come, and its end has not. */
+  get isWithinAnswer(): boolean {
+    return this.ready && this.buffer.length > 0;
+  }
 
   /** Events that this chunk completes. @throws RangeError when an answer is too long or malformed */
   push(chunk: Uint8Array): OutputEvent[] {
@@ -58,10 +63,10 @@ export class OutputReader {
       .toString("utf8")
       .trim();
     if (end < 0) return undefined;
-    const pid = Number(this.buffer.subarray(start + mark.length, end).toString("latin1"));
+    const [pid, gzip] = this.buffer.toString("latin1", start + mark.length, end).split(" ");
     this.cut(end + 1);
     this.ready = true;
-    return { ready: true, pid };
+    return { ready: true, pid: Number(pid), ...(gzip === "gzip" && { hasGzip: true }) };
   }
 
   private answer(): RawAnswer | undefined {

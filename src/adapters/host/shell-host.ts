@@ -124,9 +124,10 @@ export class ShellHost implements Host {
     const commands = commandsFor(actions, { ...this.options, isLocal: this.isLocal });
     this.mayChange();
     const answers = this.connected().chain(
-      commands.map(({ script, payload, timeoutMs }) => ({
+      commands.map(({ script, payload, timeoutMs, mostOutputBytes }) => ({
         script,
         payload,
+        mostOutputBytes,
         ...(timeoutMs === undefined ? {} : { timeoutMs }),
         progress,
       })),

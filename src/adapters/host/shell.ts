@@ -5,7 +5,9 @@
  */
 import type { ChildProcessWithoutNullStreams } from "node:child_process";
 import { QuorateError } from "../../base/errors/errors.js";
-import { chunksOf, type Payload } from "./payload.js";
+import type { Payload } from "./payload.js";
+import type { Links } from "./link.js";
+import { inflated, ShellTraffic } from "./shell-traffic.js";
 import { ErrorReader, OutputReader, type RawAnswer } from "./frame-reader.js";
 import { passwordPrompt } from "./shell-loop.js";
 
@@ -19,7 +21,10 @@ export interface Request {
    * too: to twice that, and one more second for every 16 kB of payload.
    */
   readonly timeoutMs?: number;
+  /** Called with bytes of the payload, however many have crossed for them. */
   readonly progress?: ((bytesSent: number) => void) | undefined;
+  /** The most bytes that the script prints. With it, a large output may cross compressed. */
+  readonly mostOutputBytes?: number | undefined;
 }
 
 export interface Answer {
@@ -62,6 +67,8 @@ export interface ShellOptions {
   readonly connectPatience?: number;
   /** Maximum size of one answer in bytes; 8 MiB by default. */
   readonly outputLimit?: number;
+  /** The link to another machine. Without it, nothing is compressed. */
+  readonly links?: Links | undefined;
 }
 
 interface Pending {
@@ -70,6 +77,9 @@ interface Pending {
   readonly reject: (error: unknown) => void;
   /** Time limit in milliseconds, counted from the end of the previous request. */
   longest: number;
+  /** When it was registered, in milliseconds of the monotonic clock. */
+  sentAt: number;
+  isOutputCompressed: boolean;
   raw?: RawAnswer;
   stderr?: string;
 }
@@ -86,6 +96,7 @@ export class Shell {
   pid: number | undefined;
   private readonly output: OutputReader;
   private readonly errors: ErrorReader;
+  private readonly traffic: ShellTraffic;
   private readonly pending = new Map<number, Pending>();
   private readonly started: Promise<void>;
   private markReady: () => void = () => undefined;
@@ -104,7 +115,9 @@ export class Shell {
     private readonly child: ChildProcessWithoutNullStreams,
     private readonly options: ShellOptions,
   ) {
-    this.output = new OutputReader(options.nonce, options.outputLimit ?? 8_388_608);
+    const { outputLimit = 8_388_608 } = options;
+    this.output = new OutputReader(options.nonce, outputLimit);
+    this.traffic = new ShellTraffic(options.links, outputLimit);
     this.errors = new ErrorReader(options.nonce);
     this.started = new Promise((resolve) => (this.markReady = resolve));
     this.over = new Promise((resolve) => (this.markOver = resolve));
@@ -131,16 +144,21 @@ export class Shell {
       const id = ++this.lastId;
       return new Promise<Answer>((resolve, reject) => {
         if (this.ended !== undefined) return reject(this.ended);
-        const entry: Pending = { request, resolve, reject, longest: 2 * (request.timeoutMs ?? usualPatience) };
+        const longest = 2 * (request.timeoutMs ?? usualPatience);
+        const entry: Pending = { request, resolve, reject, longest, sentAt: 0, isOutputCompressed: false };
         this.sending = this.sending.then(async () => {
           try {
             if (broken !== undefined) throw broken;
             const payload = await request.payload?.();
+            // Only the announcement tells whether the host has gzip.
+            if (this.traffic.mayCompress(payload)) await this.started;
             if (this.ended !== undefined) throw this.ended;
+            entry.sentAt = performance.now();
+            entry.isOutputCompressed = payload === undefined && this.traffic.compressesOutput(request.mostOutputBytes);
             entry.longest += (payload?.length ?? 0) / bytesPerMillisecond;
             this.pending.set(id, entry);
             this.watch();
-            await this.write(id, chain, request, payload);
+            await this.write(id, chain, entry, payload);
           } catch (error) {
             broken = error;
             this.pending.delete(id);
@@ -163,13 +181,18 @@ export class Shell {
     return this.end({ reason: "closed", status: undefined });
   }
 
-  private async write(id: number, chain: number, request: Request, payload: Payload | undefined): Promise<void> {
+  private async write(id: number, chain: number, entry: Pending, payload: Payload | undefined): Promise<void> {
+    const { request, isOutputCompressed } = entry;
     const script = Buffer.from(`${request.script}\n#${this.options.nonce}`, "utf8");
-    await this.send(Buffer.concat([Buffer.from(`${id} ${chain} ${script.length} ${payload?.length ?? 0}\n`), script]));
-    for await (const chunk of payload === undefined ? [] : chunksOf(payload)) {
-      if (this.ended !== undefined) return;
-      await this.send(chunk);
-      request.progress?.(chunk.length);
+    const { size, pieces } = this.traffic.upload(payload);
+    const header = `${id} ${chain} ${script.length} ${size}${isOutputCompressed ? " gzip" : ""}\n`;
+    await this.send(Buffer.concat([Buffer.from(header), script]));
+    for await (const { bytes, payloadBytes } of pieces) {
+      if (this.ending !== undefined) return;
+      const begun = performance.now();
+      await this.send(bytes);
+      this.traffic.noteSent(bytes.length, performance.now() - begun);
+      if (payloadBytes > 0) request.progress?.(payloadBytes);
     }
   }
 
@@ -187,18 +210,30 @@ export class Shell {
   private onOutput(chunk: Buffer): void {
     if (this.ended !== undefined) return;
     this.watch();
+    this.traffic.noteReceived(chunk.length, this.output.isWithinAnswer);
     try {
       for (const event of this.output.push(chunk)) {
-        if ("ready" in event) this.onReady(event.pid);
-        else this.complete(event.id, { raw: event });
+        if ("ready" in event) this.onReady(event.pid, event.hasGzip === true);
+        else this.onAnswer(event);
       }
     } catch (cause) {
       void this.end({ reason: "output", status: undefined, cause });
     }
   }
 
-  private onReady(pid: number): void {
+  /** @throws when a compressed answer is damaged, or longer than its request allows */
+  private onAnswer(raw: RawAnswer): void {
+    const entry = this.pending.get(raw.id);
+    if (entry === undefined) return;
+    this.traffic.noteAnswer(performance.now() - entry.sentAt);
+    const isCompressed = entry.isOutputCompressed && raw.status !== "skip";
+    const stdout = isCompressed ? inflated(raw.stdout, entry.request.mostOutputBytes ?? 0) : raw.stdout;
+    this.complete(raw.id, { raw: { ...raw, stdout } });
+  }
+
+  private onReady(pid: number, hasGzip: boolean): void {
     this.pid = pid;
+    this.traffic.hasGzip = hasGzip;
     this.markReady();
     this.watch();
   }

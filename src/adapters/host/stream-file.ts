@@ -1,8 +1,13 @@
 /** Reads files of any size from a host, in constant memory. */
+import { awaitedLater } from "../../base/files/write-stream.js";
 import type { Host } from "./host.js";
 
+/** Many callers need no more than this. */
+const firstPartBytes = 64 << 10;
+const leastPartBytes = 256 << 10;
 /** Below the limit for one answer of a host. */
-const partBytes = 4 << 20;
+const mostPartBytes = 4 << 20;
+const partsUnderWay = 3;
 
 /** Sizes in bytes, by name; empty when there is no such folder. @throws QuorateError E_HOST_* */
 export async function filesIn(host: Host, path: string): Promise<ReadonlyMap<string, number>> {
@@ -11,19 +16,37 @@ export async function filesIn(host: Host, path: string): Promise<ReadonlyMap<str
   return files;
 }
 
-/** The next part is requested while the caller works on this one. @throws QuorateError E_HOST_* */
-export async function* streamFile(host: Host, path: string): AsyncGenerator<Uint8Array> {
-  const partAt = async (offset: number): Promise<Uint8Array> => {
-    let part: Uint8Array = new Uint8Array();
-    await host.act([{ do: "read-part", path, offset, length: partBytes, answer: (bytes) => (part = bytes) }]);
-    return part;
+/**
+ * The first part is small and comes alone. Once the caller asks for more, several are under way, and they grow with
+ * what has been read. So a caller that stops early has fetched little in vain.
+ * @param start the offset to begin at
+ * @throws QuorateError E_HOST_*
+ */
+export async function* streamFile(host: Host, path: string, start = 0): AsyncGenerator<Uint8Array> {
+  let requested = 0;
+  const request = (length: number): Part => {
+    const bytes = awaitedLater(readPart(host, path, start + requested, length));
+    requested += length;
+    return { length, bytes };
   };
-  let part = await partAt(0);
-  for (let offset = partBytes; part.length === partBytes; offset += partBytes) {
-    const next = partAt(offset);
-    next.catch(() => undefined); // The caller may stop before it needs this part.
-    yield part;
-    part = await next;
+  const parts = [request(firstPartBytes)];
+  for (let part = parts.shift(); part !== undefined; part = parts.shift()) {
+    const bytes = await part.bytes;
+    yield bytes;
+    if (bytes.length < part.length) return;
+    while (parts.length < partsUnderWay)
+      parts.push(request(Math.min(Math.max(requested, leastPartBytes), mostPartBytes)));
   }
-  yield part;
+}
+
+interface Part {
+  /** As requested. Fewer bytes come at the end of the file. */
+  readonly length: number;
+  readonly bytes: Promise<Uint8Array>;
+}
+
+async function readPart(host: Host, path: string, offset: number, length: number): Promise<Uint8Array> {
+  let part: Uint8Array = new Uint8Array();
+  await host.act([{ do: "read-part", path, offset, length, answer: (bytes) => (part = bytes) }]);
+  return part;
 }

@@ -1,7 +1,7 @@
 /** gzip on several cores: each block is a gzip member of its own, and `gzip -d` reads them as one file (RFC 1952). */
 import { pipeline, Readable } from "node:stream";
-import { promisify } from "node:util";
-import { createGunzip, deflateRawSync, gzip } from "node:zlib";
+import { createGunzip } from "node:zlib";
+import { gzipBlock, isCompressible } from "../../base/files/gzip-block.js";
 import { awaitedLater } from "../../base/files/write-stream.js";
 import type { Chunks } from "../../adapters/vault/vault.js";
 import { blocksOf } from "./blocks.js";
@@ -10,20 +10,8 @@ const blockBytes = 1 << 20;
 /** One of the four threads of Node's pool stays free for the disk. */
 const parallel = 3;
 
-/** Bytes from each of two places of a block, which tell whether compressing it is worth the time. */
-const sampleBytes = 4 << 10;
-const leastSaving = 0.05;
-
-/** Encrypted and compressed values take gzip the longest, and get no smaller. They are only stored. */
-function isCompressible(block: Buffer): boolean {
-  if (block.length < blockBytes) return true;
-  const places = [block.length / 4, (3 * block.length) / 4];
-  const sample = Buffer.concat(places.map((at) => block.subarray(at, at + sampleBytes)));
-  return deflateRawSync(sample, { level: 1 }).length < sample.length * (1 - leastSaving);
-}
-
-const compress = (block: Buffer): Promise<Buffer> =>
-  promisify(gzip)(block, { level: isCompressible(block) ? 1 : 0, chunkSize: block.length + 1024 });
+/** A block that would get no smaller is only stored. */
+const compress = (block: Buffer): Promise<Buffer> => gzipBlock(block, isCompressible(block) ? 1 : 0);
 
 export async function* gzipped(content: Chunks): AsyncGenerator<Uint8Array> {
   const running: Promise<Buffer>[] = [];

@@ -9,6 +9,8 @@ export interface Command {
   readonly payload?: () => Promise<Payload>;
   /** Milliseconds without any byte transferred before the connection is closed. */
   readonly timeoutMs?: number;
+  /** The most bytes that the script prints. With it, a large output may cross compressed. */
+  readonly mostOutputBytes?: number;
   readonly answer?: (stdout: string) => void;
   readonly answerBytes?: (stdout: Uint8Array) => void;
 }

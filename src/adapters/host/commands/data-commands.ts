@@ -16,6 +16,7 @@ export const listFiles = ({ path, answer }: Action<"list-files">): Command => ({
 export const readPart = ({ path, offset, length, answer }: Action<"read-part">): Command => ({
   intent: `read ${path}`,
   script: shellScript("host/scripts/read-part.sh", [quotePath(path), offset, length]),
+  mostOutputBytes: length,
   answerBytes: answer,
 });
 

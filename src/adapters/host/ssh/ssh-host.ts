@@ -2,6 +2,7 @@
 import { spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import type { Host } from "../host.js";
+import { Link } from "../link.js";
 import { ShellHost, type ShellHostOptions } from "../shell-host.js";
 import { remoteCommand } from "../shell-loop.js";
 import { Shell } from "../shell.js";
@@ -48,6 +49,7 @@ export function openSshShell(name: string, target: SshTarget, options: SshOption
     sessionWithOwnLogin(target, running, [...argv, command]);
   return new Shell(child, {
     nonce,
+    links: { up: new Link(), down: new Link() },
     password: options.sudoPassword,
     waitForReady: target.become === "sudo-password",
     connectPatience: loginTimeoutMs(options),
