@@ -1,14 +1,15 @@
 /** Runs quorate as a shell does, with the same Node as the bench. */
-import { dirname, join } from "node:path";
+import { dirname } from "node:path";
 import { execute, type Ended } from "../test/lab/execute.js";
-import { project } from "../test/lab/folders.js";
-
-const command = join(project, "dist", "cli", "main.js");
+import { main } from "./measured-build.js";
+import { options } from "./options.js";
 
 /** Runs `quorate ARGS` in a folder. @throws Error when it fails */
 export async function quorate(folder: string, ...args: readonly string[]): Promise<Ended> {
   const env = { PATH: `${dirname(process.execPath)}:${process.env["PATH"] ?? ""}` };
-  const ended = await execute([command, ...args], { cwd: folder, env });
+  // The bundle of a release is not executable.
+  const command = options.release === undefined ? [main] : [process.execPath, main];
+  const ended = await execute([...command, ...args], { cwd: folder, env });
   if (ended.code !== 0)
     throw new Error(`quorate ${args.join(" ")} ended with ${ended.code}\n${ended.stdout}${ended.stderr}`);
   return ended;

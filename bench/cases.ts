@@ -11,6 +11,10 @@ import { cat, du } from "./cases/files.js";
 import { namespace } from "./cases/namespace.js";
 import { doctorLogs } from "./cases/doctor-logs.js";
 import { drills } from "./cases/drills.js";
+import { farBackup } from "./cases/far-backup.js";
+import { farRecover } from "./cases/far-recover.js";
+import { farRestore } from "./cases/far-restore.js";
+import { farUp } from "./cases/far-up.js";
 import { formation } from "./cases/formation.js";
 import { heal } from "./cases/heal.js";
 import { health } from "./cases/health.js";
@@ -38,6 +42,10 @@ export interface Case {
   readonly title: string;
   /** Requires root and the packages of the lab. */
   readonly needsLab: boolean;
+  /** With `--release`, the case measures that build. Other cases are skipped then. */
+  readonly followsRelease?: true;
+  /** Removes what the case shares with others, after the last of them. */
+  readonly cleanUp?: () => Promise<void>;
   /** Default number of runs of each side. */
   readonly runs: number;
   measure(runs: number): Promise<readonly Figure[]>;
@@ -77,4 +85,8 @@ export const cases: readonly Case[] = [
   podsQuorum,
   scaling,
   serve,
+  farUp,
+  farRecover,
+  farRestore,
+  farBackup,
 ];

@@ -2,18 +2,25 @@
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { execute, until, type Ended } from "../test/lab/execute.js";
+import { loadSpec } from "../src/index.js";
+import { execute, must, until, type Ended } from "../test/lab/execute.js";
 import { project } from "../test/lab/folders.js";
 import { etcdFolder } from "../test/support/etcd-binaries.js";
 import { isProcess, startOf } from "../test/lab/process.js";
 import { freePorts } from "../test/support/free-ports.js";
 import type { Identity } from "./anchors/raw-read.js";
+import { main } from "./measured-build.js";
 import { peakMegabytes, reportingMemory } from "./peak-memory.js";
 
 export const version = "3.5.30";
-export const main = join(project, "dist", "cli", "main.js");
 /** Cache for binaries, which is filled before the measurements. */
 export const cache = join(project, ".cache", "bench-cache");
+
+/** The variables in the output of `quorate export etcdctl`. */
+export function environmentIn(exported: string): Readonly<Record<string, string>> {
+  const lines = [...exported.matchAll(/^(?:export )?(ETCDCTL_\w+)=['"]?([^'"\n]*)['"]?$/gm)];
+  return Object.fromEntries(lines.map((found) => [found[1] ?? "", found[2] ?? ""]));
+}
 
 export class LocalCluster {
   readonly folder: string;
@@ -83,9 +90,7 @@ export class LocalCluster {
 
   /** The variables that `quorate export etcdctl` prints. */
   async #exported(): Promise<Readonly<Record<string, string>>> {
-    const exported = (await this.quorate("export", "etcdctl")).stdout;
-    const lines = [...exported.matchAll(/^(?:export )?(ETCDCTL_\w+)=['"]?([^'"\n]*)['"]?$/gm)];
-    return Object.fromEntries(lines.map((found) => [found[1] ?? "", found[2] ?? ""]));
+    return environmentIn((await this.quorate("export", "etcdctl")).stdout);
   }
 
   /** Identity of a client that every member trusts. */
@@ -98,6 +103,14 @@ export class LocalCluster {
   /** The ID of a member's process. */
   pid(member: string): number {
     return Number(readFileSync(this.#record(member), "utf8").trim().split(/\s/)[0]);
+  }
+
+  /** Starts a member with quorate's own script, but without a run, which would repair the other members too. */
+  async start(member: string): Promise<void> {
+    const paths = (await loadSpec(this.file)).members.find(({ name }) => name === member)?.paths;
+    if (paths === undefined) throw new Error(`the cluster has no member ${member}`);
+    const script = join(project, "src", "adapters", "host", "places", "process", "become-member.sh");
+    await must(["setsid", "--fork", "sh", script, paths.unit, paths.state]);
   }
 
   async kill(member: string): Promise<void> {
@@ -129,13 +142,17 @@ export class LocalCluster {
    * Removes the cluster without quorate, which stops every member gracefully and takes longer than forming the cluster.
    */
   async discard(): Promise<void> {
+    await this.killAll();
+    rmSync(this.folder, { recursive: true, force: true });
+  }
+
+  async killAll(): Promise<void> {
     for (const member of this.names) {
       const pid = existsSync(this.#record(member)) ? this.pid(member) : 0;
       if (pid === 0 || !isProcess(pid, `--name=${member}`)) continue;
       process.kill(pid, "SIGKILL");
       await until(`${member} to end`, 10_000, () => startOf(pid) === undefined);
     }
-    rmSync(this.folder, { recursive: true, force: true });
   }
 }
 

@@ -1,19 +1,19 @@
 /** Measures figures: runs of quorate and of the anchor alternate, in one process. */
 
 /**
- * "ratio": quorate's time as a multiple of the anchor's. "difference": how much longer quorate takes. "time" and
- * "count" have no anchor.
+ * "ratio": quorate's time as a multiple of the anchor's. "difference": how much longer quorate takes. The other
+ * kinds judge quorate's value alone, and only print the anchor's. A "share" is a fraction of one.
  */
-export type Kind = "ratio" | "difference" | "time" | "count";
+export type Kind = "ratio" | "difference" | "time" | "count" | "bytes" | "share";
 
 export interface Figure {
   readonly name: string;
   readonly kind: Kind;
-  /** Milliseconds or counts of all runs of quorate. */
+  /** The values of all runs of quorate. */
   readonly ours: readonly number[];
-  /** Milliseconds of all runs of the anchor; empty for the kinds "time" and "count". */
+  /** The values of all runs of the anchor; empty without one. */
   readonly anchor: readonly number[];
-  /** The median must not exceed this: a factor, milliseconds, or a count. */
+  /** The median must not exceed this: a factor, or a value of the kind. */
   readonly limit: number;
   /** Describes what is compared. */
   readonly what: string;
@@ -25,16 +25,24 @@ export interface EvaluatedFigure extends Figure {
   readonly passed: boolean;
 }
 
+/** The results of all runs of both sides. */
+export interface Turns<Ours, Anchor = Ours> {
+  readonly ours: Ours[];
+  readonly anchor: Anchor[];
+}
+
 /** Runs both sides `runs` times. Each side starts in every other round. */
-export async function takeTurns(
+export async function takeTurns<Ours, Anchor = Ours>(
   runs: number,
-  ours: () => Promise<number>,
-  anchor: () => Promise<number>,
-): Promise<{ ours: number[]; anchor: number[] }> {
-  const taken = { ours: [] as number[], anchor: [] as number[] };
+  ours: () => Promise<Ours>,
+  anchor: () => Promise<Anchor>,
+): Promise<Turns<Ours, Anchor>> {
+  const taken: Turns<Ours, Anchor> = { ours: [], anchor: [] };
   for (let round = 0; round < runs; round += 1) {
-    const sides = round % 2 === 0 ? (["anchor", "ours"] as const) : (["ours", "anchor"] as const);
-    for (const side of sides) taken[side].push(await (side === "ours" ? ours() : anchor()));
+    const isAnchorFirst = round % 2 === 0;
+    if (isAnchorFirst) taken.anchor.push(await anchor());
+    taken.ours.push(await ours());
+    if (!isAnchorFirst) taken.anchor.push(await anchor());
   }
   return taken;
 }

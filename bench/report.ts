@@ -13,7 +13,7 @@ export function table(figures: readonly EvaluatedFigure[]): string {
     compared(figure, figure.worstPair),
     figure.limit === Infinity ? "-" : compared(figure, figure.limit),
     String(figure.ours.length),
-    figure.passed ? "ok" : "TOO SLOW",
+    figure.passed ? "ok" : "MISSED",
   ]);
   const widths = columns.map((title, column) => Math.max(title.length, ...rows.map((row) => row[column]?.length ?? 0)));
   const line = (cells: readonly string[]): string =>
@@ -27,11 +27,13 @@ export function table(figures: readonly EvaluatedFigure[]): string {
 
 function amount(figure: EvaluatedFigure, value: number): string {
   if (figure.kind === "count") return String(value);
+  if (figure.kind === "bytes") return value < 1e6 ? `${Math.round(value / 1e3)} kB` : `${(value / 1e6).toFixed(1)} MB`;
+  if (figure.kind === "share") return `${(100 * value).toFixed(1)} %`;
   return value < 10 ? `${value.toFixed(2)} ms` : `${Math.round(value)} ms`;
 }
 
 function compared(figure: EvaluatedFigure, value: number): string {
   if (figure.kind === "ratio") return `${value.toFixed(2)} x`;
   if (figure.kind === "difference") return `${value < 0 ? "-" : "+"}${Math.abs(Math.round(value))} ms`;
-  return figure.kind === "time" ? `${Math.round(value)} ms` : String(value);
+  return figure.kind === "time" ? `${Math.round(value)} ms` : amount(figure, value);
 }

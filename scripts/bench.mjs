@@ -1,4 +1,4 @@
-/** `npm run bench`: compiles and runs the benches. Options: --only NAME, --runs N, --list. */
+/** `npm run bench`: compiles and runs the benches. Options: --only NAME, --runs N, --release COMMIT, --list. */
 import { spawnSync } from "node:child_process";
 import { copyFileSync, rmSync } from "node:fs";
 import { join } from "node:path";

@@ -105,7 +105,11 @@ export class BareCluster {
 
   /** Kills all processes and removes the folder. */
   async remove(): Promise<void> {
-    await Promise.all(this.members.map((member) => this.exit(member, "SIGKILL")));
+    await this.killAll();
     rmSync(this.folder, { recursive: true, force: true });
+  }
+
+  async killAll(): Promise<void> {
+    await Promise.all(this.members.map((member) => this.exit(member, "SIGKILL")));
   }
 }

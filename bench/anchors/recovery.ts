@@ -5,6 +5,7 @@ import { promisify } from "node:util";
 import { setTimeout as pause } from "node:timers/promises";
 import { openClient } from "../../test/etcd-client/client.js";
 import { asSoonAsAllowed } from "../as-soon-as-allowed.js";
+import { flushDiskOf } from "../kept-folder.js";
 import { timed } from "../measure.js";
 import { untilFirstWrite } from "../outage.js";
 import type { BareCluster } from "./bare-cluster.js";
@@ -17,8 +18,8 @@ export async function forceNewCluster(cluster: BareCluster): Promise<number> {
   const [first, ...rest] = cluster.members;
   if (first === undefined) throw new Error("a cluster has at least one member");
   await Promise.all(rest.map((member) => cluster.exit(member, "SIGKILL")));
-  for (const { data } of rest) rmSync(data, { recursive: true });
-  await pause(leaderNoticedMs);
+  for (const { data } of rest) rmSync(data, { recursive: true, force: true });
+  await Promise.all([pause(leaderNoticedMs), flushDiskOf(cluster.folder)]);
   return untilFirstWrite([first.client], cluster.identity, async () => {
     await cluster.exit(first, "SIGKILL");
     await promisify(execFile)("cp", ["-a", first.data, `${first.data}.copy`]);

@@ -11,7 +11,8 @@ import { loadSpec, openBackups, readCatalogue, type Store } from "../../src/inde
 import { execute } from "../../test/lab/execute.js";
 import { mockEnvironment, MockS3 } from "../../test/vault/mock-s3.js";
 import type { Case } from "../cases.js";
-import { cache, LocalCluster, main } from "../local-cluster.js";
+import { cache, LocalCluster } from "../local-cluster.js";
+import { main } from "../measured-build.js";
 import type { Figure } from "../measure.js";
 
 const days = Number(process.env["QUORATE_BENCH_DAYS"] ?? 30);

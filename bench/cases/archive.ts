@@ -11,7 +11,8 @@ import type { ArchiveEvent } from "../../src/data/archive/events.js";
 import { openClient } from "../../test/etcd-client/client.js";
 import { until } from "../../test/support/until.js";
 import type { Case } from "../cases.js";
-import { cache, LocalCluster, main } from "../local-cluster.js";
+import { cache, LocalCluster } from "../local-cluster.js";
+import { main } from "../measured-build.js";
 import { timed, type Figure } from "../measure.js";
 
 const rate = Number(process.env["QUORATE_BENCH_RATE"] ?? 2000);

@@ -8,7 +8,8 @@ import { etcdFolder } from "../../test/support/etcd-binaries.js";
 import { asSoonAsAllowed } from "../as-soon-as-allowed.js";
 import type { Case } from "../cases.js";
 import { fillLikeKubernetes, keyCounts } from "../kubernetes-keys.js";
-import { LocalCluster, main, version } from "../local-cluster.js";
+import { LocalCluster, version } from "../local-cluster.js";
+import { main } from "../measured-build.js";
 import { takeTurns, type Figure } from "../measure.js";
 
 interface Variant {
@@ -33,7 +34,7 @@ interface Run {
 const fewest = keyCounts[0] ?? 0;
 const most = keyCounts.at(-1) ?? 0;
 const leases = Math.ceil(most / 25);
-const plain: Variant = { name: "backup", how: "plain", settings: { compress: "none" }, limit: 1.5 };
+const plain: Variant = { name: "backup", how: "plain", settings: { compress: "none" }, limit: 1.3 };
 const compressed: Variant = { name: "backup-gzip", how: "compressed, as by default", settings: {}, limit: 1.5 };
 
 const saving: Baseline = {
@@ -60,6 +61,7 @@ export const backup: Case = {
   name: "backup",
   title: `a backup of ${most} keys to a folder`,
   needsLab: false,
+  followsRelease: true,
   runs: 3,
   async measure(runs) {
     const encrypt = { recipients: [await identityToRecipient(await generateX25519Identity())] };
@@ -83,7 +85,10 @@ export const backup: Case = {
         memoryFigure(sealed, smallSealed, await backUp(cluster, sealed)),
       ];
       await grantLeases(cluster);
-      return [...figures, await compare(cluster, { ...plain, name: "backup-leases", how: `${leases} leases` }, runs)];
+      return [
+        ...figures,
+        await compare(cluster, { ...plain, name: "backup-leases", how: `${leases} leases`, limit: 1.5 }, runs),
+      ];
     } finally {
       await cluster.discard();
     }

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { execute } from "../../test/lab/execute.js";
 import { project } from "../../test/lab/folders.js";
 import type { Case } from "../cases.js";
-import { main } from "../local-cluster.js";
+import { main } from "../measured-build.js";
 import { takeTurns, type Figure } from "../measure.js";
 import { peakMegabytes, reportingMemory } from "../peak-memory.js";
 

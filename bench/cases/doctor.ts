@@ -2,26 +2,37 @@
 import type { Diagnosis } from "../../src/engine/diagnosis/diagnosis.js";
 import { execute } from "../../test/lab/execute.js";
 import type { Case } from "../cases.js";
-import { cache, LocalCluster, main } from "../local-cluster.js";
-import type { Figure } from "../measure.js";
+import { cache, LocalCluster } from "../local-cluster.js";
+import { main, mainOfRelease } from "../measured-build.js";
+import { takeTurns, type Figure } from "../measure.js";
 
 const limitMs = 15_000;
+/** The last release whose doctor always took its whole sample. */
+const anchorRelease = "f9c5b456";
 
 export const doctor: Case = {
   name: "doctor-local",
   title: "doctor judges three members",
   needsLab: false,
-  runs: 3,
+  followsRelease: true,
+  runs: 5,
   async measure(runs) {
+    const released = await mainOfRelease(anchorRelease);
     const cluster = await LocalCluster.of(3);
     try {
       await cluster.quorate("up", "--yes");
-      const healthy = await timesOf(cluster, runs, ({ state }) => state === "healthy");
+      const healthy = await takeTurns(
+        runs,
+        () => timeOf(main, cluster, ["healthy"]),
+        () => timeOf(released, cluster, ["healthy"]),
+      );
       process.kill(cluster.pid("m2"), "SIGSTOP");
-      const frozen = await timesOf(cluster, runs, ({ state }) => state === "findings" || state === "not-known");
+      const frozen: number[] = [];
+      while (frozen.length < runs) frozen.push(await timeOf(main, cluster, ["findings", "not-known"]));
+      const what = `\`quorate doctor\` on three healthy members and their hosts ÷ the release ${anchorRelease}`;
       return [
-        figureOf("doctor-healthy", healthy, "`quorate doctor` on three healthy members and their hosts"),
-        figureOf("doctor-frozen", frozen, "the same while one member's process is stopped by SIGSTOP"),
+        { name: "doctor-healthy", kind: "ratio", limit: 1 / 3, ...healthy, what },
+        figureOf("doctor-frozen", frozen, "`quorate doctor` while one member's process is stopped by SIGSTOP"),
       ];
     } finally {
       await cluster.discard();
@@ -38,14 +49,11 @@ export const figureOf = (name: string, ours: readonly number[], what: string): F
   what,
 });
 
-async function timesOf(cluster: LocalCluster, runs: number, isRight: (found: Diagnosis) => boolean): Promise<number[]> {
-  const times: number[] = [];
-  for (let run = 0; run < runs; run += 1) {
-    const argv = [process.execPath, main, "doctor", "--json"];
-    const { stdout, stderr, took } = await execute(argv, { cwd: cluster.folder, env: { QUORATE_CACHE: cache } });
-    const { diagnosis } = JSON.parse(stdout) as { readonly diagnosis?: Diagnosis };
-    if (diagnosis === undefined || !isRight(diagnosis)) throw new Error(`doctor is wrong:\n${stdout}${stderr}`);
-    times.push(took);
-  }
-  return times;
+async function timeOf(script: string, { folder }: LocalCluster, right: readonly Diagnosis["state"][]): Promise<number> {
+  const argv = [process.execPath, script, "doctor", "--json"];
+  const { stdout, stderr, took } = await execute(argv, { cwd: folder, env: { QUORATE_CACHE: cache } });
+  const { diagnosis } = JSON.parse(stdout) as { readonly diagnosis?: Diagnosis };
+  if (diagnosis === undefined || !right.includes(diagnosis.state))
+    throw new Error(`doctor is wrong:\n${stdout}${stderr}`);
+  return took;
 }

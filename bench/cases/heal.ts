@@ -12,7 +12,8 @@ import { BareCluster } from "../anchors/bare-cluster.js";
 import { healthInterval, replaceBare } from "../anchors/replacement.js";
 import type { Case } from "../cases.js";
 import { fill } from "../fill.js";
-import { cache, LocalCluster, main, version } from "../local-cluster.js";
+import { cache, LocalCluster, version } from "../local-cluster.js";
+import { main } from "../measured-build.js";
 import { takeTurns } from "../measure.js";
 
 /** Long enough for the examination and the plan, as the default is. */

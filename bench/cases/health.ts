@@ -5,12 +5,15 @@
 import { join } from "node:path";
 import { openWorld, loadSpec } from "../../src/index.js";
 import { execute } from "../../test/lab/execute.js";
+import { project } from "../../test/lab/folders.js";
 import { etcdFolder } from "../../test/support/etcd-binaries.js";
 import { openSession, readOn } from "../anchors/raw-read.js";
 import { quorate } from "../as-installed.js";
 import type { Case } from "../cases.js";
-import { LocalCluster, version } from "../local-cluster.js";
+import { environmentIn, LocalCluster, version } from "../local-cluster.js";
 import { median, takeTurns, type Figure } from "../measure.js";
+import { main } from "../measured-build.js";
+import { options } from "../options.js";
 
 /** The largest `took = ` in an output, in milliseconds. */
 function slowestTook(output: string): number {
@@ -26,22 +29,20 @@ export const health: Case = {
   name: "health",
   title: "a health check of three members",
   needsLab: false,
+  followsRelease: true,
   runs: 101,
   async measure(runs) {
     const cluster = await LocalCluster.of(3);
     try {
       await cluster.quorate("up", "--yes");
-      return [...(await commands(cluster, runs)), await library(cluster, runs * 5)];
+      const figures = [...(await commands(cluster, runs)), await processorTime(cluster, runs)];
+      // The library is that of this checkout.
+      return options.release === undefined ? [...figures, await library(cluster, runs * 5)] : figures;
     } finally {
       await cluster.remove();
     }
   },
 };
-
-const environmentIn = (exported: string): Readonly<Record<string, string>> =>
-  Object.fromEntries(
-    [...exported.matchAll(/^export (\w+)="([^"\n]*)"$/gm)].map((found) => [found[1] ?? "", found[2] ?? ""]),
-  );
 
 async function commands(cluster: LocalCluster, runs: number): Promise<Figure[]> {
   // Exported only once, so that only the two compared commands run alternately.
@@ -76,6 +77,32 @@ async function commands(cluster: LocalCluster, runs: number): Promise<Figure[]> 
       what: "the slowest `took` that `quorate health` prints ÷ the slowest that etcdctl prints",
     },
   ];
+}
+
+async function processorTime(cluster: LocalCluster, runs: number): Promise<Figure> {
+  const variables = environmentIn((await cluster.quorate("export", "etcdctl")).stdout);
+  const script = join(project, "bench", "anchors", "health.mjs");
+  const taken = await takeTurns(
+    runs,
+    () => processorMs([main, "health"], cluster.folder, {}),
+    () => processorMs([script], cluster.folder, variables),
+  );
+  const what = "processor time of `quorate health` ÷ that of a minimal script in Node with the same requests";
+  return { name: "health-cpu", kind: "ratio", limit: 2.1, ...taken, what };
+}
+
+/** Runs Node. @returns its time in user and kernel mode, with that of its children */
+async function processorMs(
+  args: readonly string[],
+  cwd: string,
+  env: Readonly<Record<string, string>>,
+): Promise<number> {
+  const timing = ["bash", "-c", 'TIMEFORMAT="%3U %3S"; time "$@"', "bash"];
+  const { code, stdout, stderr } = await execute([...timing, process.execPath, ...args], { cwd, env });
+  // Seconds with three decimals are milliseconds without the separator, which depends on the locale.
+  const [, user, kernel] = /(\d+) (\d+)\n$/.exec(stderr.replaceAll(/[.,]/g, "")) ?? [];
+  if (code !== 0 || user === undefined) throw new Error(`${args.join(" ")} ended with ${code}\n${stdout}${stderr}`);
+  return Number(user) + Number(kernel);
 }
 
 /** Each sample is the median of several reads, because the scheduler affects a single short read too much. */

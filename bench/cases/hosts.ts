@@ -7,6 +7,8 @@ import { runTutorial, sshTrue, tutorialCertificates } from "../anchors/hosts.js"
 import { rollByScript } from "../anchors/roll.js";
 import type { Case } from "../cases.js";
 import { takeTurns, type Figure } from "../measure.js";
+import { main } from "../measured-build.js";
+import { options } from "../options.js";
 
 /** Round trips per host of a first `up` and of one with nothing to do, counted by bench/inside/round-trips.ts. */
 interface Trips {
@@ -14,7 +16,7 @@ interface Trips {
   readonly again: number;
 }
 
-async function withLab<T>(act: (lab: Lab) => Promise<T>): Promise<T> {
+export async function withLab<T>(act: (lab: Lab) => Promise<T>): Promise<T> {
   const lab = await createLab();
   try {
     return await act(lab);
@@ -29,19 +31,23 @@ async function timed(operator: Operator, args: readonly string[]): Promise<numbe
   return ended.took;
 }
 
-const up = (operator: Operator): Promise<number> => timed(operator, ["up"]);
+export const up = (operator: Operator): Promise<number> => timed(operator, ["up"]);
+
+const upOnNewHosts = (): Promise<number> => withLab(async (lab) => up(await Operator.of(lab, { main })));
+
+/** Fills the cache of binaries, so that no measured run has to. */
+export const cacheBinaries = (): Promise<unknown> => upOnNewHosts();
 
 export const hosts: Case = {
   name: "hosts",
   title: "three new Linux hosts, and the same hosts with nothing to do and in a roll",
   needsLab: true,
+  followsRelease: true,
   runs: 5,
   async measure(runs) {
-    await withLab(async (lab) => up(await Operator.of(lab))); // fills the cache of binaries
-    const bare = await takeTurns(
-      runs,
-      () => withLab(async (lab) => up(await Operator.of(lab))),
-      () => withLab(async (lab) => runTutorial(lab, (await Operator.of(lab)).etcd, tutorialCertificates(lab))),
+    await cacheBinaries();
+    const bare = await takeTurns(runs, upOnNewHosts, () =>
+      withLab(async (lab) => runTutorial(lab, (await Operator.of(lab)).etcd, tutorialCertificates(lab))),
     );
     const what = "`quorate up` on three new hosts ÷ the tutorial's steps as a script of ssh and scp, host after host";
     return [
@@ -52,11 +58,10 @@ export const hosts: Case = {
 };
 
 async function unchangedHosts(lab: Lab, runs: number): Promise<Figure[]> {
-  const operator = await Operator.of(lab);
-  const script = join(project, ".cache", "bench", "bench", "inside", "round-trips.js");
-  const counted = await lab.run([process.execPath, script, operator.file], { cwd: operator.folder, env: operator.env });
-  if (counted.code !== 0) throw new Error(said(counted));
-  const trips = JSON.parse(counted.stdout) as Trips;
+  const operator = await Operator.of(lab, { main });
+  // The library that counts is that of this checkout.
+  const trips = options.release === undefined ? await countedUps(operator) : [];
+  await up(operator);
   const noop = await takeTurns(
     runs * 3,
     () => up(operator),
@@ -71,10 +76,28 @@ async function unchangedHosts(lab: Lab, runs: number): Promise<Figure[]> {
     {
       name: "hosts-roll",
       kind: "ratio",
-      limit: 2,
+      limit: 1.4,
       ...roll,
       what: "`quorate restart` of three idle members ÷ a script that restarts each and waits for its health",
     },
+    ...trips,
+    {
+      name: "noop-up",
+      kind: "ratio",
+      limit: 1.8,
+      ...noop,
+      what: "`quorate up` with nothing to do ÷ `ssh host true` on the same three hosts in parallel",
+    },
+  ];
+}
+
+async function countedUps(operator: Operator): Promise<Figure[]> {
+  const { lab } = operator;
+  const script = join(project, ".cache", "bench", "bench", "inside", "round-trips.js");
+  const counted = await lab.run([process.execPath, script, operator.file], { cwd: operator.folder, env: operator.env });
+  if (counted.code !== 0) throw new Error(said(counted));
+  const trips = JSON.parse(counted.stdout) as Trips;
+  return [
     {
       name: "round-trips",
       kind: "count",
@@ -90,13 +113,6 @@ async function unchangedHosts(lab: Lab, runs: number): Promise<Figure[]> {
       ours: [trips.again],
       anchor: [],
       what: "round trips per host of an `up` with nothing to do",
-    },
-    {
-      name: "noop-up",
-      kind: "ratio",
-      limit: 2,
-      ...noop,
-      what: "`quorate up` with nothing to do ÷ `ssh host true` on the same three hosts in parallel",
     },
   ];
 }

@@ -8,7 +8,8 @@ import { etcdFolder } from "../../test/support/etcd-binaries.js";
 import { realEtcd } from "../../test/support/real-etcd.js";
 import { asSoonAsAllowed } from "../as-soon-as-allowed.js";
 import type { Case } from "../cases.js";
-import { main, version } from "../local-cluster.js";
+import { version } from "../local-cluster.js";
+import { main } from "../measured-build.js";
 import { takeTurns, type Figure } from "../measure.js";
 import { peakMegabytes, reportingMemory } from "../peak-memory.js";
 
@@ -19,6 +20,7 @@ export const large: Case = {
   name: "large",
   title: `a database of ${megabytes} MB is saved, measured and restored`,
   needsLab: false,
+  followsRelease: true,
   runs: 3,
   async measure(runs) {
     const etcd = await realEtcd({ version, tls: false, args: [`--quota-backend-bytes=${8 * 2 ** 30}`] });
@@ -82,7 +84,7 @@ async function backUp(folder: string, url: string, runs: number): Promise<Figure
   };
   const what = `\`quorate backup --no-verify\` ÷ \`etcdctl snapshot save\`, ${megabytes} MB, whole processes`;
   const compared = await takeTurns(runs, ours, anchor);
-  return [{ name: "large-backup", kind: "ratio", limit: 1.5, ...compared, what }, memoryOf("backup", "backup", peaks)];
+  return [{ name: "large-backup", kind: "ratio", limit: 1.3, ...compared, what }, memoryOf("backup", "backup", peaks)];
 }
 
 async function readSnapshot(folder: string): Promise<Figure[]> {

@@ -3,7 +3,7 @@ import { statSync } from "node:fs";
 import { dirname } from "node:path";
 import { execute, type Ended } from "../../test/lab/execute.js";
 import type { Case } from "../cases.js";
-import { main } from "../local-cluster.js";
+import { main } from "../measured-build.js";
 import { takeTurns, type Figure } from "../measure.js";
 import { peakMegabytes, reportingMemory } from "../peak-memory.js";
 import { snapshotFiles } from "../snapshot-files.js";

@@ -4,7 +4,8 @@ import { needProgram } from "../../test/support/programs.js";
 import { launch, signIn } from "../../test/web/chromium.js";
 import { startServe, tokenIn } from "../../test/web/served.js";
 import type { Case } from "../cases.js";
-import { cache, LocalCluster, main } from "../local-cluster.js";
+import { cache, LocalCluster } from "../local-cluster.js";
+import { main } from "../measured-build.js";
 import { timed } from "../measure.js";
 
 const firstPaint = `new Promise((done) => new PerformanceObserver((list) =>

@@ -3,16 +3,22 @@ import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { etcdFolder } from "../../test/support/etcd-binaries.js";
 import { BareCluster } from "../anchors/bare-cluster.js";
-import type { Identity } from "../anchors/raw-read.js";
+import { untilServing } from "../anchors/raw-read.js";
 import { forceNewCluster, leaderNoticedMs, rejoinBare } from "../anchors/recovery.js";
+import { askForAlarms } from "../ask-for-alarms.js";
 import type { Case } from "../cases.js";
+import { flushDiskOf, keepFolder, removeKeptFolder, resetFolder } from "../kept-folder.js";
 import { fillLikeKubernetes, keyCounts } from "../kubernetes-keys.js";
 import { LocalCluster, version } from "../local-cluster.js";
 import { takeTurns, type Figure } from "../measure.js";
 import { untilFirstWrite } from "../outage.js";
 import { openClient } from "../../test/etcd-client/client.js";
 
-type Filler = (url: string, identity: Identity) => Promise<unknown>;
+/** Two clusters with the same number of keys. Their members are stopped, and their folders are kept. */
+interface Filled {
+  readonly local: LocalCluster;
+  readonly bare: BareCluster;
+}
 
 const command = ["recover", "--yes", "--name", "bench", "--json"];
 /** With fewer keys, the start of Node and the elections take most of the time. */
@@ -22,16 +28,17 @@ export const recover: Case = {
   name: "recover",
   title: "a cluster that has lost its quorum is recovered",
   needsLab: false,
+  followsRelease: true,
   runs: 5,
   async measure(runs) {
     const figures: Figure[] = [];
-    for (const count of keyCounts) figures.push(...(await recoveries(runs, count)));
+    for (const count of keyCounts)
+      figures.push(...(await withFilled(count, (filled) => recoveries(filled, runs, count))));
     return figures;
   },
 };
 
-async function recoveries(runs: number, count: number): Promise<Figure[]> {
-  const filler: Filler = (url, identity) => fillLikeKubernetes(url, identity, count);
+async function recoveries({ local, bare }: Filled, runs: number, count: number): Promise<Figure[]> {
   const isJudged = count >= judgedFrom;
   const peaks: number[] = [];
   const joins: Record<"ours" | "anchor", number[]> = { ours: [], anchor: [] };
@@ -40,17 +47,19 @@ async function recoveries(runs: number, count: number): Promise<Figure[]> {
       const { stdout } = await cluster.measured(peaks, ...command);
       joins.ours.push(startOf(stdout, "compare the members") - startOf(stdout, "check the cluster of one"));
     });
-  async function byHand(bare: BareCluster): Promise<number> {
+  async function byHand(): Promise<number> {
+    await resetBare(bare);
     const time = await forceNewCluster(bare);
     if (isJudged) joins.anchor.push(await rejoinBare(bare));
+    await bare.killAll();
     return time;
   }
-  const ours = (): Promise<number> => afterLoss(filler, untilWrite);
+  const ours = (): Promise<number> => afterLoss(local, untilWrite);
   const idle: Figure = {
     name: `recover-write-${count / 1_000}k`,
     kind: "ratio",
     limit: isJudged ? 1.3 : Infinity,
-    ...(await takeTurns(runs, ours, () => onBare(filler, byHand))),
+    ...(await takeTurns(runs, ours, byHand)),
     what: `start of recover → first write, ${count} keys ÷ copy of the data folder, --force-new-cluster, first write`,
   };
   if (!isJudged) return [idle];
@@ -62,7 +71,7 @@ async function recoveries(runs: number, count: number): Promise<Figure[]> {
     what: "cluster of one → three voters ÷ two learners that etcd adds, fills and promotes as soon as it can",
   };
   const times: number[] = [];
-  while (times.length < runs) times.push(await afterLoss(filler, untilWrite, crashWhileBusy));
+  while (times.length < runs) times.push(await afterLoss(local, untilWrite, crashWhileBusy));
   const what = "the same for a survivor that crashed during writes, so that its WAL is replayed ÷ the same baseline";
   return [
     idle,
@@ -81,43 +90,48 @@ async function crashWhileBusy(cluster: LocalCluster): Promise<void> {
   await client.close();
 }
 
-/** As `endpoint health` does. That puts an entry into the WAL which the database does not record. */
-async function askForAlarms(cluster: LocalCluster): Promise<void> {
-  const identity = await cluster.identity();
-  const client = openClient(cluster.clientUrls[0] ?? "", { tls: async () => identity, deadline: 60_000 });
-  await client.maintenance.alarms().finally(() => client.close());
-}
-
-/** Each run has a new cluster, since a recovery changes what learners receive. Two members are filled sooner. */
+/** Each run begins with the kept folder, since a recovery changes what learners receive. */
 async function afterLoss(
-  filler: Filler,
+  cluster: LocalCluster,
   measure: (cluster: LocalCluster) => Promise<number>,
   beforeLoss?: (cluster: LocalCluster) => Promise<void>,
 ): Promise<number> {
-  const cluster = await LocalCluster.of(3);
-  try {
-    await cluster.quorate("up", "--yes");
-    await cluster.lose("m3");
-    await filler(cluster.clientUrls[0] ?? "", await cluster.identity());
-    await askForAlarms(cluster);
-    await beforeLoss?.(cluster);
-    await cluster.lose("m2");
-    await pause(leaderNoticedMs);
-    return await measure(cluster);
-  } finally {
-    await cluster.discard();
-  }
+  await resetFolder(cluster.folder);
+  await Promise.all(["m1", "m2"].map((member) => cluster.start(member)));
+  const identity = await cluster.identity();
+  await Promise.all(cluster.clientUrls.slice(0, 2).map((url) => untilServing(url, identity)));
+  await askForAlarms(cluster.clientUrls[0] ?? "", identity);
+  await beforeLoss?.(cluster);
+  await cluster.lose("m2");
+  await Promise.all([pause(leaderNoticedMs), flushDiskOf(cluster.folder)]);
+  return measure(cluster).finally(() => cluster.killAll());
 }
 
-async function onBare(filler: Filler, measure: (cluster: BareCluster) => Promise<number>): Promise<number> {
+async function resetBare(bare: BareCluster): Promise<void> {
+  await resetFolder(bare.folder);
+  const filled = bare.members.slice(0, 2);
+  for (const member of filled) bare.exec(member);
+  await Promise.all(filled.map((member) => bare.serving(member)));
+}
+
+/** The third member of each cluster is lost first, since two members are filled sooner. */
+async function withFilled<T>(count: number, act: (filled: Filled) => Promise<T>): Promise<T> {
+  const local = await LocalCluster.of(3);
   const bare = await BareCluster.of(join(etcdFolder(version), "etcd"), 3);
   try {
+    await local.quorate("up", "--yes");
+    await local.lose("m3");
+    await fillLikeKubernetes(local.clientUrls[0] ?? "", await local.identity(), count);
+    await local.killAll();
     await bare.form();
     await Promise.all(bare.members.slice(2).map((member) => bare.exit(member, "SIGKILL")));
-    await filler(bare.members[0]?.client ?? "", bare.identity);
-    return await measure(bare);
+    await fillLikeKubernetes(bare.members[0]?.client ?? "", bare.identity, count);
+    await bare.killAll();
+    for (const { folder } of [local, bare]) await keepFolder(folder);
+    return await act({ local, bare });
   } finally {
-    await bare.remove();
+    await Promise.all([local.discard(), bare.remove()]);
+    for (const { folder } of [local, bare]) removeKeptFolder(folder);
   }
 }
 

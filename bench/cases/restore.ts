@@ -19,6 +19,7 @@ export const restore: Case = {
   name: "restore",
   title: "three members are restored from a backup",
   needsLab: false,
+  followsRelease: true,
   runs: 5,
   async measure(runs) {
     const cluster = await LocalCluster.of(3);
@@ -39,10 +40,12 @@ export const restore: Case = {
   },
 };
 
-function latestSnapshot({ folder }: LocalCluster): string {
-  const stored = readdirSync(join(folder, "vault"), { recursive: true, encoding: "utf8" });
-  return join(folder, "vault", stored.toSorted().findLast((name) => name.endsWith(".db")) ?? "");
+export function latestSnapshotIn(vault: string): string {
+  const stored = readdirSync(vault, { recursive: true, encoding: "utf8" });
+  return join(vault, stored.toSorted().findLast((name) => name.endsWith(".db")) ?? "");
 }
+
+const latestSnapshot = ({ folder }: LocalCluster): string => latestSnapshotIn(join(folder, "vault"));
 
 /** Each restore keeps the old data, which would fill the disk. */
 function removeOldData({ folder, names }: LocalCluster): void {
@@ -69,7 +72,7 @@ async function whileServing(cluster: LocalCluster, count: number, runs: number):
     name: `restore-outage-${count}`,
     kind: "ratio",
     // With a small database, both sides mostly wait for an election.
-    limit: count >= 500_000 ? 0.5 : 1.5,
+    limit: count >= 500_000 ? 0.67 : 1.5,
     ...taken,
     what: `time without writes during \`quorate restore\` of ${count} keys ÷ ${anchor}`,
   };

@@ -5,7 +5,8 @@ import { etcdFolder } from "../../test/support/etcd-binaries.js";
 import { readFileSync, writeFileSync } from "node:fs";
 import type { Case } from "../cases.js";
 import { fill } from "../fill.js";
-import { cache, LocalCluster, main, version } from "../local-cluster.js";
+import { cache, LocalCluster, version } from "../local-cluster.js";
+import { main } from "../measured-build.js";
 
 export const upgradeCheck: Case = {
   name: "upgrade-check",

@@ -1,6 +1,6 @@
 import { spawn } from "node:child_process";
 import { openSync, closeSync } from "node:fs";
-import { chmod, mkdir, readFile, writeFile } from "node:fs/promises";
+import { chmod, mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { randomUUID } from "node:crypto";
 import { join } from "node:path";
 import { makeControlGroup, machineRunsSystemd, removeControlGroup } from "./cgroup.js";
@@ -14,6 +14,7 @@ export class LabHost {
   readonly root: string;
   readonly ipv6: string;
   private nspawn: number | undefined;
+  private rootfs = "";
   private readonly machine: string;
 
   constructor(
@@ -30,17 +31,8 @@ export class LabHost {
 
   /** Put a fresh disk over the shared root file system and give the host its identity and keys. */
   async makeDisk(rootfs: string, identity: { authorizedKey: string; hosts: string }): Promise<void> {
-    const [upper, work] = [join(this.folder, "disk"), join(this.folder, "work")];
-    for (const folder of [upper, work, this.root]) await mkdir(folder, { recursive: true });
-    await must([
-      "mount",
-      "-t",
-      "overlay",
-      "overlay",
-      "-o",
-      `lowerdir=${rootfs},upperdir=${upper},workdir=${work}`,
-      this.root,
-    ]);
+    this.rootfs = rootfs;
+    await this.mountDisk();
     await writeFile(join(this.root, "etc/machine-id"), `${randomUUID().replaceAll("-", "")}\n`);
     await writeFile(join(this.root, "etc/hostname"), `${this.name}\n`);
     await writeFile(join(this.root, "etc/hosts"), identity.hosts);
@@ -67,6 +59,30 @@ export class LabHost {
       await chmod(join(ssh, "authorized_keys"), 0o600);
       await must(["chroot", this.root, "chown", "-R", `${user}:${user}`, `/${home}/.ssh`]);
     }
+  }
+
+  private async mountDisk(): Promise<void> {
+    const [upper, work] = [join(this.folder, "disk"), join(this.folder, "work")];
+    for (const folder of [upper, work, this.root]) await mkdir(folder, { recursive: true });
+    const layers = `lowerdir=${this.rootfs},upperdir=${upper},workdir=${work}`;
+    await must(["mount", "-t", "overlay", "overlay", "-o", layers, this.root]);
+  }
+
+  /** Keep a copy of the disk for `resetDisk`. The host must be off. */
+  async keepDisk(): Promise<void> {
+    await must(["cp", "--archive", join(this.folder, "disk"), join(this.folder, "kept")], { timeout: 600_000 });
+  }
+
+  /** Replace the disk with a copy of the kept one. The host must be off. @param without paths that are left out */
+  async resetDisk(without: readonly string[] = []): Promise<void> {
+    const [disk, kept, linked] = [join(this.folder, "disk"), join(this.folder, "kept"), join(this.folder, "linked")];
+    await must(["umount", "--lazy", this.root]);
+    await must(["rm", "-rf", disk, linked, join(this.folder, "work")]);
+    // Links cost nothing, so what is left out is never copied.
+    await must(["cp", "--archive", "--link", kept, linked]);
+    for (const path of without) await rm(join(linked, path), { recursive: true });
+    await must(["cp", "--archive", linked, disk], { timeout: 600_000 });
+    await this.mountDisk();
   }
 
   /** The host's public key in the format of known_hosts: type and key. */

@@ -51,6 +51,8 @@ export interface Lab {
   start(argv: readonly string[], options?: { cwd?: string; env?: Readonly<Record<string, string>> }): ChildProcess;
   /** `ssh` to a host as the operator. */
   ssh(destination: string, command: string, options?: ExecuteOptions): Promise<Ended>;
+  /** The same lab for an operator in another network namespace. The caller connects that to the lab's network. */
+  seenFrom(namespace: string): Lab;
   destroy(): Promise<void>;
 }
 
@@ -119,11 +121,12 @@ function labOf(
   hosts: readonly LabHost[],
   config: string,
   names: string | undefined,
+  namespace = name,
 ): Lab {
   const env = { QUORATE_SSH_CONFIG: config };
   const withNames = ["unshare", "--mount", "sh", "-c", 'mount --bind "$0" /etc/hosts && exec "$@"', names ?? ""];
   const asOperator = (argv: readonly string[]): readonly string[] =>
-    inside(name, names === undefined ? argv : [...withNames, ...argv]);
+    inside(namespace, names === undefined ? argv : [...withNames, ...argv]);
   const lab: Lab = {
     name,
     folder,
@@ -143,6 +146,7 @@ function labOf(
     },
     ssh: (destination, command, options = {}) =>
       lab.run(["ssh", "-F", config, "-o", "BatchMode=yes", destination, command], { timeout: 30_000, ...options }),
+    seenFrom: (other) => labOf(name, folder, hosts, config, names, other),
     destroy: () => removeLab(name),
   };
   return lab;

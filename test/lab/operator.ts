@@ -27,9 +27,9 @@ export interface OperatorOptions {
   readonly more?: string;
   /** Folder to share with another operator; by default, a new one. */
   readonly folder?: string;
+  /** The script of the command line; by default, that of this checkout. */
+  readonly main?: string;
 }
-
-const command = [process.execPath, join(project, "dist", "cli", "main.js")];
 
 export class Operator {
   readonly file: string;
@@ -38,6 +38,7 @@ export class Operator {
     readonly lab: Lab,
     readonly folder: string,
     readonly etcd: string,
+    private readonly command: readonly string[],
   ) {
     this.file = join(folder, "cluster.yaml");
   }
@@ -49,6 +50,7 @@ export class Operator {
       lab,
       options.folder ?? mkdtempSync(join(lab.folder, "cluster-")),
       etcdFolder(version),
+      [process.execPath, options.main ?? join(project, "dist", "cli", "main.js")],
     );
     const lines = [
       "name: lab",
@@ -68,7 +70,7 @@ export class Operator {
 
   /** Run `quorate ARGS`. An upgrade with two rolls takes two minutes on a busy machine. */
   quorate(args: readonly string[], options: ExecuteOptions = {}): Promise<Ended> {
-    return this.#run([...command, ...args], options);
+    return this.#run([...this.command, ...args], options);
   }
 
   /** Run `quorate ARGS`, which is killed at the n-th boundary of its steps and then has the exit code 255. */
@@ -83,7 +85,7 @@ export class Operator {
 
   /** Start `quorate ARGS` without waiting for its end. */
   start(args: readonly string[], env: Readonly<Record<string, string>> = {}): ChildProcess {
-    return this.lab.start([...command, ...args], { cwd: this.folder, env: { ...this.env, ...env } });
+    return this.lab.start([...this.command, ...args], { cwd: this.folder, env: { ...this.env, ...env } });
   }
 
   /** Run `quorate ARGS --json`, which must succeed. @returns the answer */

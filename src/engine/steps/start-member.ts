@@ -35,6 +35,7 @@ export const startMember: StepKind<StartMember> = {
   disturbs: ({ joinsByLog }) => (joinsByLog === true ? { kind: "stop" } : undefined),
   timeoutMs: 90_000,
   confirmLater: true,
+  // Members that start together have nothing to show earlier, and may share the processors with quorate.
   initialDelayMs: ({ together }) => (together === true ? 150 : 0),
   title: (step) => titleWithNotes(step, step.bootstrap === undefined ? "start etcd" : "start etcd as a new member"),
   guard(step, now) {
