@@ -8,7 +8,6 @@ import {
   HashKVRequest,
   MaintenanceDefinition,
   MoveLeaderRequest,
-  SnapshotRequest,
   StatusRequest,
   type AlarmResponse,
   type AlarmType,
@@ -19,7 +18,8 @@ import {
   type StatusResponse,
 } from "../../src/adapters/etcd/proto/rpc.js";
 import type { CallOptions } from "../../src/adapters/etcd/transport/call.js";
-import { checkedSnapshot } from "../../src/adapters/etcd/member-changes.js";
+import { snapshotBytes } from "../../src/adapters/etcd/member-changes.js";
+import { checkDigest } from "../../src/adapters/etcd/snapshot-check.js";
 import { methodOf } from "../../src/adapters/etcd/transport/method.js";
 import type { Caller } from "../../src/adapters/etcd/transport/caller.js";
 
@@ -53,7 +53,6 @@ const alarm = methodOf(MaintenanceDefinition, methods.alarm);
 const defragment = methodOf(MaintenanceDefinition, methods.defragment);
 const hashKv = methodOf(MaintenanceDefinition, methods.hashKV);
 const moveLeader = methodOf(MaintenanceDefinition, methods.moveLeader);
-const snapshot = methodOf(MaintenanceDefinition, methods.snapshot);
 const downgrade = methodOf(MaintenanceDefinition, methods.downgrade);
 
 const defragmentDeadline = 600_000;
@@ -75,7 +74,7 @@ export function maintenanceOf(caller: Caller): Maintenance {
     defragment: (call) =>
       caller.unary(defragment, DefragmentRequest.create(), { deadline: defragmentDeadline, ...call }),
     hashKv: (revision, call) => caller.unary(hashKv, HashKVRequest.create({ revision }), call),
-    snapshot: (call) => checkedSnapshot(caller.serverStream(snapshot, SnapshotRequest.create(), call)),
+    snapshot: (call) => checkDigest(snapshotBytes(caller, call)),
     moveLeader: (targetID, call) => caller.unary(moveLeader, MoveLeaderRequest.create({ targetID }), call),
     downgrade: (action, version, call) =>
       caller.unary(downgrade, DowngradeRequest.create({ action: downgradeActions[action], version }), call),

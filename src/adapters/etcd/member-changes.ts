@@ -11,6 +11,8 @@ import {
   type SnapshotResponse,
 } from "./proto/rpc.js";
 import { checkDigest } from "./snapshot-check.js";
+import { byteStream } from "./transport/byte-stream.js";
+import type { CallOptions } from "./transport/call.js";
 import { serviceOf, type Caller } from "./transport/caller.js";
 import { methodOf } from "./transport/method.js";
 
@@ -37,11 +39,10 @@ export function memberChanges(caller: Caller): Pick<Member, Changes> {
   const kv = serviceOf(caller, KVDefinition);
   const maintenance = serviceOf(caller, MaintenanceDefinition);
   const { memberAdd, memberPromote, memberRemove, memberUpdate } = ClusterDefinition.methods;
-  const { alarm, defragment, downgrade, hashKV, moveLeader, snapshot } = MaintenanceDefinition.methods;
+  const { alarm, defragment, downgrade, hashKV, moveLeader } = MaintenanceDefinition.methods;
   const snapshotOf = (signal?: AbortSignal, check = true): AsyncGenerator<Uint8Array, void, undefined> => {
-    const method = methodOf(MaintenanceDefinition, snapshot);
-    const answers = caller.serverStream(method, SnapshotRequest.create(), { signal, idleMs });
-    return check ? checkedSnapshot(answers) : blobsOf(answers);
+    const bytes = snapshotBytes(caller, { signal, idleMs });
+    return check ? checkDigest(bytes) : bytes;
   };
   return {
     addLearner: async (urls, deadline) =>
@@ -83,12 +84,13 @@ export function memberChanges(caller: Caller): Pick<Member, Changes> {
   };
 }
 
-type Answers = AsyncIterable<Pick<SnapshotResponse, "blob">>;
-
-async function* blobsOf(answers: Answers): AsyncGenerator<Uint8Array, void, undefined> {
-  for await (const { blob } of answers) yield blob;
+/** The snapshot in large blocks, unchecked. @throws EtcdError */
+export function snapshotBytes(caller: Caller, options: CallOptions = {}): AsyncGenerator<Uint8Array, void, undefined> {
+  const method = {
+    ...methodOf(MaintenanceDefinition, MaintenanceDefinition.methods.snapshot),
+    bytesOf: ({ blob }: SnapshotResponse) => blob,
+  };
+  return caller.authorizedStream(options, (authorized) =>
+    byteStream(caller.connection, method, SnapshotRequest.create(), authorized),
+  );
 }
-
-/** @throws like `checkDigest` */
-export const checkedSnapshot = (answers: Answers): AsyncGenerator<Uint8Array, void, undefined> =>
-  checkDigest(blobsOf(answers));

@@ -12,14 +12,16 @@ describe("gRPC frames", () => {
       fc.property(
         fc.array(fc.uint8Array({ maxLength: 40 })),
         fc.array(fc.integer({ min: 1, max: 9 })),
-        (messages, cuts) => {
+        fc.boolean(),
+        (messages, cuts, reusesMemory) => {
           const wire = Buffer.concat(messages.map(frame));
-          const unframer = new Unframer(1000);
+          const unframer = new Unframer(1000, { reusesMemory });
           const received: Uint8Array[] = [];
           let at = 0;
           for (let turn = 0; at < wire.length; turn += 1) {
             const step = cuts[turn % Math.max(1, cuts.length)] ?? 7;
-            received.push(...unframer.push(wire.subarray(at, at + step)));
+            const completed = unframer.push(wire.subarray(at, at + step));
+            received.push(...(reusesMemory ? completed.map((message) => Buffer.from(message)) : completed));
             at += step;
           }
           expect(received.map((message) => [...message])).toEqual(messages.map((message) => [...message]));

@@ -88,6 +88,11 @@ export class Call {
     this.#session?.heard();
   }
 
+  /** For a call that brings much data over a quick link. */
+  widenWindow(): void {
+    this.#session?.widenWindow();
+  }
+
   #awaitData(): void {
     const { idleMs } = this.#options;
     if (idleMs === undefined) return;

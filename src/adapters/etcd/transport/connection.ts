@@ -6,7 +6,7 @@ import { type TlsMaterial, dial, mayDialAgain, readyEvent } from "./dial.js";
 import { deadlineError, notSent, closedEarly, connectFailure } from "./failure.js";
 import { IdentityTime } from "./identity-time.js";
 import { firstSession } from "./redial.js";
-import { defaultTimeoutMs, type Timeouts, Session } from "./session.js";
+import { defaultTimeoutMs, type Timeouts, Session, windowBytes } from "./session.js";
 import { connect, type ClientHttp2Session } from "node:http2";
 import type { Socket } from "node:net";
 import { isAbsolute } from "node:path";
@@ -153,9 +153,8 @@ export class Connection {
   }
 }
 
-/** Flow control: bytes that the server may send before they are read, per call and per connection. */
-const streamWindow = 1 << 20;
-const connectionWindow = 8 << 20;
+/** With HTTP/2's usual 16 kB, etcd would cut each message of a snapshot into three frames. */
+const maxFrameSize = 1 << 20;
 
 interface SessionRequest {
   readonly address: Address;
@@ -213,7 +212,7 @@ function openSession(request: SessionRequest, isFirst = true): Promise<Session> 
       }
       const begun = connect(address.origin, {
         createConnection: () => socket,
-        settings: { enablePush: false, initialWindowSize: streamWindow },
+        settings: { enablePush: false, initialWindowSize: windowBytes.usualCall, maxFrameSize },
         maxSessionMemory: 256,
       });
       session = begun;
@@ -222,7 +221,7 @@ function openSession(request: SessionRequest, isFirst = true): Promise<Session> 
       begun.once("remoteSettings", () => {
         if (done) return;
         end();
-        begun.setLocalWindowSize(connectionWindow);
+        begun.setLocalWindowSize(windowBytes.connection);
         resolve(new Session(begun, address, timeouts));
       });
     });

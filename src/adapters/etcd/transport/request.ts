@@ -58,6 +58,11 @@ export async function* responsesOf<Response>(
   } finally {
     if (!over) call.cancel();
   }
+  demandCompleteEnd(call, unframer);
+}
+
+/** @throws EtcdError when the call, whose stream has ended, has failed or ends within a message. */
+export function demandCompleteEnd(call: Call, unframer: Unframer): void {
   if (call.outcome !== undefined) throw call.outcome;
   if (!unframer.empty) throw new EtcdError("status", "the last message was cut off", grpcStatus.INTERNAL);
 }
@@ -79,10 +84,16 @@ export class Unframer {
   #chunks: Buffer[] = [];
   #held = 0;
   #needed = prefixBytes;
+  /** Where chunks are joined; undefined when each message gets memory of its own. */
+  #reused: Buffer | undefined;
 
-  /** @param limit largest message in bytes that is accepted. */
-  constructor(limit: number) {
+  /**
+   * @param limit largest message in bytes that is accepted.
+   * @param reusesMemory a message is valid only until the next chunk is pushed.
+   */
+  constructor(limit: number, { reusesMemory = false } = {}) {
     this.#limit = limit;
+    this.#reused = reusesMemory ? Buffer.alloc(0) : undefined;
   }
 
   /** True when no partial message is left. */
@@ -96,7 +107,7 @@ export class Unframer {
     this.#held += chunk.length;
     const messages: Buffer[] = [];
     while (this.#held >= this.#needed) {
-      const joined = this.#chunks.length === 1 ? (this.#chunks[0] as Buffer) : Buffer.concat(this.#chunks);
+      const joined = this.#chunks.length === 1 ? (this.#chunks[0] as Buffer) : this.#join();
       this.#needed = prefixBytes + this.#lengthOf(joined);
       if (joined.length < this.#needed) {
         this.#chunks = [joined];
@@ -109,6 +120,15 @@ export class Unframer {
       this.#needed = prefixBytes;
     }
     return messages;
+  }
+
+  /** Only the first chunk can lie in the reused memory, and it is moved before the others overwrite it. */
+  #join(): Buffer {
+    if (this.#reused === undefined) return Buffer.concat(this.#chunks);
+    if (this.#reused.length < this.#held) this.#reused = Buffer.allocUnsafe(2 * this.#held);
+    let end = 0;
+    for (const chunk of this.#chunks) end += chunk.copy(this.#reused, end);
+    return this.#reused.subarray(0, end);
   }
 
   #lengthOf(prefixed: Buffer): number {

@@ -20,11 +20,18 @@ export const defaultTimeoutMs: Timeouts = { connect: 5000, keepalive: 6000, answ
 /** Milliseconds for a probe before a call. Short, because a new connection can carry the call instead. */
 const probeMs = 1500;
 
+/**
+ * Flow control: bytes that the server may send before they are read. A call gets no more than its window in a round
+ * trip, so the wide one fills 2 Gbit/s at 50 ms. The usual one keeps the memory of unread watches small.
+ */
+export const windowBytes = { usualCall: 1 << 20, wideCall: 16 << 20, connection: 32 << 20 } as const;
+
 export class Session {
   readonly #http2: ClientHttp2Session;
   readonly #address: Address;
   readonly #timeouts: Timeouts;
   #usable = true;
+  #isWide = false;
   #open = 0;
   #heardAt = now();
   #keepalive: NodeJS.Timeout | undefined;
@@ -81,6 +88,13 @@ export class Session {
       this.#http2.unref();
     });
     return stream;
+  }
+
+  /** HTTP/2 has one setting for all calls of a session, also for those that are open (RFC 9113, 6.9.2). */
+  widenWindow(): void {
+    if (this.#isWide || this.#http2.destroyed) return;
+    this.#isWide = true;
+    this.#http2.settings({ initialWindowSize: windowBytes.wideCall });
   }
 
   #keepAlive(): void {
