@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
 import { Link } from "../../src/adapters/host/link.js";
 
-function linkWith(answerMs: number): Link {
+function linkWith(roundTripMs: number): Link {
   const link = new Link();
-  link.noteAnswer(500);
-  link.noteAnswer(answerMs);
+  link.noteRoundTrip(500);
+  link.noteRoundTrip(roundTripMs);
   return link;
 }
 
@@ -20,7 +20,7 @@ it("takes a far link for slow and a near one for fast until a rate is measured",
 
 it("follows the measured rate, whatever the distance", () => {
   const [far, near] = [linkWith(55), linkWith(6)];
-  expect([transfer(far, 40), transfer(far, 12), transfer(near, 12), transfer(near, 110)]).toEqual([
+  expect([transfer(far, 70), transfer(far, 12), transfer(near, 12), transfer(near, 110)]).toEqual([
     false,
     true,
     true,

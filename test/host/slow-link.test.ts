@@ -36,13 +36,13 @@ async function connect({ isSlow = true, gzip = "" } = {}) {
   const crossed = { down: 0 };
   child.stdout.on("data", (chunk: Buffer) => (crossed.down += chunk.length));
   const writes = vi.spyOn(child.stdin, "write");
-  const link: LinkGauge = { isSlow, noteAnswer: () => undefined, noteTransfer: () => undefined };
+  const link = { isSlow, noteRoundTrip: vi.fn<LinkGauge["noteRoundTrip"]>(), noteTransfer: () => undefined };
   const shell = new Shell(child, { nonce, explain: (end) => lostShell("a", end), links: { up: link, down: link } });
   onTestFinished(() => shell.close());
   await shell.run({ script: ":" });
   const host = new ShellHost("a", () => shell, { state: folder, readIdentity: () => undefined });
   const sent = (): number => writes.mock.calls.reduce((sum, [bytes]) => sum + Buffer.byteLength(bytes as Buffer), 0);
-  return { shell, host, sent, received: () => crossed.down };
+  return { shell, host, link, sent, received: () => crossed.down };
 }
 
 function stored(content: Uint8Array): string {
@@ -62,6 +62,15 @@ const cases = [
   ["text on a fast link", { isSlow: false }, text, 1],
   ["text without gzip", { gzip: "return 127" }, text, 1],
 ] as const;
+
+it("tells its link of a round trip while the script still runs", async () => {
+  const { shell, link } = await connect();
+  link.noteRoundTrip.mockClear();
+  const running = expect(shell.run({ script: "sleep 600" })).rejects.toMatchObject({ code: "E_HOST_LOST" });
+  await expect.poll(() => link.noteRoundTrip.mock.calls.length, { timeout: 20_000 }).toBeGreaterThan(0);
+  await shell.kill();
+  await running;
+});
 
 describe("an upload", () => {
   it.each(cases)("of %s arrives whole, and its progress counts the file", async (_, link, content, share) => {

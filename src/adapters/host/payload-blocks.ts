@@ -8,8 +8,8 @@ import { chunksOf, piecesOf, type Payload, type Piece } from "./payload.js";
 const blockBytes = 2 << 20;
 /** Blocks that are compressed while an earlier one crosses. */
 const blocksAhead = 1;
-/** Higher levels save little more, and take much longer. */
-const level = 4;
+/** It still fills 100 Mbit/s on one core. Higher levels save little more, and take three times as long. */
+const level = 6;
 const mostSharedBytes = 24 << 20;
 
 /** Undefined for a block that is sent as it is. */

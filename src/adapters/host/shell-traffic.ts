@@ -44,7 +44,7 @@ export class ShellTraffic {
     return fits && this.hasGzip && this.#links?.down.isSlow === true;
   }
 
-  /** @param ms for which the write has waited */
+  /** @param ms since the previous piece of the payload was written */
   noteSent(bytes: number, ms: number): void {
     this.#links?.up.noteTransfer(bytes, ms);
   }
@@ -56,10 +56,10 @@ export class ShellTraffic {
     this.#receivedAt = now;
   }
 
-  /** @param ms from a request to its answer */
-  noteAnswer(ms: number): void {
-    this.#links?.up.noteAnswer(ms);
-    this.#links?.down.noteAnswer(ms);
+  /** @param ms from sending a frame until the host has reported its beginning */
+  noteRoundTrip(ms: number): void {
+    this.#links?.up.noteRoundTrip(ms);
+    this.#links?.down.noteRoundTrip(ms);
   }
 }
 

@@ -108,6 +108,7 @@ export class Shell {
   private timer: NodeJS.Timeout | undefined;
   /** The request waited for (undefined while connecting), and its deadline in milliseconds of the monotonic clock. */
   private awaited: { readonly entry: Pending | undefined; readonly end: number } | undefined;
+  private hasBegun = false;
   private passwordAsked = false;
   private ending: Promise<void> | undefined;
 
@@ -187,11 +188,12 @@ export class Shell {
     const { size, pieces } = this.traffic.upload(payload);
     const header = `${id} ${chain} ${script.length} ${size}${isOutputCompressed ? " gzip" : ""}\n`;
     await this.send(Buffer.concat([Buffer.from(header), script]));
+    let writtenAt = performance.now();
     for await (const { bytes, payloadBytes } of pieces) {
       if (this.ending !== undefined) return;
-      const begun = performance.now();
       await this.send(bytes);
-      this.traffic.noteSent(bytes.length, performance.now() - begun);
+      this.traffic.noteSent(bytes.length, performance.now() - writtenAt);
+      writtenAt = performance.now();
       if (payloadBytes > 0) request.progress?.(payloadBytes);
     }
   }
@@ -225,7 +227,6 @@ export class Shell {
   private onAnswer(raw: RawAnswer): void {
     const entry = this.pending.get(raw.id);
     if (entry === undefined) return;
-    this.traffic.noteAnswer(performance.now() - entry.sentAt);
     const isCompressed = entry.isOutputCompressed && raw.status !== "skip";
     const stdout = isCompressed ? inflated(raw.stdout, entry.request.mostOutputBytes ?? 0) : raw.stdout;
     this.complete(raw.id, { raw: { ...raw, stdout } });
@@ -240,8 +241,18 @@ export class Shell {
 
   private onErrorOutput(chunk: Buffer): void {
     if (this.ended !== undefined) return;
-    for (const { id, stderr } of this.errors.push(chunk)) this.complete(id, { stderr });
+    for (const { id, stderr } of this.errors.push(chunk)) {
+      if (id === 0) this.onBeginning();
+      else this.complete(id, { stderr });
+    }
     if (this.pid === undefined) void this.answerPasswordPrompt();
+  }
+
+  /** The shell reports its own beginning, and then that of each frame. No script's time is in that round trip. */
+  private onBeginning(): void {
+    const entry = [...this.pending.values()].find(({ stderr }) => stderr === undefined);
+    if (this.hasBegun && entry !== undefined) this.traffic.noteRoundTrip(performance.now() - entry.sentAt);
+    this.hasBegun = true;
   }
 
   private async answerPasswordPrompt(): Promise<void> {

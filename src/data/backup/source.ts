@@ -1,4 +1,5 @@
 /** Asks the members whether a snapshot can be taken from them. */
+import { awaitedLater } from "../../base/files/write-stream.js";
 import { byHand, quorate, withFile, withoutFile } from "../../base/errors/advice.js";
 import type { ListedMember } from "../../cluster-file/spec.js";
 import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
@@ -83,8 +84,10 @@ async function ask({ name, member }: Candidate, readDeadline: number): Promise<A
   const read = await member.proveQuorum(readDeadline).catch(asEtcdError);
   try {
     if (read instanceof EtcdError && !read.sent) throw read;
+    // Both are asked in one round trip. A learner refuses the list.
+    const listing = awaitedLater(member.memberList(deadline));
     const status = await member.status(deadline);
-    const listed = status.isLearner ? [] : (await member.memberList(deadline)).members;
+    const listed = status.isLearner ? [] : (await listing).members;
     return { name, member, status, listed, ...(read instanceof EtcdError && { failure: read }) };
   } catch (error) {
     return { member: name, reason: "unreachable", message: `does not answer: ${asEtcdError(error).message}` };

@@ -14,8 +14,8 @@
 #
 # Arguments: NONCE
 # Output: `NONCE ready PID`, with "gzip" where that works, and for each frame the script's output and
-#   `\nNONCE ID STATUS\n`, where STATUS is its exit code or "skip". On standard error `NONCE 0`, and for each frame the
-#   script's errors and `NONCE ID`
+#   `\nNONCE ID STATUS\n`, where STATUS is its exit code or "skip". On standard error `NONCE 0`, and for each frame
+#   `NONCE 0` at once, which measures the round trip, then the script's errors and `NONCE ID`
 # Exit codes: 0 the input has ended; 1 a script was cut short
 
 nonce=$1
@@ -74,6 +74,7 @@ run_piped() {
 
 # `read` takes no more than a line, so the next frame stays complete.
 while read -r frame_id frame_chain script_bytes payload_bytes output_form; do
+  echo "$nonce 0" >&2
   frame_script=$(read_bytes "$script_bytes")
   case $frame_script in
     *"#$nonce") ;;
