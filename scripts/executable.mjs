@@ -23,17 +23,6 @@ const assetFiles = [
 ];
 const assetFolders = ["dist/shell", "dist/page"];
 
-/** The module's own `createRequire` would look for files. */
-const textLibraries = {
-  name: "text-libraries",
-  load(id) {
-    if (!id.endsWith("/render/text-libraries.ts")) return null;
-    return `let loaded;
-      export const loadTextLibraries = () =>
-        (loaded ??= { stringWidth: require("string-width").default, wrapAnsi: require("wrap-ansi").default });`;
-  },
-};
-
 /**
  * Writes `quorate-VERSION-linux-ARCH` and the licenses of what it contains. dist must be up to date.
  * @returns {Promise<{ executable: string, licenses: string }>} their paths
@@ -46,7 +35,8 @@ export async function makeExecutable(folder, arch = process.arch) {
   mkdirSync(folder, { recursive: true });
   const work = mkdtempSync(join(folder, ".executable-"));
   try {
-    const modules = await bundle(join(work, "code"));
+    const { bundleCommandLine } = await import("./bundle.mjs");
+    const modules = await bundleCommandLine(work);
     const copy = join(work, name);
     copyFileSync(node, copy);
     chmodSync(copy, 0o755);
@@ -60,36 +50,21 @@ export async function makeExecutable(folder, arch = process.arch) {
   return { executable, licenses };
 }
 
-/** Like the command line of the package, but as CommonJS and with every library. @returns the paths of its modules */
-async function bundle(dir) {
-  const { build } = await import("rolldown");
-  const { output } = await build({
-    input: join(project, "src", "cli", "main.ts"),
-    cwd: project,
-    platform: "node",
-    plugins: [textLibraries],
-    output: { dir, format: "cjs", dynamicImportInCjs: false, comments: false },
-  });
-  return output.flatMap((file) => file.moduleIds ?? []);
-}
-
 /** Each file below a folder, as its path from `root` and its absolute path. */
 const filesBelow = (root, folder) =>
   readdirSync(join(root, folder), { recursive: true })
     .map((path) => [join(folder, path), join(root, folder, path)])
     .filter(([, path]) => statSync(path).isFile());
 
-/** What Node makes of the first script, the bundled code in this folder, and the files of the package. */
+/** What Node makes of the launcher, the bundled code in this folder, and the files of the package. */
 function blobIn(work) {
   const files = [
     ...assetFiles.map((path) => [path, join(project, path)]),
     ...assetFolders.flatMap((folder) => filesBelow(project, folder)),
   ];
   writeFileSync(join(work, "assets.txt"), files.map(([name]) => name).join("\n"));
-  // The path of this script is stored too.
-  copyFileSync(join(project, "scripts", "executable-main.cjs"), join(work, "quorate.cjs"));
   const config = {
-    main: "quorate.cjs",
+    main: "main.js",
     output: "quorate.blob",
     disableExperimentalSEAWarning: true,
     assets: Object.fromEntries([...files, ...filesBelow(work, "code"), ["assets.txt", "assets.txt"]]),

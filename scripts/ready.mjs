@@ -83,11 +83,9 @@ export function build() {
 
 /** Bundles each verb and the shared code, because loading hundreds of modules takes longer than most verbs do. */
 function bundleCommandLine(dist, onFailure) {
-  const [compiled, bundled] = [join(dist, "cli"), join(dist, "bundled")];
-  const files = ["--input", join(compiled, "main.js"), "--dir", bundled];
-  rolldown(["-c", at("scripts", "bundle.config.mjs"), ...files], onFailure);
-  rmSync(compiled, { recursive: true });
-  renameSync(bundled, compiled);
+  const folder = join(dist, "cli");
+  rmSync(folder, { recursive: true });
+  run(process.execPath, [at("scripts", "bundle.mjs"), folder], { onFailure });
 }
 
 /** The libraries that are bundled into the page. */

@@ -1,14 +1,5 @@
-#!/usr/bin/env node
-/** Entry point: enable Node's compile cache before other modules are loaded, then run the command line. */
-import module from "node:module";
-import { homedir } from "node:os";
-import { join } from "node:path";
+/** Runs the command line. The package and the executable reach this through launcher/main.ts. */
 import { keepThreadPoolAwake } from "./thread-pool.js";
-
-/** Node 22 and newer can cache compiled code. A cache in a shared /tmp would let other users plant code. */
-const { enableCompileCache } = module as { enableCompileCache?: (folder: string) => unknown };
-const { XDG_CACHE_HOME: cache = "" } = process.env;
-enableCompileCache?.(join(cache.startsWith("/") ? cache : join(homedir(), ".cache"), "quorate", "compiled"));
 
 keepThreadPoolAwake();
 
@@ -18,6 +9,6 @@ async function main(): Promise<never> {
   process.exit((await run(process.argv.slice(2), processTerminal())) || process.exitCode);
 }
 
-// The executable is CommonJS, which has no top-level await. This is Node's exit code for one that never settles.
+// The bundle is CommonJS, which has no top-level await. This is Node's exit code for one that never settles.
 process.once("beforeExit", () => process.exit(13));
 void main();

@@ -1,6 +1,6 @@
 /**
  * string-width and wrap-ansi, loaded when a text needs them. Loading builds Unicode tables, which takes about as long
- * as all of `quorate health`. The bundled command line has its own form of this module (scripts/bundle.config.mjs).
+ * as all of `quorate health`. The bundled command line has its own form of this module (scripts/bundle.mjs).
  */
 import { createRequire } from "node:module";
 import type stringWidth from "string-width";

@@ -193,7 +193,6 @@ export class Site {
   startQuorate(words: readonly string[]): ChildProcess {
     const env = {
       QUORATE_CACHE: join(labFolder, "quorate-cache"),
-      NODE_COMPILE_CACHE: join(this.build, "compiled"),
       ...plainOutput,
     };
     const argv = [process.execPath, join(this.build, "dist", "cli", "main.js"), ...words];

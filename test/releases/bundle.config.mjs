@@ -1,7 +1,5 @@
 /**
- * Configuration of the bundler for the command line (scripts/ready.mjs). Each loaded file costs a millisecond, so the
- * code that verbs share is in two files: code for every command, and code that reads the cluster file and observes
- * members.
+ * Configuration of the bundler for the command line of a release (bundle-release.ts), as the releases up to 0.3 had it.
  */
 import { build } from "rolldown";
 
