@@ -1,11 +1,11 @@
 /** Checks whether a member's peer listener serves. Cheap enough for every few milliseconds while a cluster forms. */
-import { X509Certificate } from "node:crypto";
 import { within } from "../../base/time/within.js";
 import { EtcdError, type Cluster } from "./cluster.js";
 import type { ConnectionOptions } from "./transport/connection.js";
 import { httpGet } from "./transport/http-get.js";
 import { withLoadedIdentity } from "./transport/identity-time.js";
 import { isRefusalOfCertificate } from "../../base/tls/alerts.js";
+import { parseCertificate } from "../../base/tls/parse.js";
 
 export type PeerProbe = Pick<Cluster, "peerServes" | "peerTlsError">;
 
@@ -26,7 +26,7 @@ const isUnanswered = (error: unknown): boolean => ["ECONNRESET", "EPIPE", "ETIME
  */
 async function hasNames({ tls }: Pick<ConnectionOptions, "tls">): Promise<boolean> {
   const cert = (await tls())?.cert;
-  return cert !== undefined && new X509Certificate(cert).subjectAltName !== undefined;
+  return cert !== undefined && parseCertificate(cert).subjectAltName !== undefined;
 }
 
 /**

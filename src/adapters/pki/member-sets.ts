@@ -16,9 +16,10 @@ import { dialled, memberProfiles, peerProfile, serverProfile, type Profile } fro
 import { revokedSerials } from "./revocation-record.js";
 import { publishSet, readLive, type SetFiles } from "./sets.js";
 import { keysDigest, keysFit, memberFilesOf, memberTrust } from "./trust-files.js";
-import { X509Certificate, type KeyObject } from "node:crypto";
+import { type KeyObject } from "node:crypto";
 import { chainTo } from "./chain.js";
 import { readCertificateFile } from "./supplied-pem.js";
+import { parseCertificate } from "../../base/tls/parse.js";
 
 type MemberPart = Pick<Authority, "stored" | "issue" | "sign" | "judge" | "renew" | "peerNames">;
 
@@ -239,7 +240,7 @@ function renewal(context: RenewalContext): Authority["renew"] {
  * only one of them.
  */
 export function withNamesOf(shown: readonly string[], profiles: readonly Profile[]): readonly Profile[] {
-  const before = shown.map((pem) => new X509Certificate(pem));
+  const before = shown.map((pem) => parseCertificate(pem));
   const isMoving = profiles.some(({ names }, index) => missingNames(before[index]!, names).length > 0);
   if (!isMoving) return profiles;
   return profiles.map((profile, index) => {
@@ -248,6 +249,6 @@ export function withNamesOf(shown: readonly string[], profiles: readonly Profile
   });
 }
 
-const keyIn = (pem: string): KeyObject => new X509Certificate(pem).publicKey;
+const keyIn = (pem: string): KeyObject => parseCertificate(pem).publicKey;
 
 const keysIn = (files: SetFiles): KeyObject[] => [keyIn(files["server.pem"] ?? ""), keyIn(files["peer.pem"] ?? "")];

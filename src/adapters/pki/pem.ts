@@ -1,7 +1,8 @@
 /** Reads PEM with Node's built-in functions, which are fast enough for every run. */
-import { X509Certificate } from "node:crypto";
+import type { X509Certificate } from "node:crypto";
 import { isIPv6 } from "node:net";
 import { QuorateError } from "../../base/errors/errors.js";
+import { parseCertificate } from "../../base/tls/parse.js";
 
 const block = /-----BEGIN (?:X509 |TRUSTED )?CERTIFICATE-----[^-]*-----END (?:X509 |TRUSTED )?CERTIFICATE-----/g;
 
@@ -21,18 +22,9 @@ export function certificatesIn(pem: string, where: string): X509Certificate[] {
   return blocks.map((text, index) => parse(text, where, index + 1));
 }
 
-/** Certificates by their PEM text. A run reads the same few many times, and parsing takes longer than the checks. */
-const read = new Map<string, X509Certificate>();
-const mostKept = 256;
-
 function parse(text: string, where: string, position: number): X509Certificate {
-  const known = read.get(text);
-  if (known !== undefined) return known;
   try {
-    const certificate = new X509Certificate(text);
-    if (read.size >= mostKept) read.clear();
-    read.set(text, certificate);
-    return certificate;
+    return parseCertificate(text);
   } catch (cause) {
     throw new QuorateError("E_PEM", `${where}: certificate number ${String(position)} in it cannot be read`, {
       where,

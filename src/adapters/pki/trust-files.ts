@@ -1,9 +1,11 @@
-import { createHash, X509Certificate } from "node:crypto";
+import { createHash } from "node:crypto";
 import { sha256Of } from "../../base/files/digest.js";
 import type { TlsSpec } from "../../cluster-file/spec.js";
 import type { MemberTrust, TrustFile } from "./authority.js";
 import { plainKey } from "./key-file.js";
 import type { SetFiles } from "./sets.js";
+import { parseCertificate } from "../../base/tls/parse.js";
+import { RecentValues } from "../../base/memory/recent-values.js";
 
 /** The files of a member's set. */
 export const memberFiles = ["ca.pem", "server.pem", "server-key.pem", "peer.pem", "peer-key.pem"] as const;
@@ -33,7 +35,7 @@ export function memberTrust(files: SetFiles): MemberTrust {
 export function keysDigest(files: SetFiles): string {
   const digest = createHash("sha256");
   for (const name of ["server.pem", "peer.pem"]) {
-    digest.update(new X509Certificate(files[name] ?? "").publicKey.export({ type: "spki", format: "der" }));
+    digest.update(parseCertificate(files[name] ?? "").publicKey.export({ type: "spki", format: "der" }));
   }
   return digest.digest("hex").slice(0, 16);
 }
@@ -44,10 +46,17 @@ export function keysFit(files: SetFiles, names: readonly string[]): boolean {
     const certificate = files[`${name}.pem`];
     const key = files[`${name}-key.pem`];
     if (certificate === undefined || key === undefined) return false;
-    try {
-      return new X509Certificate(certificate).checkPrivateKey(plainKey(key, name));
-    } catch {
-      return false; // a damaged set counts as absent and is created again
-    }
+    return fitting.of(sha256Of(JSON.stringify([certificate, key])), () => keyFits(certificate, key, name));
   });
+}
+
+/** By a digest of both texts, so that no key is kept. */
+const fitting = new RecentValues<boolean>(256);
+
+function keyFits(certificate: string, key: string, name: string): boolean {
+  try {
+    return parseCertificate(certificate).checkPrivateKey(plainKey(key, name));
+  } catch {
+    return false; // a damaged set counts as absent and is created again
+  }
 }

@@ -93,7 +93,10 @@ export async function keep(root: string, folder: string, key: string, manifest: 
     join(folder, "manifest.json"),
     `${JSON.stringify(withFormat("manifest of binaries", manifest), undefined, 2)}\n`,
   );
-  for (const { name } of manifest.binaries) await chmod(join(folder, name), 0o755);
+  for (const file of manifest.binaries.map(({ name }) => join(folder, name))) {
+    // Even a chmod that changes nothing makes the file count as changed, so that it would be hashed again.
+    if (((await stat(file)).mode & 0o7777) !== 0o755) await chmod(file, 0o755);
+  }
   await chmod(folder, 0o755);
   for (let attempt = 1; ; attempt += 1) {
     // Another quorate may have cached the same release first, and may be using it.

@@ -1,17 +1,54 @@
 /** SHA-256 digests of files, and the format of SHA256SUMS. */
 import { createHash } from "node:crypto";
-import { createReadStream } from "node:fs";
+import type { BigIntStats } from "node:fs";
+import { open, type FileHandle } from "node:fs/promises";
 import { QuorateError } from "../../base/errors/errors.js";
+import { RecentValues } from "../../base/memory/recent-values.js";
 
-/** Lower-case hex SHA-256 and size in bytes of a file. */
-export async function digestOf(file: string): Promise<{ sha256: string; size: number }> {
+interface Digest {
+  readonly sha256: string;
+  readonly size: number;
+}
+
+const digests = new RecentValues<Promise<Digest>>(64);
+
+/**
+ * Lower-case hex SHA-256 and size in bytes of a file. One that has not changed is read once in a process, also when its
+ * directory was renamed. Every write moves its ctime, which no program can set back.
+ */
+export async function digestOf(file: string): Promise<Digest> {
+  const handle = await open(file);
+  try {
+    const found = await handle.stat({ bigint: true });
+    if (!found.isFile() || !wouldShowChange(found)) return await readDigest(handle);
+    const state = [found.dev, found.ino, found.size, found.mtimeNs, found.ctimeNs].join();
+    return await digests
+      .of(state, () => readDigest(handle))
+      .catch((error: unknown) => {
+        digests.forget(state);
+        throw error;
+      });
+  } finally {
+    await handle.close();
+  }
+}
+
+/** A write in the same tick of the file system's clock as the last one leaves the times as they are. */
+function wouldShowChange({ ctimeMs, ctimeNs }: BigIntStats): boolean {
+  const tickMs = ctimeNs % 1_000_000_000n === 0n ? 2_000 : 20;
+  return Date.now() - Number(ctimeMs) > tickMs;
+}
+
+async function readDigest(handle: FileHandle): Promise<Digest> {
   const hash = createHash("sha256");
   let size = 0;
-  for await (const chunk of createReadStream(file, { highWaterMark: 1 << 20 }) as AsyncIterable<Buffer>) {
-    hash.update(chunk);
-    size += chunk.length;
+  const buffer = Buffer.allocUnsafe(1 << 20);
+  for (;;) {
+    const { bytesRead } = await handle.read(buffer, 0, buffer.length, null);
+    if (bytesRead === 0) return { sha256: hash.digest("hex"), size };
+    hash.update(buffer.subarray(0, bytesRead));
+    size += bytesRead;
   }
-  return { sha256: hash.digest("hex"), size };
 }
 
 /** @param by source of the expected digest @throws QuorateError E_RELEASE_DIGEST naming both digests */

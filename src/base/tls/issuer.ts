@@ -1,6 +1,7 @@
 /** Who has issued a certificate, as Go's crypto/x509 decides it, which etcd and etcdctl use. */
 import type { X509Certificate } from "node:crypto";
 import { signedFieldsOf, tags } from "./der.js";
+import { RecentValues } from "../memory/recent-values.js";
 
 /**
  * Go compares the names byte by byte, and verifies the signature. Unlike OpenSSL, and so Node's `checkIssued`, it
@@ -11,8 +12,14 @@ export function isIssuedBy(certificate: X509Certificate, issuer: X509Certificate
   const own = namesOf(certificate);
   const other = namesOf(issuer);
   if (!issuer.ca && !other.isVersion1) return false;
-  return own.issuer !== undefined && other.subject?.equals(own.issuer) === true && certificate.verify(issuer.publicKey);
+  return own.issuer !== undefined && other.subject?.equals(own.issuer) === true && isSignedBy(certificate, issuer);
 }
+
+const signatures = new RecentValues<boolean>(1_024);
+
+/** Only the signature is verified, which depends on nothing but the two certificates. Dates are the caller's to check. */
+export const isSignedBy = (certificate: X509Certificate, issuer: X509Certificate): boolean =>
+  signatures.of(`${certificate.fingerprint256} ${issuer.fingerprint256}`, () => certificate.verify(issuer.publicKey));
 
 interface Names {
   readonly issuer: Buffer | undefined;

@@ -8,6 +8,7 @@ import { X509Certificate } from "node:crypto";
 import type { DetailedPeerCertificate } from "node:tls";
 import { childrenOf, elementsIn, encoded, signedFieldsOf, tags, type Element } from "./der.js";
 import { isIssuedBy } from "./issuer.js";
+import { certificatesInPem } from "./parse.js";
 
 /** PEM texts, by the fingerprint of their root. They last as long as this process. */
 const standIns = new Map<string, Set<string>>();
@@ -19,7 +20,7 @@ const authorityKeyIdentifier = "551d23";
 /** @param ca PEM text of the trusted certificates @returns the same, and the stand-ins that are known for them */
 export function withStandIns(ca: string): string {
   if (standIns.size === 0) return ca;
-  const copies = certificatesIn(ca).flatMap(({ fingerprint256 }) => [...(standIns.get(fingerprint256) ?? [])]);
+  const copies = certificatesInPem(ca).flatMap(({ fingerprint256 }) => [...(standIns.get(fingerprint256) ?? [])]);
   return [ca, ...copies].join("\n");
 }
 
@@ -29,7 +30,7 @@ export function withStandIns(ca: string): string {
  * @returns whether the server needs a stand-in, so that another attempt with `withStandIns` may succeed
  */
 export function learnStandIns(ca: string, shown: DetailedPeerCertificate | undefined): boolean {
-  const roots = certificatesIn(ca).filter((root) => isIssuedBy(root, root));
+  const roots = certificatesInPem(ca).filter((root) => isIssuedBy(root, root));
   let isNeeded = false;
   for (const certificate of chainOf(shown)) {
     for (const root of roots.filter((one) => isIssuedBy(certificate, one) && !certificate.checkIssued(one))) {
@@ -80,14 +81,3 @@ function namedSerial({ raw }: X509Certificate): Buffer | undefined {
 const extensionsIn = (field: Element | undefined): Element[] => childrenOf(childrenOf(field)[0]);
 
 const idOf = (extension: Element): string => childrenOf(extension)[0]?.content.toString("hex") ?? "";
-
-export function certificatesIn(pem: string): X509Certificate[] {
-  return (pem.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? []).flatMap((block) => {
-    try {
-      return [new X509Certificate(block)];
-    } catch {
-      // Node's TLS does not trust what it cannot parse either.
-      return [];
-    }
-  });
-}

@@ -1,11 +1,11 @@
 /** How Node's TLS must be set to trust what Go's does. */
 import type { SecureContextOptions } from "node:tls";
-import { certificatesIn } from "./stand-ins.js";
+import { certificatesInPem } from "./parse.js";
 
 /**
  * To Go, each certificate of a CA file ends a chain. OpenSSL would also demand the root above an intermediate CA. The
  * option changes the codes of refusals, so it is set only where it is needed.
  */
 export const chainsAsInGo = (ca = ""): SecureContextOptions => ({
-  allowPartialTrustChain: certificatesIn(ca).some(({ subject, issuer }) => subject !== issuer),
+  allowPartialTrustChain: certificatesInPem(ca).some(({ subject, issuer }) => subject !== issuer),
 });

@@ -1,5 +1,4 @@
 /** Reads users, roles and permissions from one member; only when the cluster file has the section `auth`. */
-import { X509Certificate } from "node:crypto";
 import { EtcdError, type MemberAuth } from "../../adapters/etcd/cluster.js";
 import { rootCommonName } from "../../adapters/pki/names.js";
 import { grantText } from "../../cluster-file/grant.js";
@@ -7,6 +6,7 @@ import { everyone, type Spec } from "../../cluster-file/spec.js";
 import type { World } from "../../world/world.js";
 import { servingUrl, type Observation } from "./observation.js";
 import type { AuthFacts, Facts } from "./facts.js";
+import { parseCertificate } from "../../base/tls/parse.js";
 
 /** Milliseconds for one request. */
 const deadline = 3_000;
@@ -93,7 +93,7 @@ async function ofEach<T>(names: readonly string[], ask: (name: string) => Promis
 /** The user name that etcd derives from the certificate; quorate's default when the certificate cannot be read. */
 export function commonNameIn(cert: string | undefined): string {
   try {
-    const { subject } = new X509Certificate(cert ?? "");
+    const { subject } = parseCertificate(cert ?? "");
     return /^CN=(.*)$/m.exec(subject)?.[1] ?? rootCommonName;
   } catch {
     return rootCommonName;

@@ -2,11 +2,11 @@
  * Whether a member's peers would accept its connections. etcd compares the address that a connection comes from with
  * the names in the certificate that is shown (client/pkg/transport checkCertSAN), and the routes decide that address.
  */
-import { X509Certificate } from "node:crypto";
 import { isIpHost } from "../../cluster-file/any-address.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import type { Route } from "../../adapters/host/host.js";
 import type { World } from "../../world/world.js";
+import { parseCertificate } from "../../base/tls/parse.js";
 
 export interface Peer {
   readonly name: string;
@@ -29,7 +29,7 @@ export const peersOf = ({ members }: Spec, { name }: MemberSpec): Peer[] =>
 /** The addresses and host names of a certificate, spelt as `ip` does; none when the text is no certificate. */
 export function namesIn(pem: string): string[] {
   try {
-    const entries = (new X509Certificate(pem).subjectAltName ?? "").matchAll(/(?:^|, )(?:DNS|IP Address):([^,]+)/g);
+    const entries = (parseCertificate(pem).subjectAltName ?? "").matchAll(/(?:^|, )(?:DNS|IP Address):([^,]+)/g);
     return [...entries].map(([, name = ""]) =>
       /^[0-9a-f]*:[0-9a-f:]+$/i.test(name) ? new URL(`http://[${name}]`).hostname.slice(1, -1) : name,
     );

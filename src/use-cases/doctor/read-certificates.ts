@@ -4,11 +4,13 @@ import type { Reachable } from "../../adapters/host/host.js";
 import { within } from "../../base/time/within.js";
 import type { MemberEndpoint } from "../../cluster-file/connection.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import { certificatesInPem, described } from "../../engine/diagnosis/evidence/certificates.js";
+import { described } from "../../engine/diagnosis/evidence/certificates.js";
 import type { CertificateEvidence, ServedEvidence } from "../../engine/diagnosis/evidence/api-evidence.js";
 import { trustPaths } from "../../engine/observe/question.js";
 import type { ConnectionWorld } from "../../world/world.js";
 import { readServedCertificates } from "../inspect/served-certificates.js";
+import { certificatesInPem } from "../../base/tls/parse.js";
+import { isSignedBy } from "../../base/tls/issuer.js";
 
 /** @returns undefined when no listener presents one */
 export async function presentedCertificates(
@@ -27,7 +29,8 @@ export async function presentedCertificates(
     }),
   );
   if (ofClient === undefined && ofPeer === undefined) return undefined;
-  const isIssuer = (ca: X509Certificate): boolean => [ofClient, ofPeer].some((leaf) => leaf?.verify(ca.publicKey));
+  const isIssuer = (ca: X509Certificate): boolean =>
+    [ofClient, ofPeer].some((leaf) => leaf !== undefined && isSignedBy(leaf, ca));
   return {
     client: ofClient && described(ofClient),
     peer: ofPeer && described(ofPeer),

@@ -1,10 +1,11 @@
 /** The certificates that a connection alone shows: those of the members' client ports, its own, and their CAs. */
 import type { X509Certificate } from "node:crypto";
-import { certificatesInPem } from "../../engine/diagnosis/evidence/certificates.js";
 import { healthDeadline } from "../../engine/observe/health.js";
 import type { SeenMembers } from "../../engine/observe/identify-members.js";
 import type { ConnectionWorld } from "../../world/world.js";
 import { readServedCertificates } from "./served-certificates.js";
+import { certificatesInPem } from "../../base/tls/parse.js";
+import { isSignedBy } from "../../base/tls/issuer.js";
 
 export interface ConnectionCertificates {
   /** By member. One that was not seen, or has no TLS, has none. */
@@ -31,7 +32,7 @@ export async function connectionCertificates(
   const served = new Map(found.flat());
   const [client] = certificatesInPem(identity?.cert);
   const leaves = [...served.values(), ...(client === undefined ? [] : [client])];
-  const issuers = certificatesInPem(identity?.ca).filter((ca) => leaves.some((leaf) => leaf.verify(ca.publicKey)));
+  const issuers = certificatesInPem(identity?.ca).filter((ca) => leaves.some((leaf) => isSignedBy(leaf, ca)));
   return { served, client, issuers };
 }
 
@@ -41,7 +42,7 @@ export function expiriesOf({ served, issuers }: ConnectionCertificates): Map<str
   return new Map(
     [...served].map(([name, leaf]) => {
       // A CA that was renewed with its key is in the bundle twice, and the later one counts.
-      const ends = issuers.filter((ca) => leaf.verify(ca.publicKey)).map(endOf);
+      const ends = issuers.filter((ca) => isSignedBy(leaf, ca)).map(endOf);
       return [name, Math.min(endOf(leaf), ends.length === 0 ? Infinity : Math.max(...ends))];
     }),
   );

@@ -2,12 +2,12 @@
 import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
 import { specBehind, type Connection } from "../../cluster-file/connection.js";
 import type { Observed } from "../../engine/diagnosis/evidence/of-observation.js";
-import { certificatesInPem } from "../../engine/diagnosis/evidence/certificates.js";
 import { explainCauses } from "../../engine/diagnosis/explain.js";
 import { observeEndpoint, perMember } from "../../engine/observe/observe.js";
 import { observeAnswers } from "../../engine/diagnosis/verdict/observe-answers.js";
 import type { ConnectionWorld } from "../../world/world.js";
 import { readServedCertificates } from "./served-certificates.js";
+import { certificatesInPem } from "../../base/tls/parse.js";
 
 /** Milliseconds per request: the members have had their time, and a refusal comes at once. */
 const timeoutMs = 2_000;

@@ -1,18 +1,8 @@
-/** Certificates as evidence. Text that is no certificate shows nothing, and is left out. Pure. */
-import { X509Certificate } from "node:crypto";
+/** Certificates as evidence. Pure. */
+import type { X509Certificate } from "node:crypto";
 import type { CertificateEvidence } from "./api-evidence.js";
 import { commonNameIn, keyTypeOf, usagesOf } from "../../../base/tls/certificate.js";
 import { namesToMatch } from "../../../base/tls/names.js";
-
-export function certificatesInPem(pem = ""): X509Certificate[] {
-  return (pem.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? []).flatMap((block) => {
-    try {
-      return [new X509Certificate(block)];
-    } catch {
-      return [];
-    }
-  });
-}
 
 export function described(certificate: X509Certificate): CertificateEvidence {
   const { subject, issuer, validFrom, validTo } = certificate;

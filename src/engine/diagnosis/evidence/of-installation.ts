@@ -9,7 +9,7 @@ import { runsNoProcess } from "../../observe/observation.js";
 import { presentData } from "../../observe/present-data.js";
 import { dataFolders, trustPaths } from "../../observe/question.js";
 import { manifestCopies } from "../../observe/static-pod.js";
-import { certificatesInPem, described } from "./certificates.js";
+import { described } from "./certificates.js";
 import type { MemberEvidence } from "./cluster-evidence.js";
 import type { ReachedHost } from "./host-evidence.js";
 import type { NodeEvidence, ServiceEvidence } from "./installation-evidence.js";
@@ -17,6 +17,7 @@ import { digestLines } from "./log/digest/digest-lines.js";
 import { startOf } from "../../observe/member-start.js";
 import { diskOf } from "./host-rates.js";
 import { tlsFileFaults } from "./tls-files.js";
+import { certificatesInPem } from "../../../base/tls/parse.js";
 
 export const serviceOf = (spec: Spec, member: MemberSpec): ServiceEvidence => ({
   user: spec.service.user,

@@ -15,12 +15,14 @@ import type { MemberRevision } from "../../observe/revisions.js";
 import type { ClusterVerdict } from "../../observe/verdict.js";
 import { accessTo } from "./access.js";
 import type { ApiEvidence, StatusEvidence } from "./api-evidence.js";
-import { certificatesInPem, described } from "./certificates.js";
+import { described } from "./certificates.js";
 import type { ClusterEvidence, MemberEvidence } from "./cluster-evidence.js";
 import { comparedOf, unfinishedIn } from "./compared.js";
 import type { LoginEvidence } from "./installation-evidence.js";
 import { evidenceOn, leavesOn, serviceOf } from "./of-installation.js";
 import { standingStop } from "../../observe/stop-record.js";
+import { certificatesInPem } from "../../../base/tls/parse.js";
+import { isSignedBy } from "../../../base/tls/issuer.js";
 
 /** Whatever is missing here is unknown, so fewer causes are found, but no wrong ones. */
 export interface Observed {
@@ -142,7 +144,7 @@ function issuersOf({ spec, observation, client, served }: Answers, name: string)
   const installed = file && desired && host ? leavesOn(file, desired, host) : [];
   const [leaf] = [...installed, ...certificatesInPem(served?.[name])];
   return certificatesInPem(client?.ca)
-    .filter((ca) => leaf?.verify(ca.publicKey) ?? true)
+    .filter((ca) => leaf === undefined || isSignedBy(leaf, ca))
     .map(described);
 }
 

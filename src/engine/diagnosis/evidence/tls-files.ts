@@ -4,8 +4,8 @@ import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
 import { startOf } from "../../observe/member-start.js";
 import { runsByOwnUnit } from "../../observe/observe-source.js";
 import { trustPaths } from "../../observe/question.js";
-import { certificatesInPem } from "./certificates.js";
 import type { TlsFileFault } from "./installation-evidence.js";
+import { certificatesInPem } from "../../../base/tls/parse.js";
 
 export function tlsFileFaults(spec: Spec, member: MemberSpec, host: Reachable): TlsFileFault[] {
   if (spec.tls === undefined || host.marker === undefined || !runsByOwnUnit(member, host)) return [];
