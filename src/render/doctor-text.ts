@@ -3,6 +3,7 @@ import { openingOf } from "../base/errors/instructions.js";
 import type { Diagnosis } from "../engine/diagnosis/diagnosis.js";
 import type { Finding } from "../engine/diagnosis/finding.js";
 import type { ClusterEvidence } from "../engine/diagnosis/evidence/cluster-evidence.js";
+import type { SampleLength } from "../engine/diagnosis/sample-length.js";
 import { platformNamed } from "../platforms/every-platform.js";
 import type { TextLayout } from "./error-text.js";
 import { notSeenClauses } from "./not-seen-text.js";
@@ -43,6 +44,14 @@ export function doctorLines(diagnosis: Diagnosis, evidence: ClusterEvidence, lay
   }
   if (lines.join("\n") === all.join("\n")) return all;
   return [...lines, layout.style.dim("  --verbose shows all of it.")];
+}
+
+/** An answer with a fault needs its room, so it has this line only if the sample was short. */
+export function sampleLines(sample: SampleLength | undefined, { state }: Diagnosis, layout: TextLayout): string[] {
+  if (sample === undefined || (state !== "healthy" && !sample.endedEarly)) return [];
+  const time = `for ${(sample.ms / 1000).toFixed(1)} s`;
+  const text = sample.endedEarly ? `${time}, and no rate was suspicious; --sample 10 looks longer` : time;
+  return labelled("sampled", text, layout);
 }
 
 /** These lines stand in for the answer until the repair is planned. They have no steps, since the plan may change those. */

@@ -131,6 +131,7 @@ export const examination = {
   at: time,
   diagnosis,
   repair,
+  sample: z.strictObject({ ms: z.number(), endedEarly: z.boolean() }).optional(),
   timeline: timeline.optional(),
   healing,
 };

@@ -11,11 +11,12 @@ import { chainTo } from "../../src/adapters/pki/chain.js";
 import { leafIn, readableCertificates } from "../../src/adapters/pki/leaf-certificate.js";
 import { servedCertificate } from "../../src/adapters/pki/served.js";
 import { covers } from "../../src/base/tls/names.js";
-import { certificatesInPem, described } from "../../src/engine/diagnosis/evidence/certificates.js";
+import { described } from "../../src/engine/diagnosis/evidence/certificates.js";
 import { textMethod } from "../etcd/transport/text-method.js";
 import { answer, fakeGrpcServer } from "../support/fake-grpc-server.js";
 import { opensslCa, opensslLeaf, remadeCa, type CertificateFiles } from "./openssl.js";
 import { testFolder } from "./test-folder.js";
+import { certificatesInPem } from "../../src/base/tls/parse.js";
 
 const read = ({ cert, key }: CertificateFiles): CertificateFiles => ({
   cert: readFileSync(cert, "utf8"),

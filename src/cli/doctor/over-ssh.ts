@@ -18,7 +18,7 @@ export async function examineOverSsh(
   const connection = await context.readConnection().catch(asFailure);
   if (connection instanceof QuorateError || connection.canRepair !== true) return undefined;
   // A runtime shows nothing of the machines around its containers.
-  const examination = await doctor(context, connection.workload === undefined ? rest : options);
+  const examination = await doctor(context, connection.workload === undefined ? rest : options, { isJustFound: true });
   // The logs now have quorate's own handshakes, which by themselves look like those of a client in trouble.
   if (examination.diagnosis.obstacles.some(({ id }) => id === "client-certificate")) return examination;
   const isUnanswered = examination.diagnosis.state === "not-examined" && (options.logs ?? []).length === 0;

@@ -7,7 +7,7 @@ import { parseDuration } from "../../cluster-file/quantities.js";
 import type { Diagnosis } from "../../engine/diagnosis/diagnosis.js";
 import { repairFor } from "../../engine/diagnosis/repair.js";
 import { doctor, doctorWithoutCluster, type DoctorOptions, type Examination } from "../../library/inspect/doctor.js";
-import { doctorLines, planningLines } from "../../render/doctor-text.js";
+import { doctorLines, planningLines, sampleLines } from "../../render/doctor-text.js";
 import { idleHealingLines, offerLines, repairJson } from "../../render/repair-text.js";
 import { timelineLines } from "../../render/timeline-text.js";
 import { demandWritable } from "../../use-cases/doctor/output-file.js";
@@ -55,7 +55,7 @@ function declareSources(command: Command): void {
     .option("--unit <unit>", "with --ssh: the systemd unit that runs etcd")
     .addOption(new Option("--become <how>", "with --ssh: how to become root").choices(waysToRoot))
     .option("--since <time>", "add a timeline of all members, such as 2h", parseSince)
-    .option("--sample <seconds>", "time between two readings of the metrics (default: 3.5)", seconds);
+    .option("--sample <seconds>", "time between two readings of the metrics (default: up to 3.5)", seconds);
 }
 
 function declareOutputs(command: Command): void {
@@ -145,7 +145,7 @@ export const verb: Verb = {
     }
     const html = flags.html === undefined ? undefined : resolve(session.terminal.cwd, flags.html);
     if (html !== undefined) await demandWritable(html, "html");
-    const { diagnosis, evidence, timeline, healing } = await examine(session, bundle, flags).finally(() =>
+    const { diagnosis, evidence, sample, timeline, healing } = await examine(session, bundle, flags).finally(() =>
       session.live([]),
     );
     const repair = repairFor(diagnosis, evidence);
@@ -154,10 +154,14 @@ export const verb: Verb = {
       at: evidence.at,
       diagnosis,
       repair: repairJson(repair),
+      sample,
       timeline,
       healing,
     });
-    session.print(...doctorLines(diagnosis, evidence, session.layout), ...offerLines(repair, evidence, session.layout));
+    const answer = doctorLines(diagnosis, evidence, session.layout);
+    const sampled = sampleLines(sample, diagnosis, session.layout);
+    session.print(...answer, ...(sampled.length > 0 && !answer.includes("") ? [""] : []), ...sampled);
+    session.print(...offerLines(repair, evidence, session.layout));
     session.print(...idleHealingLines(healing, session.layout));
     if (timeline !== undefined) session.print("", ...timelineLines(timeline, session.layout));
     if (html !== undefined) await (await import("../report-file.js")).writeReport(html, evidence, diagnosis);

@@ -69,6 +69,8 @@ export interface Judge {
   /** IDs of all findings about the same members that are its consequences. No other gives way to it. */
   readonly leadsTo?: readonly string[];
   readonly restoreIsUseless?: true;
+  /** Its cause may be there although neither the rates of a short sample nor the totals show it (calm.ts). */
+  needsFullSample?(evidence: ClusterEvidence): boolean;
   /** Pure. It finds nothing where the evidence is missing. */
   judge(evidence: ClusterEvidence): Found[];
 }

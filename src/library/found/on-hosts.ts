@@ -11,6 +11,7 @@ import { openBareHost } from "../../world/open-hosts.js";
 import type { ClusterOptions } from "../context.js";
 import { findWorkload } from "../workloads/find-workload.js";
 import { connectionOnMachines, type FoundOnMachine } from "./on-machines.js";
+import { lastSearches } from "./searches.js";
 
 export interface HostsOptions extends Pick<ClusterOptions, "sudoPassword" | "warn"> {
   readonly env: NodeJS.ProcessEnv;
@@ -43,9 +44,9 @@ export async function findOnHosts(request: HostsRequest, options: HostsOptions):
   });
   try {
     const results = await Promise.all(
-      opened.map(async ({ target, ...rest }) => ({
-        ...rest,
-        found: await findMember(rest.host, target, unit).catch(ifDead),
+      opened.map(async (one) => ({
+        ...one,
+        found: await findMember(one.host, one.target, unit).catch(ifDead),
       })),
     );
     const searches = results.flatMap(({ found, ...rest }) => (found instanceof QuorateError ? [] : { ...rest, found }));
@@ -59,6 +60,7 @@ export async function findOnHosts(request: HostsRequest, options: HostsOptions):
       const found = await findWorkload({ container, helperImage }, options);
       return { ...found, login: { ...login, user: login?.user ?? found.login?.user } };
     }
+    lastSearches.set(request, new Map(searches.map(({ target, found }) => [JSON.stringify(target), found])));
     const base = { name: defaultName, members: [], login, words: sshWords(request) };
     return await connectionOnMachines(base, searches, { request, env });
   } finally {

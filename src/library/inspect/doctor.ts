@@ -15,21 +15,23 @@ import type { Access, ClusterEvidence } from "../../engine/diagnosis/evidence/cl
 import { withMaskedKeys } from "../../engine/diagnosis/evidence/mask-keys.js";
 import { withCollected, type Collected } from "../../engine/diagnosis/evidence/merge.js";
 import { timelineOf, type Timeline } from "../../engine/diagnosis/evidence/timeline.js";
+import { sampleLengthOf, type SampleLength } from "../../engine/diagnosis/sample-length.js";
 import { withoutSecrets } from "../../engine/diagnosis/evidence/without-secrets.js";
 import { bundleText, damagedBundle, readBundle } from "../../use-cases/doctor/bundle.js";
 import { examineFiles, type FileSources } from "../../use-cases/doctor/examine-files.js";
 import type { ExaminedTargets } from "../../use-cases/doctor/hosts/examine-targets.js";
 import { demandWritable, writeOutput } from "../../use-cases/doctor/output-file.js";
 import type { ClusterOptions, Context } from "../context.js";
+import { lastSearches } from "../found/searches.js";
 import type { ExaminedOverSsh, SshOptions } from "./examine-ssh.js";
-import { SamplingEnd } from "../../use-cases/doctor/explained-outage.js";
+import { SamplingEnd } from "../../use-cases/doctor/sampling-end.js";
 
 export interface DoctorOptions extends FileSources, Pick<SshOptions, "unit" | "become"> {
   /** Hosts that are in no cluster file: HOST, USER@HOST or USER@HOST:PORT, as for ssh. */
   readonly ssh?: readonly string[] | undefined;
   /** Where the timeline begins: a time, or milliseconds before the collection. Log files are read from there. */
   readonly since?: Date | number | undefined;
-  /** Between the two readings of the metrics. Default: 3.5 s. */
+  /** Between the two readings of the metrics. Default: 3.5 s, and less when nothing is suspicious. */
   readonly sampleMs?: number | undefined;
   /** Also a large database is hashed, however long that takes. */
   readonly hashesAnySize?: boolean | undefined;
@@ -54,20 +56,37 @@ export interface DoctorWithoutClusterOptions
 export interface Examination {
   readonly diagnosis: Diagnosis;
   readonly evidence: ClusterEvidence;
+  /** Absent when no member's metrics were read twice. */
+  readonly sample?: SampleLength | undefined;
   /** Only with `since`. */
   readonly timeline?: Timeline | undefined;
   /** Why a cluster with `heal: on` would not heal now; undefined when it would. */
   readonly healing?: IdleHealing | undefined;
 }
 
-type Collecting = DoctorOptions & { readonly isForRepair?: true; readonly leavesOutClients?: true };
+interface Collecting extends DoctorOptions {
+  readonly isForRepair?: true;
+  readonly leavesOutClients?: true;
+  /** The sample may end when nothing is suspicious. */
+  readonly mayBeShort?: boolean;
+  readonly isJustFound?: boolean;
+}
 
 type Asked = Pick<Examination, "evidence" | "healing">;
 
-/** Say why the cluster is down or slow. A source that fails is named in the result, and the others are used. */
-export async function doctor(context: Context, options: DoctorOptions = {}): Promise<Examination> {
+/**
+ * Say why the cluster is down or slow. A source that fails is named in the result, and the others are used.
+ * @param isJustFound the members were found on their hosts a moment ago, so these need not be searched again
+ */
+export async function doctor(
+  context: Context,
+  options: DoctorOptions = {},
+  { isJustFound = false } = {},
+): Promise<Examination> {
   await demandOutputs(context.cwd, options);
-  const { evidence, healing } = await collect(context, options);
+  // Other sources are read apart from the sample, and may show what needs its full time.
+  const mayBeShort = options.sampleMs === undefined && !hasOtherSources(options);
+  const { evidence, healing } = await collect(context, { ...options, mayBeShort, isJustFound });
   const isOpen = evidence.access.canRepair === true && triageOf(evidence).kind === "read";
   const hasRepair =
     isOpen || adviceIfGone(evidence) !== undefined || repairFor(diagnose(evidence), evidence).kind !== "none";
@@ -107,15 +126,20 @@ async function collect(context: Context, options: Collecting): Promise<Asked> {
   const asking = context.readConnection();
   const target = await asking.then(clusterTargetOf, () => undefined);
   const mayGoOn = target?.kind === "this-machine" || hasOtherSources(options);
-  const samplingEnd = new SamplingEnd();
+  const samplingEnd = new SamplingEnd(options);
   const [{ evidence: ofCluster, healing }, ofHosts, ofPlaces] = await Promise.all([
     asking
       .then((connection) => askCluster(context, connection, { ...options, samplingEnd }, since))
       .catch((error: unknown) => (mayGoOn ? withoutCluster(error) : Promise.reject(error))),
     askHosts(context, options, since),
-    askPlaces(context, target, since, samplingEnd),
+    askPlaces(context, target, since, { ...options, samplingEnd }),
   ]);
-  const known = { ...ofCluster, ...(ofPlaces?.unfinished && { unfinished: ofPlaces.unfinished }), at: Date.now() };
+  const known = {
+    ...ofCluster,
+    ...(ofPlaces?.unfinished && { unfinished: ofPlaces.unfinished }),
+    ...(samplingEnd.wasCalm && { wasCalm: true }),
+    at: Date.now(),
+  };
   // Reading a large file would delay the timed requests.
   const ofFiles = await examineFiles(options, context.cwd, since);
   const collected = [...(await collectedIn(ofPlaces)), ...(await collectedIn(ofHosts)), ...ofFiles].reduce(
@@ -240,13 +264,18 @@ async function askPlaces(
   context: Context,
   target: ClusterTarget | undefined,
   since: number | undefined,
-  samplingEnd: SamplingEnd,
+  { samplingEnd, isJustFound }: Collecting & { readonly samplingEnd: SamplingEnd },
 ): Promise<ExaminedTargets | undefined> {
   const sinceMs = reachMs(since);
-  if (target?.kind === "this-machine")
+  if (target?.kind === "this-machine") {
+    samplingEnd.awaitHosts(1);
     return (await import("../here/examine-here.js")).examineHere(target.id, { sinceMs, samplingEnd });
-  if (target?.kind !== "machines" || target.machines.request === undefined) return undefined;
-  return (await import("./examine-ssh.js")).examineSsh(context, { ...target.machines.request, sinceMs, samplingEnd });
+  }
+  const request = target?.kind === "machines" ? target.machines.request : undefined;
+  if (request === undefined) return undefined;
+  samplingEnd.awaitHosts(request.ssh.length);
+  const found = isJustFound === true ? lastSearches.get(request) : undefined;
+  return (await import("./examine-ssh.js")).examineSsh(context, { ...request, sinceMs, samplingEnd, found });
 }
 
 async function collectedIn(examined: ExaminedTargets | undefined): Promise<Collected[]> {
@@ -264,6 +293,7 @@ async function conclude(collected: ClusterEvidence, cwd: string, options: Doctor
   return {
     diagnosis: diagnose(evidence),
     evidence,
+    sample: sampleLengthOf(evidence),
     timeline: since === undefined ? undefined : timelineOf(evidence, since),
   };
 }

@@ -8,9 +8,11 @@ import { examineTargets, type ExaminedTargets } from "../../use-cases/doctor/hos
 import { accessOverSsh } from "../../use-cases/found/access-over-ssh.js";
 import { openBareHost } from "../../world/open-hosts.js";
 import type { Context } from "../context.js";
+import type { FoundMembers } from "../found/searches.js";
+import { findMember } from "../../use-cases/discovery/find-member.js";
 import { clock } from "../../world/real-clock.js";
 
-export type SshOptions = HostOptions & HostsRequest;
+export type SshOptions = HostOptions & HostsRequest & { readonly found?: FoundMembers | undefined };
 
 export interface ExaminedOverSsh extends ExaminedTargets {
   /** Present where the repairs work with the same flags. */
@@ -27,7 +29,11 @@ export async function examineSsh({ options }: Pick<Context, "options">, asked: S
     };
   });
   try {
-    const examined = await examineTargets(targets, clock, { ...asked, unit: asked.unit?.replace(/\.service$/, "") });
+    const examined = await examineTargets(targets, clock, {
+      ...asked,
+      unit: asked.unit?.replace(/\.service$/, ""),
+      find: async (host, target, unit) => asked.found?.get(JSON.stringify(target)) ?? findMember(host, target, unit),
+    });
     return { ...examined, access: accessOverSsh(asked, examined.found) };
   } finally {
     await Promise.allSettled(targets.map(({ host }) => host.close()));

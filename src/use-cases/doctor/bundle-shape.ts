@@ -301,6 +301,7 @@ export const evidenceShape: z.ZodType = object({
     refusal: text.optional(),
   }).optional(),
   restoresAtStart: word.optional(),
+  wasCalm: flag.optional(),
   ...repairShapes,
   namesakeBackup: object({
     name: text,

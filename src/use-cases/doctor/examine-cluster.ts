@@ -27,7 +27,7 @@ export async function examineConnection(
   options: Omit<ClusterExamineOptions, "fileFlag"> = {},
 ): Promise<ClusterEvidence> {
   const sampler = samplerOf(world, options);
-  for (const { client } of given.members) void sampler(client.url);
+  for (const { client } of given.members) sampler(client.url);
   const access = accessTo(given);
   const observing = observeMembers(given, world);
   const asking = observing.then(async ({ connection, observation }) => {
@@ -100,7 +100,7 @@ export async function examineCluster(
   const ofSpec = accessTo(spec, client?.files);
   const access = { ...ofSpec, flags: `${options.fileFlag ?? ""}${ofSpec.flags}` };
   const sampler = samplerOf(world, options);
-  if (client !== undefined || !needsRecordedClient(spec)) for (const one of spec.members) void sampler(one.client.url);
+  if (client !== undefined || !needsRecordedClient(spec)) for (const one of spec.members) sampler(one.client.url);
   const observing = observeApis(spec, world);
   const sampling = observing.then(({ observation }) =>
     examineMembers(spec, { ...evidenceOf({ spec, observation }), access }, world, { ...options, sampler }),

@@ -17,10 +17,10 @@ import type { ConnectionWorld } from "../../world/world.js";
 import { settingsOf } from "../../engine/observe/settings/values.js";
 import { withLoss } from "./lost-members.js";
 import { presentedCertificates } from "./read-certificates.js";
-import { readHashes } from "./read-hashes.js";
+import { areHashesTrifling, readHashes, type Hashes } from "./read-hashes.js";
 import { readRewrites } from "./read-rewrites.js";
 import { readUsage } from "./read-usage.js";
-import { metricsMs, type Sample, type SampleOptions, type Sampler } from "./sample.js";
+import { metricsMs, type Sample, type SampleOptions, type Sampler, type Sampling } from "./sample.js";
 import { activePeersIn, findUnheard, isTooShort, unheardIn, type Traffic } from "../../engine/observe/unheard-peers.js";
 
 export interface ExamineOptions extends SampleOptions {
@@ -47,28 +47,38 @@ export async function examineMembers(
   world: ConnectionWorld,
   options: ExamineOptions & { readonly sampler: Sampler },
 ): Promise<Details> {
-  const samples = await Promise.all(evidence.members.map((member) => sampleFor(member, options.sampler)));
-  const withSamples = evidence.members.map((member, index) => withSample(member, samples[index]));
-  const members = await withoutUnheard(withSamples, world, options.signal);
-  const sampled = { ...evidence, members };
-  const sources = members.flatMap((member, index) => reportsOn(member, samples[index]));
-  if (options.signal?.aborted === true) return { members, sources };
-  // These come after the samples, which would otherwise show their load.
-  const [hashes, usage, rewrites, probed, unjoined] = await Promise.all([
-    options.hashes === false ? undefined : readHashes(sampled, world, deadlineMs, options.hashesAnySize),
-    options.usage === false ? undefined : readUsage(sampled, world, deadlineMs),
-    options.usage === false ? undefined : readRewrites(sampled, world, deadlineMs),
+  const hash = async (known: ClusterEvidence): Promise<Hashes | undefined> =>
+    options.hashes === false ? undefined : readHashes(known, world, deadlineMs, options.hashesAnySize);
+  const hashesEarly = areHashesTrifling(evidence);
+  // These are too light to show in the samples.
+  const meanwhile = Promise.all([
+    hashesEarly ? hash(evidence) : undefined,
     Promise.all(
-      members.map((member) =>
+      evidence.members.map((member) =>
         member.api?.state === "unseen"
           ? withAdvertisedCertificate(evidence, member, world)
           : withPorts(member, peerToDial(connection, evidence, member), world),
       ),
     ),
-    Promise.all(members.map((member) => runsWithoutJoining(evidence, member, world))),
+    Promise.all(evidence.members.map((member) => runsWithoutJoining(evidence, member, world))),
+  ]);
+  // An examination that is aborted does not wait for them.
+  meanwhile.catch(() => undefined);
+  const samples = await samplesOf(evidence.members, options);
+  const isAborted = options.signal?.aborted === true;
+  const [earlyHashes, probed = evidence.members, unjoined = []] = isAborted ? [] : await meanwhile;
+  const members = await withoutUnheard(withSamples(probed, samples), world, options.signal);
+  const sampled = { ...evidence, members };
+  const sources = members.flatMap((member, index) => reportsOn(member, samples[index]));
+  if (options.signal?.aborted === true) return { members, sources };
+  // These come after the samples, which would otherwise show their load.
+  const [hashes, usage, rewrites] = await Promise.all([
+    hashesEarly ? earlyHashes : hash(sampled),
+    options.usage === false ? undefined : readUsage(sampled, world, deadlineMs),
+    options.usage === false ? undefined : readRewrites(sampled, world, deadlineMs),
   ]);
   const asked = await Promise.all(
-    probed.map((member, index) =>
+    members.map((member, index) =>
       withLoss(
         { ...member, peerPortAnswers: unjoined[index] },
         member.lost ?? usage?.lost?.[member.name],
@@ -108,7 +118,23 @@ const withStatus = (member: MemberEvidence, more: Partial<StatusEvidence>): Memb
 const urlOf = ({ api }: MemberEvidence): string | undefined =>
   api?.url === undefined || api.state === "unseen" || !URL.canParse(api.url) ? undefined : api.url;
 
-async function sampleFor(member: MemberEvidence, sampler: Sampler): Promise<Sample | undefined> {
+type Samples = readonly (Sample | undefined)[];
+
+async function samplesOf(
+  members: readonly MemberEvidence[],
+  { sampler, samplingEnd }: SampleOptions & { readonly sampler: Sampler },
+): Promise<Samples> {
+  const samplings = members.map((member) => samplingOf(member, sampler));
+  const all = (part: keyof Sampling): Promise<Samples> => Promise.all(samplings.map(async (one) => one?.[part]));
+  const short = await all("short");
+  if (samplingEnd?.wantsShortSample === true) samplingEnd.addShortSamples(withSamples(members, short));
+  return all("whole");
+}
+
+const withSamples = (members: readonly MemberEvidence[], samples: Samples): MemberEvidence[] =>
+  members.map((member, index) => withSample(member, samples[index]));
+
+function samplingOf(member: MemberEvidence, sampler: Sampler): Sampling | undefined {
   if (member.api?.state === "serving" && member.api.isProxy === true) return undefined;
   const url = urlOf(member);
   // A member that was found silent at a URL that it only advertises would cause the same wait again.

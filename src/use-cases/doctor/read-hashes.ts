@@ -5,7 +5,7 @@ import type { StatusEvidence } from "../../engine/diagnosis/evidence/api-evidenc
 import type { ClusterEvidence, SourceReport } from "../../engine/diagnosis/evidence/cluster-evidence.js";
 import { compareHashes, hashDeadline } from "../../engine/observe/hashes.js";
 import type { ConnectionWorld } from "../../world/world.js";
-import { isStruggling, servingMembers } from "./serving.js";
+import { isStruggling, servingMembers, type Serving } from "./serving.js";
 import { invocationIn } from "../../engine/diagnosis/evidence/access.js";
 
 export interface Hashes {
@@ -18,13 +18,19 @@ const mostBytes = 2 ** 30;
 /** So few cost even an overloaded member next to nothing. */
 const triflingBytes = 16 * 2 ** 20;
 
+export const areHashesTrifling = (evidence: ClusterEvidence): boolean =>
+  votersIn(evidence).every(({ api }) => api.databaseBytes <= triflingBytes);
+
+const votersIn = (evidence: ClusterEvidence): Serving[] =>
+  servingMembers(evidence).filter(({ api }) => !api.isLearner && api.isProxy !== true);
+
 export async function readHashes(
   evidence: ClusterEvidence,
   world: ConnectionWorld,
   usualDeadlineMs: number,
   isAnySize = false,
 ): Promise<Hashes> {
-  const voters = servingMembers(evidence).filter(({ api }) => !api.isLearner && api.isProxy !== true);
+  const voters = votersIn(evidence);
   if (voters.length < 2) return { byMember: new Map(), sources: [] };
   const check = quorateText(invocationIn(evidence.access), "hash-check");
   const without = (state: SourceReport["state"], why: string): Hashes => ({
@@ -34,8 +40,7 @@ export async function readHashes(
   const deadlineMs = isAnySize ? hashDeadline : usualDeadlineMs;
   if (!isAnySize && voters.some(({ api }) => api.databaseBytes > mostBytes))
     return without("skipped", "the database is large");
-  const isTrifling = voters.every(({ api }) => api.databaseBytes <= triflingBytes);
-  if (!isTrifling && voters.some(isStruggling)) return without("skipped", "a member is overloaded");
+  if (!areHashesTrifling(evidence) && voters.some(isStruggling)) return without("skipped", "a member is overloaded");
   const members = voters.map(({ name, api }) => ({ name, client: { url: api.url } }));
   const compared = await within(deadlineMs, compareHashes({ members }, world.cluster, world.clock), undefined);
   if (compared === undefined) return without("failed", `no answer within ${deadlineMs / 1000} s`);

@@ -7,7 +7,8 @@ import type { MetricsEvidence, MetricsReading, StatusEvidence } from "../../engi
 import { readingOf } from "../../engine/diagnosis/evidence/metrics-reading.js";
 import { reporterOf } from "../../engine/observe/member-metrics.js";
 import type { ConnectionWorld } from "../../world/world.js";
-import type { SamplingEnd } from "./explained-outage.js";
+import type { SamplingEnd } from "./sampling-end.js";
+import { fullSampleMs } from "../../engine/diagnosis/sample-length.js";
 
 export interface Sample {
   /** Of the member that answered, as far as it has said so. */
@@ -27,8 +28,14 @@ export interface SampleOptions {
   readonly samplingEnd?: SamplingEnd | undefined;
 }
 
-/** The sample of a client URL. It begins with the first call, so it need not wait until all members are identified. */
-export type Sampler = (url: string) => Promise<Sample>;
+export interface Sampling {
+  /** Of the first few requests, if the sampling may end after those. Otherwise it is the whole sample. */
+  readonly short: Promise<Sample>;
+  readonly whole: Promise<Sample>;
+}
+
+/** The sampling of a client URL. It begins with the first call, so it need not wait until all members are identified. */
+export type Sampler = (url: string) => Sampling;
 
 const statusMs = 2_000;
 export const metricsMs = 2_500;
@@ -38,24 +45,38 @@ const timerSlackMs = 50;
 const attempts = 6;
 const pauseMs = 130;
 const mostPairs = 20;
+/** The judges need three, and the first may have had to connect. */
+const shortPairs = 4;
 /** A request that begins at the end of the interval still gets this long. */
 const graceMs = 500;
 
 export function samplerOf({ cluster, clock }: ConnectionWorld, options: SampleOptions): Sampler {
-  const samples = new Map<string, Promise<Sample>>();
-  return (url) => {
-    const sample = samples.get(url) ?? sampleOf(cluster.member(url), clock, options);
+  const samplings = new Map<string, Sampling>();
+  function begin(url: string): Sampling {
+    let onShort: (sample: Sample) => void;
+    const early = new Promise<Sample>((resolve) => (onShort = resolve));
+    const whole = sampleOf(cluster.member(url), clock, options, (sample) => onShort(sample));
+    const short = Promise.race([early, whole]);
     // A sample is dropped when another URL turns out to lead to its member.
-    sample.catch(() => undefined);
-    samples.set(url, sample);
-    return sample;
+    short.catch(() => undefined);
+    return { short, whole };
+  }
+  return (url) => {
+    const sampling = samplings.get(url) ?? begin(url);
+    samplings.set(url, sampling);
+    return sampling;
   };
 }
 
 /** A member that defragments its database gives no status, but its metrics. */
-async function sampleOf(member: Member, clock: Clock, options: SampleOptions): Promise<Sample> {
-  const { sampleMs = 3_500 } = options;
-  const signal = AbortSignal.any([options.signal, options.samplingEnd?.signal()].filter((one) => one !== undefined));
+async function sampleOf(
+  member: Member,
+  clock: Clock,
+  options: SampleOptions,
+  onShort: (sample: Sample) => void,
+): Promise<Sample> {
+  const { sampleMs = fullSampleMs, samplingEnd } = options;
+  const signal = AbortSignal.any([options.signal, samplingEnd?.signal()].filter((one) => one !== undefined));
   const status = await member.status(statusMs).catch(ifEtcdFails(undefined));
   const askedAt = clock.elapsed();
   const first = await readMetrics(member, status?.memberId, clock);
@@ -64,17 +85,31 @@ async function sampleOf(member: Member, clock: Clock, options: SampleOptions): P
   if (first === undefined && status === undefined) return {};
   const canRead =
     status === undefined ? isVoterWithLeader(first?.reading) : status.leaderId !== "0" && !status.isLearner;
-  const timing = canRead ? timeRequests(member, clock, sampleMs, signal) : undefined;
+
+  async function withSecondReading(timings: Sample["timings"]): Promise<Sample> {
+    if (first === undefined) return { id, timings, areMetricsLate };
+    const second = (await readMetrics(member, id, clock))?.reading;
+    const started = "process_start_time_seconds";
+    const isSameProcess = Math.abs((valueIn(first.reading, started) ?? 0) - (valueIn(second, started) ?? 0)) < 2;
+    // Without an ID in the metrics, the second reading may be that of another member behind a balancer.
+    const hasRestarted = !isSameProcess && second !== undefined && first.isIdentified;
+    return { id, metrics: { first: first.reading, second: isSameProcess ? second : undefined }, timings, hasRestarted };
+  }
+  let short: Sample | undefined;
+  async function takeShort(timings?: Sample["timings"]): Promise<void> {
+    if (samplingEnd?.wantsShortSample !== true) return;
+    short = await withSecondReading(timings);
+    onShort(short);
+  }
+
+  const timing = canRead
+    ? timeRequests(member, clock, sampleMs, signal, takeShort)
+    : clock.sleep(Math.min(sampleMs, (shortPairs - 1) * pauseMs), signal).then(() => takeShort().then(() => undefined));
   const [timings] = await Promise.all([timing, clock.sleep(sampleMs, signal)]);
-  if (first === undefined) return { id, timings, areMetricsLate };
+  if (short !== undefined && samplingEnd?.wasCalm === true) return short;
   // Rates over a shorter time would mislead.
-  if (signal.aborted) return { id, metrics: { first: first.reading }, timings };
-  const second = (await readMetrics(member, id, clock))?.reading;
-  const started = "process_start_time_seconds";
-  const isSameProcess = Math.abs((valueIn(first.reading, started) ?? 0) - (valueIn(second, started) ?? 0)) < 2;
-  // Without an ID in the metrics, the second reading may be that of another member behind a balancer.
-  const hasRestarted = !isSameProcess && second !== undefined && first.isIdentified;
-  return { id, metrics: { first: first.reading, second: isSameProcess ? second : undefined }, timings, hasRestarted };
+  if (signal.aborted && first !== undefined) return { id, metrics: { first: first.reading }, timings };
+  return withSecondReading(timings);
 }
 
 export async function readMetrics(
@@ -104,6 +139,7 @@ async function timeRequests(
   clock: Clock,
   sampleMs: number,
   signal: AbortSignal | undefined,
+  afterShort: (timings: Sample["timings"]) => Promise<void>,
 ): Promise<Sample["timings"]> {
   const end = clock.elapsed() + sampleMs;
   const left = (): number => (signal?.aborted === true ? 0 : Math.max(0, end - clock.elapsed()));
@@ -118,6 +154,7 @@ async function timeRequests(
   for (let pair = 0; pair < mostPairs && left() > 0; pair += 1) {
     localMs.push(...(await timed((deadline) => member.memberList(deadline, false))));
     if (left() > 0) linearizableMs.push(...(await timed((deadline) => member.proveQuorum(deadline))));
+    if (pair + 1 === shortPairs) await afterShort({ localMs: [...localMs], linearizableMs: [...linearizableMs] });
     await clock.sleep(Math.min(pauseMs, left()), signal);
   }
   return { localMs, linearizableMs };

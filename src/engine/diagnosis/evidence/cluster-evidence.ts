@@ -61,6 +61,8 @@ export interface ClusterEvidence {
   readonly restoresAtStart?: string | undefined;
   /** The newest one of a cluster without a cluster file, in the locations of this run or in this machine's note. */
   readonly lastBackup?: BackupEvidence | undefined;
+  /** The sample was ended early, since nothing in it was suspicious. */
+  readonly wasCalm?: boolean | undefined;
   /** The names of keys are not the real ones, so no command may contain one. */
   readonly areKeysMasked?: boolean | undefined;
   /** It is sought only for members on machines that have no backup of their own, and serve no key. */

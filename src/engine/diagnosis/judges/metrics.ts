@@ -30,10 +30,30 @@ type Metrics = MetricsEvidence | undefined;
 export const latestReading = (metrics: Metrics): MetricsReading | undefined => metrics?.second ?? metrics?.first;
 
 export function seriesOf(reading: MetricsReading | undefined, name: string, wanted: Labels = {}): Series[] {
-  return Object.entries(reading?.values ?? {})
-    .filter(([series]) => series === name || series.startsWith(`${name}{`))
+  if (reading === undefined) return [];
+  return (indexOf(reading).get(name) ?? [])
     .map(([series, value]) => ({ labels: labelsIn(series), value }))
     .filter(({ labels }) => Object.entries(wanted).every(([label, value]) => labels[label] === value));
+}
+
+/** The series of a reading with their values, by name. */
+type Index = Map<string, [series: string, value: number][]>;
+
+/** The judges ask each reading hundreds of times. A reading never changes, and its index goes with it. */
+const indexes = new WeakMap<MetricsReading, Index>();
+
+function indexOf(reading: MetricsReading): Index {
+  const known = indexes.get(reading);
+  if (known !== undefined) return known;
+  const index: Index = new Map();
+  for (const entry of Object.entries(reading.values)) {
+    const [name = ""] = entry[0].split("{", 1);
+    const all = index.get(name) ?? [];
+    all.push(entry);
+    index.set(name, all);
+  }
+  indexes.set(reading, index);
+  return index;
 }
 
 const labelsIn = (series: string): Labels =>

@@ -19,6 +19,7 @@ import type {
 } from "../../../engine/diagnosis/evidence/host-evidence.js";
 import type { Flags } from "../../../engine/observe/flags.js";
 import type { Peer } from "../../../engine/observe/peer-routes.js";
+import type { SamplingEnd } from "../sampling-end.js";
 import { examinedHostOf } from "./examined-host.js";
 import { readHostData } from "./host-data.js";
 import { whyOf } from "./why.js";
@@ -30,8 +31,8 @@ export interface HostOptions {
   readonly sinceMs?: number | undefined;
   /** Between the two samples; 3 s by default. */
   readonly intervalMs?: number | undefined;
-  /** It is told what is known before the second sample, and may call that off. */
-  readonly samplingEnd?: { addHost(host: ExaminedHost): void; signal(): AbortSignal } | undefined;
+  /** It is told what is known before the last sample, and may call that off. */
+  readonly samplingEnd?: Pick<SamplingEnd, "addHost" | "awaitHosts" | "signal" | "wantsShortSample"> | undefined;
 }
 
 /** A member as a first observation of its host has found it. */
@@ -77,6 +78,7 @@ export interface Answers {
 
 const hourMs = 3_600_000;
 const usualIntervalMs = 3_000;
+const shortIntervalMs = 300;
 const usualLines = 4_000;
 const mostLines = 30_000;
 
@@ -124,12 +126,17 @@ export async function examineHost(
     const examined = examinedHostOf(subject, answers, windowMs, clock.now());
     return { ...examined, ...data, sources: [...examined.sources, ...sources] };
   }
-  async function sampleAgain(): Promise<void> {
-    if (answers.first === undefined) return;
+  async function sampleAfter(waitMs: number): Promise<void> {
     const signal = samplingEnd?.signal();
-    await clock.sleep(intervalMs, signal);
+    await clock.sleep(waitMs, signal);
     if (signal?.aborted !== true)
       await ask({ do: "sample", pid, paths, answer: (sample) => (answers.second = sample) });
+  }
+  async function sampleAgain(): Promise<void> {
+    if (answers.first === undefined) return;
+    if (samplingEnd?.wantsShortSample !== true) return sampleAfter(intervalMs);
+    const short = sampleAfter(shortIntervalMs).then(async () => samplingEnd.addHost(await knownSoFar()));
+    await Promise.all([short, sampleAfter(intervalMs)]);
   }
   await Promise.all([sampling.then(sampleAgain), knownSoFar().then((known) => samplingEnd?.addHost(known))]);
   return knownSoFar();

@@ -19,6 +19,7 @@ import { startWithDropIns } from "./with-drop-ins.js";
  */
 export function examineHosts(spec: Spec, world: World, options: HostOptions = {}): Promise<ExaminedHost[]> {
   const bounded = withHostDeadline(spec, world);
+  options.samplingEnd?.awaitHosts(spec.members.length);
   return Promise.all(
     spec.members.map(async (member) => {
       const host = bounded.host(member.name);

@@ -13,6 +13,8 @@ export const largeReads: Judge = {
   texts: ["apply request took too long", "range keys from bolt db", "range_response_count"],
   cause: "a client reads thousands of keys or many MiB in one request, again and again",
   remedy: "make that client read in pages, or watch",
+  // Such a read may come only every few seconds, and in the totals it is lost among watches and other slow requests.
+  needsFullSample: ({ members }) => members.some(hasRecurred),
   judge: (evidence) =>
     evidence.members.flatMap((member) => {
       const signs = logged(evidence, member) ?? measured(member);
@@ -59,16 +61,18 @@ function logged(evidence: ClusterEvidence, member: MemberEvidence): Signs | unde
   };
 }
 
-function measured({ name, metrics }: MemberEvidence): Signs | undefined {
+const hasRecurred = ({ metrics }: MemberEvidence): boolean =>
+  (latestValue(metrics, slowMetric) ?? 0) >= 5 && (latestValue(metrics, sentMetric) ?? 0) >= 5 * largeBytes;
+
+function measured(member: MemberEvidence): Signs | undefined {
+  const { name, metrics } = member;
   const messages = (method: string): number =>
     increase(metrics, "grpc_server_msg_sent_total", { grpc_method: method }) ?? 0;
   const bytes = increase(metrics, sentMetric) ?? 0;
   const slow = increase(metrics, slowMetric) ?? 0;
   // Backups and watches send much too, and are counted in the same bytes.
   const streamedBytes = (messages("Snapshot") + messages("Watch")) * (64 << 10);
-  const hasRecurred =
-    (latestValue(metrics, slowMetric) ?? 0) >= 5 && (latestValue(metrics, sentMetric) ?? 0) >= 5 * largeBytes;
-  if (slow === 0 || !hasRecurred || messages("Range") < slow || bytes - streamedBytes < slow * largeBytes)
+  if (slow === 0 || !hasRecurred(member) || messages("Range") < slow || bytes - streamedBytes < slow * largeBytes)
     return undefined;
   return {
     what: "a client reads many MiB in one request",
