@@ -17,7 +17,14 @@ export async function bundleRelease(folder: string): Promise<void> {
   if (existsSync(bundled)) return;
   const draft = await mkdtemp(`${bundled}-`);
   const bundler = join(project, "node_modules", "rolldown", "bin", "cli.mjs");
-  const flags = ["-c", join(project, "test", "releases", "bundle.config.mjs"), "--input", "dist/cli/main.js", "--dir", draft];
+  const flags = [
+    "-c",
+    join(project, "test", "releases", "bundle.config.mjs"),
+    "--input",
+    "dist/cli/main.js",
+    "--dir",
+    draft,
+  ];
   try {
     await promisify(execFile)(process.execPath, [bundler, ...flags], { cwd: folder });
     await rename(draft, bundled).catch((error: unknown) => {

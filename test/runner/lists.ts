@@ -26,6 +26,7 @@ export const longUnitFiles: readonly string[] = [
   "cluster-file/translate",
   "containers/own-pods",
   "containers/routes",
+  "doctor/calm",
   "doctor/deleting",
   "doctor/harmless-lines",
   "doctor/logs/answers",
@@ -189,6 +190,7 @@ export const gateFiles: readonly string[] = [
   e2e("etcd-client/membership"),
   e2e("etcd-client/watch"),
   // Backup, restore and recovery on processes
+  e2e("cli/code-cache"),
   e2e("cli/life"),
   e2e("backup/command"),
   e2e("changes/restore"),

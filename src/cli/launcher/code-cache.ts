@@ -73,7 +73,7 @@ export class CodeCache {
   }
 }
 
-const fileOf = (folder: string, name: string): string => join(folder, `${name}.v8`);
+const fileOf = (folder: string, name: string): string => `${folder}/${name}.v8`;
 
 function compiledCodeOf({ script, cached }: Loaded, use: number): CompiledCode {
   const data = script.createCachedData();

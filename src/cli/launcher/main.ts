@@ -4,15 +4,16 @@
  * give V8 their compiled code. scripts/bundle.mjs makes CommonJS of both, and only in that form does this file run.
  */
 import { readFileSync } from "node:fs";
-import { dirname, join } from "node:path";
 import { CodeCache, codeCacheRoot } from "./code-cache.js";
 
 type ModuleFunction = (exports: unknown, require: unknown, module: unknown, file: string, folder: string) => void;
 
 const sea = process.getBuiltinModule("node:sea");
 
+const folder = `${__dirname}/code`;
+
 const sourceOf = (name: string): Buffer =>
-  sea.isSea() ? Buffer.from(sea.getAsset(`code/${name}`)) : readFileSync(join(__dirname, "code", name));
+  sea.isSea() ? Buffer.from(sea.getAsset(`code/${name}`)) : readFileSync(`${folder}/${name}`);
 
 const entry = "main.js";
 // The entry names other files by the digests of their content, and so it differs from build to build.
@@ -24,9 +25,9 @@ function load(name: string): unknown {
   if (known !== undefined) return known.exports;
   const module = { exports: {} };
   modules.set(name, module);
-  const path = join(__dirname, "code", name);
+  const path = `${folder}/${name}`;
   const run = cache.compile(name, sourceOf(name), path).runInThisContext() as ModuleFunction;
-  run(module.exports, requireInBundle, module, path, dirname(path));
+  run(module.exports, requireInBundle, module, path, folder);
   return module.exports;
 }
 

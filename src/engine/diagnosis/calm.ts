@@ -6,6 +6,7 @@ import { diagnose } from "./diagnose.js";
 import type { Diagnosis } from "./diagnosis.js";
 import type { MetricsReading } from "./evidence/api-evidence.js";
 import type { ClusterEvidence, MemberEvidence } from "./evidence/cluster-evidence.js";
+import { noValues } from "./evidence/metrics-reading.js";
 import { everyJudge } from "./judges/every-judge.js";
 import { isQuickNow } from "./judges/slow/reads.js";
 
@@ -40,8 +41,7 @@ function goingOn(member: MemberEvidence): MemberEvidence {
   const { first, second } = member.metrics ?? {};
   if (first === undefined || second === undefined) return member;
   const factor = projectedMs / Math.max(1, second.at - first.at);
-  const before: Record<string, number> = {};
-  const after: Record<string, number> = {};
+  const [before, after] = [noValues(), noValues()];
   for (const [series, value] of Object.entries(second.values)) {
     const earlier = first.values[series] ?? 0;
     before[series] = isCounter(series) ? earlier : Math.max(earlier, value);
@@ -54,8 +54,9 @@ function goingOn(member: MemberEvidence): MemberEvidence {
 function repeatingItsPast(member: MemberEvidence): MemberEvidence {
   const second = member.metrics?.second;
   if (second === undefined) return member;
-  const gauges = Object.entries(second.values).filter(([series]) => !isCounter(series));
-  return withReadings(member, second.at, Object.fromEntries(gauges), second.values);
+  const gauges = noValues();
+  for (const [series, value] of Object.entries(second.values)) if (!isCounter(series)) gauges[series] = value;
+  return withReadings(member, second.at, gauges, second.values);
 }
 
 type Values = MetricsReading["values"];
