@@ -16,7 +16,7 @@ const blockBytes = 1 << 20;
 const mostWaitingBlocks = 2;
 /** On a slow link, a block is passed on in parts, so that progress and timeouts see its bytes. */
 const longestHoldMs = 100;
-/** A link that brings so many bytes in this time gets the wide window. On a slower one, other calls would wait behind it. */
+/** A link that brings so much so soon gets the wide window. On a slower one, other calls would wait behind it. */
 const quickLink = { bytes: 512 << 10, ms: 250 };
 
 /**

@@ -65,7 +65,7 @@ run_into_gzip() {
 }
 
 # run_piped FUNCTION
-# The first status counts, so blocks that fail give 81, the code for wrong content, whatever the script has made of them.
+# The first status counts, so blocks that fail give 81, the code for wrong content, whatever the script returns.
 run_piped() {
   { statuses=$("$1" 4>&1); } 3>&1
   statuses=${statuses:-1}
