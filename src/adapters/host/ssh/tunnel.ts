@@ -13,7 +13,7 @@ import { PerAccess } from "../access.js";
 import type { Ending } from "../shell.js";
 import { Login } from "./login.js";
 import { canHaveControlSocket, masterOptions, privateFolder, refuseLongPath } from "./sockets.js";
-import { effectiveConfig, sessionOptions, sshLimits } from "./ssh-config.js";
+import { cipherOptions, effectiveConfig, sessionOptions, sshLimits } from "./ssh-config.js";
 import { loginKey, sshDestination, type SshOptions, type SshTarget } from "./ssh-target.js";
 import { isThisMachine } from "./without-ssh.js";
 import { isProhibited, prohibitionError } from "./prohibition.js";
@@ -105,7 +105,9 @@ class Forwarder {
     const forwards = ports.map((port, index) => [join(generation, String(index)), port] as const);
     const sockets = forwards.map(([path]) => path);
     for (const path of sockets) refuseLongPath(name, path);
-    const session = sessionOptions(effectiveConfig(this.#target, this.#options));
+    const config = effectiveConfig(this.#target, this.#options);
+    // A backup's snapshot crosses this connection, so its cipher matters too.
+    const session = [...sessionOptions(config), ...cipherOptions(config)];
     const argv = tunnelArguments(this.#target, forwards, this.#options, session);
     if (this.#control !== undefined) {
       rmSync(this.#control, { force: true });
