@@ -1,5 +1,4 @@
 /** Reads files of any size from a host, in constant memory. */
-import { awaitedLater } from "../../base/files/write-stream.js";
 import type { Host } from "./host.js";
 
 /** Many callers need no more than this. */
@@ -25,7 +24,8 @@ export async function filesIn(host: Host, path: string): Promise<ReadonlyMap<str
 export async function* streamFile(host: Host, path: string, start = 0): AsyncGenerator<Uint8Array> {
   let requested = 0;
   const request = (length: number): Part => {
-    const bytes = awaitedLater(readPart(host, path, start + requested, length));
+    const bytes = readPart(host, path, start + requested, length);
+    bytes.catch(() => undefined); // The caller may stop before it needs this part.
     requested += length;
     return { length, bytes };
   };
