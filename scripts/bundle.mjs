@@ -46,6 +46,16 @@ const bundleCode = (dir, external) =>
     output: { ...commonJs, dir, dynamicImportInCjs: false, codeSplitting: { groups } },
   });
 
+/** In CommonJS, a file of such a circle would use what another has not exported yet, and only in some commands. */
+function refuseCircles({ output }) {
+  const left = new Map(output.map(({ fileName, imports = [] }) => [fileName, imports]));
+  while (left.size > 0) {
+    const free = [...left].filter(([, imports]) => !imports.some((name) => left.has(name)));
+    if (free.length === 0) throw new Error(`some of these files require each other: ${[...left.keys()].join(" ")}`);
+    for (const [name] of free) left.delete(name);
+  }
+}
+
 /**
  * Writes the launcher as `main.js`, and the files that it loads into `code`.
  * @param {RegExp[]} external the packages that are left to Node's `require`
@@ -58,6 +68,7 @@ export async function bundleCommandLine(folder, external = []) {
     bundleCode(code, external),
     bundleTextLibraries(code),
   ]);
+  bundles.forEach(refuseCircles);
   writeFileSync(join(folder, "package.json"), `${JSON.stringify({ type: "commonjs" })}\n`);
   return bundles.flatMap(({ output }) => output.flatMap((file) => file.moduleIds ?? []));
 }

@@ -30,27 +30,31 @@ type Metrics = MetricsEvidence | undefined;
 export const latestReading = (metrics: Metrics): MetricsReading | undefined => metrics?.second ?? metrics?.first;
 
 export function seriesOf(reading: MetricsReading | undefined, name: string, wanted: Labels = {}): Series[] {
-  if (reading === undefined) return [];
-  return (indexOf(reading).get(name) ?? [])
-    .map(([series, value]) => ({ labels: labelsIn(series), value }))
-    .filter(({ labels }) => Object.entries(wanted).every(([label, value]) => labels[label] === value));
+  const named = reading && indexOf(reading).get(name);
+  if (named === undefined) return [];
+  named.parsed ??= named.written.map(([series, value]) => ({ labels: labelsIn(series), value }));
+  const demands = Object.entries(wanted);
+  return named.parsed.filter(({ labels }) => demands.every(([label, value]) => labels[label] === value));
 }
 
-/** The series of a reading with their values, by name. */
-type Index = Map<string, [series: string, value: number][]>;
+/** The series of one name. Most names are never asked for, so their labels are parsed only on demand. */
+interface Named {
+  readonly written: [series: string, value: number][];
+  parsed?: readonly Series[];
+}
 
 /** The judges ask each reading hundreds of times. A reading never changes, and its index goes with it. */
-const indexes = new WeakMap<MetricsReading, Index>();
+const indexes = new WeakMap<MetricsReading, ReadonlyMap<string, Named>>();
 
-function indexOf(reading: MetricsReading): Index {
+function indexOf(reading: MetricsReading): ReadonlyMap<string, Named> {
   const known = indexes.get(reading);
   if (known !== undefined) return known;
-  const index: Index = new Map();
+  const index = new Map<string, Named>();
   for (const entry of Object.entries(reading.values)) {
     const [name = ""] = entry[0].split("{", 1);
-    const all = index.get(name) ?? [];
-    all.push(entry);
-    index.set(name, all);
+    const named = index.get(name) ?? { written: [] };
+    named.written.push(entry);
+    index.set(name, named);
   }
   indexes.set(reading, index);
   return index;

@@ -32,7 +32,9 @@ export interface HostOptions {
   /** Between the two samples; 3 s by default. */
   readonly intervalMs?: number | undefined;
   /** It is told what is known before the last sample, and may call that off. */
-  readonly samplingEnd?: Pick<SamplingEnd, "addHost" | "awaitHosts" | "signal" | "wantsShortSample"> | undefined;
+  readonly samplingEnd?:
+    | Pick<SamplingEnd, "addHost" | "awaitHosts" | "signal" | "wantsShortSample" | "wasCalm">
+    | undefined;
 }
 
 /** A member as a first observation of its host has found it. */
@@ -121,25 +123,33 @@ export async function examineHost(
     answer: (routes) => (answers.routes = routes),
   });
   const reading = Promise.all([readHostData(host, subject), readingLogs, sampling, probing]);
-  async function knownSoFar(): Promise<ExaminedHost> {
+  async function knownWith(second: HostSample | undefined): Promise<ExaminedHost> {
     const [{ sources, ...data }] = await reading;
-    const examined = examinedHostOf(subject, answers, windowMs, clock.now());
+    const examined = examinedHostOf(subject, { ...answers, ...(second && { second }) }, windowMs, clock.now());
     return { ...examined, ...data, sources: [...examined.sources, ...sources] };
   }
-  async function sampleAfter(waitMs: number): Promise<void> {
+  async function sampleAfter(waitMs: number): Promise<HostSample | undefined> {
+    await sampling;
+    if (answers.first === undefined) return undefined;
     const signal = samplingEnd?.signal();
     await clock.sleep(waitMs, signal);
-    if (signal?.aborted !== true)
-      await ask({ do: "sample", pid, paths, answer: (sample) => (answers.second = sample) });
+    let second: HostSample | undefined;
+    if (signal?.aborted !== true) await ask({ do: "sample", pid, paths, answer: (sample) => (second = sample) });
+    return second;
   }
-  async function sampleAgain(): Promise<void> {
-    if (answers.first === undefined) return;
-    if (samplingEnd?.wantsShortSample !== true) return sampleAfter(intervalMs);
-    const short = sampleAfter(shortIntervalMs).then(async () => samplingEnd.addHost(await knownSoFar()));
-    await Promise.all([short, sampleAfter(intervalMs)]);
+  async function tellEarly(): Promise<HostSample | undefined> {
+    if (samplingEnd === undefined) return undefined;
+    const telling = knownWith(undefined).then((known) => samplingEnd.addHost(known));
+    const [short] = await Promise.all([
+      samplingEnd.wantsShortSample ? sampleAfter(shortIntervalMs) : undefined,
+      telling,
+    ]);
+    if (short !== undefined && samplingEnd.wantsShortSample) samplingEnd.addHost(await knownWith(short));
+    return short;
   }
-  await Promise.all([sampling.then(sampleAgain), knownSoFar().then((known) => samplingEnd?.addHost(known))]);
-  return knownSoFar();
+  const [whole, short] = await Promise.all([sampleAfter(intervalMs), tellEarly(), reading]);
+  // Rates over a short time count only where they were calm.
+  return knownWith(whole ?? (samplingEnd?.wasCalm === true ? short : undefined));
 }
 
 /** A host of which nothing is known. */
