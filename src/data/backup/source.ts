@@ -1,5 +1,4 @@
 /** Asks the members whether a snapshot can be taken from them. */
-import { awaitedLater } from "../../base/files/write-stream.js";
 import { byHand, quorate, withFile, withoutFile } from "../../base/errors/advice.js";
 import type { ListedMember } from "../../cluster-file/spec.js";
 import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
@@ -84,8 +83,8 @@ async function ask({ name, member }: Candidate, readDeadline: number): Promise<A
   const read = await member.proveQuorum(readDeadline).catch(asEtcdError);
   try {
     if (read instanceof EtcdError && !read.sent) throw read;
-    // Both are asked in one round trip. A learner refuses the list.
-    const listing = awaitedLater(member.memberList(deadline));
+    const listing = member.memberList(deadline);
+    listing.catch(() => undefined); // It shares the round trip of the status, and a learner refuses it.
     const status = await member.status(deadline);
     const listed = status.isLearner ? [] : (await listing).members;
     return { name, member, status, listed, ...(read instanceof EtcdError && { failure: read }) };
