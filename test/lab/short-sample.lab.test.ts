@@ -1,0 +1,20 @@
+/** doctor's short sample of a healthy cluster whose hosts are named with --ssh. */
+import { afterAll, expect, test } from "vitest";
+import type { Examination } from "../../src/library/inspect/doctor.js";
+import { SetUpCluster } from "./set-ups/cluster.js";
+import { kubespray } from "./set-ups/on-hosts.js";
+import { Shell } from "./set-ups/shell.js";
+
+const cluster = await SetUpCluster.of(kubespray);
+afterAll(() => cluster.destroy());
+
+test("it ends early, and has read each host and its log", async () => {
+  async function examined(): Promise<unknown> {
+    const { stdout } = await Shell.ofOperator(cluster).quorate("doctor", "--json");
+    const { diagnosis, sample } = JSON.parse(stdout) as Examination;
+    const unseen = diagnosis.notSeen.filter(({ kind }) => kind === "host" || kind === "log");
+    return { state: diagnosis.state, endedEarly: sample?.endedEarly, unseen };
+  }
+  // On a busy machine, a request may be slow enough to be suspicious.
+  await expect.poll(examined, { timeout: 40_000 }).toEqual({ state: "healthy", endedEarly: true, unseen: [] });
+});
