@@ -13,7 +13,8 @@ const usual = { cwd: project, platform: "node" };
 const commonJs = { format: "cjs", strict: true, comments: { legal: true, annotation: false, jsdoc: false } };
 
 const textLibraries = source("render/text-libraries.ts");
-const textLibrariesFile = "./text-libraries.js";
+/** The launcher resolves this name. It must differ from that by which the source imports the module. */
+const textLibrariesFile = "./text-libraries.cjs";
 
 const replacing = (path, text) => ({ name: "replace", load: (id) => (id === path ? text : null) });
 
@@ -42,6 +43,7 @@ const bundleCode = (dir, external) =>
     ...usual,
     input: source("cli/main.ts"),
     external: [textLibrariesFile, ...external],
+    makeAbsoluteExternalsRelative: false,
     plugins: [replacing(textLibraries, `export const loadTextLibraries = () => require("${textLibrariesFile}");`)],
     output: { ...commonJs, dir, dynamicImportInCjs: false, codeSplitting: { groups } },
   });

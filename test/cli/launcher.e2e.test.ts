@@ -1,6 +1,6 @@
 /** The built command, started as a shell starts it. */
 import { execFileSync, spawnSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, symlinkSync } from "node:fs";
+import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -34,6 +34,15 @@ it("finds the files of its package", () => {
   expect(execFileSync(main, ["explain", "E_USAGE"], { cwd: folder, env, encoding: "utf8" })).toMatch(
     /^E_USAGE: .*\n\n\S/,
   );
+});
+
+it("needs no module beside its bundle, as in the executable, also for a text that is not ASCII", () => {
+  for (const part of ["dist/cli", "package.json"])
+    cpSync(new URL(`../../${part}`, import.meta.url), join(folder, part), { recursive: true });
+  const words = [join(folder, "dist", "cli", "main.js"), "health", "--file", "設定.yaml"];
+  const { stderr } = spawnSync(process.execPath, words, { cwd: folder, env, encoding: "utf8" });
+  expect(stderr).toMatch(/E_NO_FILE/);
+  expect(stderr).toContain("設定.yaml");
 });
 
 it.each([

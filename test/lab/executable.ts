@@ -12,12 +12,7 @@ export async function builtExecutable(): Promise<string> {
   const { version } = JSON.parse(await readFile(join(project, "package.json"), "utf8")) as { version: string };
   const folder = join(project, ".cache", "executable");
   const executable = join(folder, `quorate-${version}-linux-${process.arch}`);
-  const inputs = [
-    "dist/cli/main.js",
-    "scripts/executable.mjs",
-    "scripts/executable-main.cjs",
-    "scripts/release-node.mjs",
-  ];
+  const inputs = ["dist/cli/main.js", "scripts/executable.mjs", "scripts/bundle.mjs", "scripts/release-node.mjs"];
   if (inputs.some((path) => timeOf(join(project, path)) > timeOf(executable)))
     await must([process.execPath, join(project, "scripts", "executable.mjs"), folder], { timeout: 600_000 });
   return executable;

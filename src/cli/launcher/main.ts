@@ -26,8 +26,14 @@ function load(name: string): unknown {
   const module = { exports: {} };
   modules.set(name, module);
   const path = `${folder}/${name}`;
-  const run = cache.compile(name, sourceOf(name), path).runInThisContext() as ModuleFunction;
-  run(module.exports, requireInBundle, module, path, folder);
+  try {
+    const run = cache.compile(name, sourceOf(name), path).runInThisContext() as ModuleFunction;
+    run(module.exports, requireInBundle, module, path, folder);
+  } catch (error) {
+    // The next to require it must get this error too, and not half of its exports.
+    modules.delete(name);
+    throw error;
+  }
   return module.exports;
 }
 
