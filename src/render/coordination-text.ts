@@ -26,6 +26,9 @@ const staleName = ({ key, api }: Pick<StaleKey, "key" | "api">): string => (api 
 const locksText = (locks: readonly string[]): string =>
   `${named(locks)}: the holders of that time have these again. Restart every client that has taken or released a lock since`;
 
+export const unlistedLeases =
+  "Since writes may be lost, leases and locks may be those of the past. They are not listed, because the database stays on its host. Restart every client that has taken or released a lock just before the outage.";
+
 const election =
   "elects among the nodes that answer. If replicas lag or the primary is down, stop Patroni on the replicas until the primary leads again";
 

@@ -43,6 +43,7 @@ export function diagnosisJson(cluster: string, { diagnosis, survivors }: Diagnos
     survivors: survivors.map((one) => ({ ...survivorJson(one), damage: one.damage })),
     setAside: diagnosis.setAside && setAsideJson(diagnosis.setAside),
     coordination: diagnosis.coordination,
+    hasUnlistedLeases: diagnosis.hasUnlistedLeases,
     choice: choice && {
       survivor: choice.survivor,
       why: choice.why,

@@ -5,7 +5,7 @@ import { mendingNotes } from "../data/salvage/mending.js";
 import type { Diagnosed, Diagnosis, Choice } from "../engine/recovery/diagnosis.js";
 import type { Continuation } from "../engine/copies/continuation.js";
 import { describeDamage } from "../engine/copies/copy.js";
-import { coordinationLines } from "./coordination-text.js";
+import { coordinationLines, unlistedLeases } from "./coordination-text.js";
 import { survivorJson } from "./diagnosis-json.js";
 import type { TextLayout } from "./error-text.js";
 import { entryLines, setAsideLines } from "./set-aside-text.js";
@@ -31,6 +31,9 @@ export function diagnosisLines(
   const sentences = [
     ...damages.filter((one) => !summary.includes(one)),
     summary,
+    ...survivors.flatMap(({ name, isUnchecked }) =>
+      isUnchecked ? `The keys of ${name} have not been checked yet.` : [],
+    ),
     ...(choice ? [`${choice.why}.`] : []),
   ];
   const item = (text: string): string[] => hanging("  - ", text, width);
@@ -50,7 +53,8 @@ export function diagnosisLines(
   ];
 }
 
-function leadersLines({ coordination, record }: Diagnosis, width: number): string[] {
+function leadersLines({ coordination, record, hasUnlistedLeases }: Diagnosis, width: number): string[] {
+  if (hasUnlistedLeases === true) return ["", ...wrap(unlistedLeases, width)];
   if (coordination === "unread") {
     const rule = record?.exact === true ? "" : " Patroni's leader keys, if there are any, are left out all the same.";
     return ["", ...wrap(`The survivor's leaders, locks and leases could not be read beforehand.${rule}`, width)];

@@ -162,17 +162,16 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
     : undefined;
   const clients = spec.clients && (await import("./open-clients.js")).openListedClients(spec, api.authority, options);
   const hosts = new Map<string, Host>();
-  const salvageNow: NonNullable<World["salvage"]> = async (member, order, copyDatabase, kept) => {
-    const { salvage } = await import("../data/salvage/salvage.js");
+  async function programsFor(version: string): Promise<string> {
     const { etcdForProof } = await import("../adapters/release/for-proof.js");
     // The version of an image may be one that no source has. Its line reads the same files.
     // The release that the hosts get runs only on Linux.
-    const programs = (): Promise<{ readonly path: string }> =>
+    const { path } =
       platformKeeps(spec, "versions") || process.platform !== "linux"
-        ? etcdForProof(releaseForTrials(spec), order.version, process.env, ofMembers)
-        : world.release.fetch(order.version, thisArch());
-    return salvage(async () => (await programs()).path, world.host(member.name), member, order, { copyDatabase, kept });
-  };
+        ? await etcdForProof(releaseForTrials(spec), version, process.env, ofMembers)
+        : await world.release.fetch(version, thisArch());
+    return path;
+  }
   const world: World = {
     ...vaults,
     ...api,
@@ -188,7 +187,15 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
     },
     ...(clients && { clients }),
     dialPort,
-    salvage: salvageNow,
+    async salvage(member, order, copyDatabase, kept) {
+      const { salvage } = await import("../data/salvage/salvage.js");
+      return salvage(() => programsFor(order.version), world.host(member.name), member, order, { copyDatabase, kept });
+    },
+    async salvageOnHost(member, order, workplace, kept) {
+      const { salvageOnHost } = await import("../data/salvage/salvage-on-host.js");
+      const programs = (): Promise<string> => programsFor(order.version);
+      return salvageOnHost({ host: world.host(member.name), member, order, workplace, kept, programs });
+    },
     withJoiningData: async (...given) => (await import("../data/salvage/joining-data.js")).withJoiningData(...given),
     release: openRelease(spec.release, process.env, options.notice),
     ledger,

@@ -10,7 +10,14 @@ import type { OwnProgram, Release } from "../adapters/release/release.js";
 import type { Passwords } from "../adapters/pki/passwords.js";
 import type { Ledger } from "../adapters/records/ledger.js";
 import type { MemberSpec } from "../cluster-file/spec.js";
-import type { DatabaseCopies, Joining, Salvaged, SalvagedFile, SalvageOrder } from "../data/salvage/order.js";
+import type {
+  DatabaseCopies,
+  Joining,
+  Salvaged,
+  SalvagedFile,
+  SalvageOrder,
+  Workplace,
+} from "../data/salvage/order.js";
 import type { Clock } from "../base/time/clock.js";
 import type { ListedClient } from "../cluster-file/clients/listed-client.js";
 
@@ -87,6 +94,16 @@ export interface World {
     copyDatabase?: (to: string) => Promise<void>,
     copies?: DatabaseCopies,
   ): Promise<Salvaged>;
+  /**
+   * The same, but the database is copied, checked and changed on the member's host, where it lasts until `remove`.
+   * @returns undefined where that is impossible or fails, as for damaged data
+   */
+  salvageOnHost?(
+    member: MemberSpec,
+    order: SalvageOrder,
+    workplace: Workplace,
+    copies?: DatabaseCopies,
+  ): Promise<Salvaged | undefined>;
   /**
    * Make a new member's data on this machine, from a snapshot of another. The files exist while `use` runs.
    * @throws QuorateError E_CHANGED, E_SNAPSHOT

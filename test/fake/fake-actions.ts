@@ -210,6 +210,15 @@ const actions: { readonly [K in HostAction["do"]]: Perform<K> } = {
   "receive-file": receiveFile,
   // A fake member's database has no bytes to begin with.
   "receive-changes": (_, { answer }) => answer(false),
+  // Neither is there an etcd that could run on a copy of it.
+  "open-work-copy": () => undefined,
+  "write-in-work-copy": (_, { directory }) => missing(directory),
+  "replay-in-work-copy": (_, { directory }) => missing(directory),
+  "take-work-copy": (_, { directory }) => missing(directory),
+  "search-files": (machine, { path, names, patterns, answer }) => {
+    const texts = names.map((name) => Buffer.from(readable(machine).read(posix.join(path, name)) ?? missing(name)));
+    answer(!patterns.some((pattern) => texts.some((text) => new RegExp(pattern, "m").test(text.toString("latin1")))));
+  },
   "replace-end": ({ files }, { path, offset, bytes }) => {
     const file = files.stat(path) ?? missing(path);
     if (file.bytes.length < offset) throw new Error("the new file is incomplete");

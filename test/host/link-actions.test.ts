@@ -56,6 +56,16 @@ const actionsIn = (place: string): Readonly<Record<string, HostAction>> => {
       answer: nothing,
       ...me,
     },
+    "search-files": { do: "search-files", path: place, names: ["file"], patterns: ["x"], answer: nothing },
+    "write-in-work-copy": {
+      do: "write-in-work-copy",
+      directory: place,
+      name: "snap/db",
+      offset: 0,
+      content: Buffer.from("x"),
+      sha256: sha256("x"),
+    },
+    "take-work-copy": { do: "take-work-copy", directory: place, staged: join(place, "staged") },
     "make-key": { do: "make-key", path: join(place, "key"), algorithm: "ecdsa-p256", ...me, csr: nothing },
     "check-v2-store": { do: "check-v2-store", etcdutl: "/bin/true", data: "/none", wal: place, state, answer: nothing },
     "check-v2-store, its folder": {

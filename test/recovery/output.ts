@@ -33,6 +33,7 @@ export const diagnosis = {
     "data-denied",
     "unclear",
   ]),
+  hasUnlistedLeases: z.literal(true).optional(),
   survivors: z.array(
     z.strictObject({
       ...{ member: text, memberId: known, source: z.enum(["api", "disk"]).optional(), hash: z.number().optional() },

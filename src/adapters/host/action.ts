@@ -4,6 +4,7 @@ import type { FaultAction } from "./faults/actions.js";
 import type { KubeadmAction } from "./kubeadm/actions.js";
 import type { LockHolder, OwnedPath, Owner, RaftSnapshotFile } from "./host.js";
 import type { ClientAction } from "./clients/actions.js";
+import type { WorkCopyAction } from "./work-copy/actions.js";
 
 /** The way from a host to a port. What the host has no program to find out is undefined. */
 export interface Route {
@@ -34,6 +35,7 @@ export type HostAction =
   | ExamineAction
   | FaultAction
   | KubeadmAction
+  | WorkCopyAction
   | { readonly do: "make-user"; readonly name: string; readonly group: string; readonly home: string }
   | ({ readonly do: "make-directory" } & OwnedPath)
   /**
@@ -80,6 +82,14 @@ export type HostAction =
       readonly offset: number;
       readonly length: number;
       readonly answer: (bytes: Uint8Array) => void;
+    }
+  /** Search these files of a folder for extended regular expressions. The answer is true only if none has a match. */
+  | {
+      readonly do: "search-files";
+      readonly path: string;
+      readonly names: readonly string[];
+      readonly patterns: readonly string[];
+      readonly answer: (hasNoMatch: boolean) => void;
     }
   /** Copy etcd and its tool out of an image into a new directory, which the caller removes. No answer: it has none. */
   | {

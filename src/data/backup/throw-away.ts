@@ -29,6 +29,15 @@ export interface ThrowAway {
   readonly purpose: string;
 }
 
+/** What every throw-away etcd runs with, here or on a host. */
+export const throwAwayFlags = (version: string): string[] => [
+  "--logger=zap",
+  "--log-level=error",
+  "--enable-grpc-gateway=false",
+  // etcd would otherwise write the whole copy to the disk at its start.
+  ...(compareVersions(version, "3.4.9") >= 0 ? ["--unsafe-no-fsync"] : []),
+];
+
 type Attempt<T> = (member: Member) => Promise<T | undefined>;
 
 interface Started<T> {
@@ -61,11 +70,7 @@ async function startAt<T>(
     `--listen-client-urls=${url}`,
     `--advertise-client-urls=${url}`,
     `--quota-backend-bytes=${(await stat(join(data, "member/snap/db"))).size + 8 * 2 ** 30}`,
-    "--logger=zap",
-    "--log-level=error",
-    "--enable-grpc-gateway=false",
-    // etcd would otherwise write the whole copy to the disk at its start.
-    ...(compareVersions(version, "3.4.9") >= 0 ? ["--unsafe-no-fsync"] : []),
+    ...throwAwayFlags(version),
     ...tls.flags,
     ...flags,
   ];

@@ -34,11 +34,18 @@ export interface OldData {
 export const coordinationIn = (database: string, v2Keys: readonly V2Entry[], choice: ExactChoice): Coordination =>
   readOldData(database, v2Keys, choice).coordination;
 
-/** Scans the database once. @throws DamagedDatabase */
-export function readOldData(database: string, v2Keys: readonly V2Entry[], choice: ExactChoice): OldData {
-  const v2 = v2Keys.flatMap(({ path, value }) =>
+/** For data whose database has no lease and no key of Patroni. */
+export const coordinationOfV2 = (v2Keys: readonly V2Entry[], choice: ExactChoice): Coordination =>
+  judgeCoordination({ v3: [], v2: judgedKeysOf(v2Keys) }, choice);
+
+const judgedKeysOf = (v2Keys: readonly V2Entry[]): JudgedKey[] =>
+  v2Keys.flatMap(({ path, value }) =>
     value === undefined ? [] : [{ key: Buffer.from(path), value: Buffer.from(value), lease: 0n }],
   );
+
+/** Scans the database once. @throws DamagedDatabase */
+export function readOldData(database: string, v2Keys: readonly V2Entry[], choice: ExactChoice): OldData {
+  const v2 = judgedKeysOf(v2Keys);
   const v3: JudgedKey[] = [];
   function* noted(file: BoltFile): Generator<JudgedKey> {
     for (const one of keysToJudge(file)) {

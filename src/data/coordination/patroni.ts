@@ -90,6 +90,19 @@ export function showsPatroni(role: PatroniRole, value: Uint8Array): boolean {
   return role === "initialize" && /^[5-9]\d{18}$/.test(text);
 }
 
+/**
+ * Data without any of these texts has no key that `showsPatroni`. The last two are the end of a key's name, in the
+ * database and in a request. No character is special in a regular expression.
+ */
+export const signsOfPatroni: readonly string[] = [
+  '"conn_url"',
+  '"sync_standby"',
+  '"optime"',
+  '"loop_wait"',
+  "/initialize\x10",
+  "/initialize\x12",
+];
+
 /** Patroni clears `failover` and `sync` by writing an empty object. */
 export const isCleared = (value: Uint8Array): boolean => ["", "{}"].includes(Buffer.from(value).toString());
 

@@ -29,6 +29,12 @@ export interface Gathering {
 
 const copyAttempts = 10;
 
+/** @param programs gets the folder with etcd; it is called at most once, and only when etcd is needed */
+export function programIn(programs: () => Promise<string>, version: string): Gathering["program"] {
+  let found: Promise<string> | undefined;
+  return async () => ({ etcd: join(await (found ??= programs()), "etcd"), version });
+}
+
 /** @throws DamagedDatabase */
 export const contentOf = (database: string): DatabaseContent => withBoltFile(database, contentIn, { mayBeCut: true });
 
@@ -43,12 +49,18 @@ export async function completeDatabase(gathering: Gathering, to: string): Promis
   const { files, order } = gathering;
   if (order.mends === true) await mendInPlace(files, to);
   const { consistentIndex, clusterVersion } = contentOf(to);
+  const entries = await unappliedEntries(gathering, consistentIndex);
+  if (entries.length > 0) await replayV3(await replayingIn(gathering, "v3"), to, clusterVersion, entries);
+}
+
+/** The requests of the v3 API that are to be kept, and that a database at this entry lacks. @throws QuorateError E_CHANGED */
+export async function unappliedEntries({ files, order }: Gathering, applied: bigint): Promise<LogEntry[]> {
   const keep = BigInt(order.keep);
-  if (consistentIndex >= keep) return;
-  const entries = await entriesAfter(files, consistentIndex, keep, ["v3"]);
-  if (BigInt(entries.count) !== keep - consistentIndex)
-    throw new QuorateError("E_CHANGED", `the log does not have all entries from ${consistentIndex + 1n} to ${keep}`);
-  if (entries.chosen.length > 0) await replayV3(await replayingIn(gathering, "v3"), to, clusterVersion, entries.chosen);
+  if (applied >= keep) return [];
+  const { chosen, count } = await entriesAfter(files, applied, keep, ["v3"]);
+  if (BigInt(count) !== keep - applied)
+    throw new QuorateError("E_CHANGED", `the log does not have all entries from ${applied + 1n} to ${keep}`);
+  return chosen;
 }
 
 /** @throws QuorateError E_SCRATCH_ETCD */

@@ -3,11 +3,16 @@ import { randomUUID } from "node:crypto";
 import { link, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { workFolder, type WorkFolder } from "../../base/files/work-folder.js";
-import type { DatabaseCopies, RemoteDatabase } from "./order.js";
+import type { DatabaseCopies, RemoteDatabase, SegmentCopies } from "./order.js";
 
 export class KeptCopies implements DatabaseCopies {
+  readonly segments: SegmentCopies | undefined;
   readonly #copies = new Map<string, { readonly path: string; readonly head: Buffer }>();
   #directory: Promise<WorkFolder> | undefined;
+
+  constructor(segments?: SegmentCopies) {
+    this.segments = segments;
+  }
 
   async copy(database: RemoteDatabase, to: string): Promise<void> {
     const head = await database.readHead();

@@ -3,15 +3,17 @@ import { constants, createReadStream } from "node:fs";
 import { copyFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
-import { headBytes } from "../../adapters/etcd/database/bolt-meta.js";
+import { headBytes, type BoltMeta } from "../../adapters/etcd/database/bolt-meta.js";
 import { QuorateError } from "../../base/errors/errors.js";
-import type { LogEntry, RaftLog } from "../../adapters/etcd/wal/raft-log.js";
+import type { LogEntry, LogPlace, RaftLog } from "../../adapters/etcd/wal/raft-log.js";
 import { parseSnapshot, type RaftSnapshot } from "../../adapters/etcd/wal/raft-snapshot.js";
 import { readLog, segmentsAmong, segmentsFrom } from "../../adapters/etcd/wal/read-log.js";
 import type { Host } from "../../adapters/host/host.js";
 import { filesIn, streamFile } from "../../adapters/host/stream-file.js";
 import { logFolder, snapFolder, type DataPlace } from "./folders.js";
-import type { DatabaseCopies, RemoteDatabase } from "./order.js";
+import type { DatabaseCopies, RemoteDatabase, RemoteSegment } from "./order.js";
+import { writeOutline } from "../../adapters/etcd/database/outline.js";
+import { hasNoMatch, partsOf } from "../../adapters/host/read-parts.js";
 
 /** What is needed to judge a member's files. */
 export type StoredFiles = Pick<MemberFiles, "list" | "readLog" | "readSnapshot" | "localPath" | "copy">;
@@ -22,7 +24,7 @@ export class MemberFiles {
   readonly #member: DataPlace;
   readonly #kept: DatabaseCopies | undefined;
 
-  /** @param kept has the databases that were fetched before, and gets those that are fetched now */
+  /** @param kept has the files that were fetched before, and gets those that are fetched now */
   constructor(host: Host, member: DataPlace, kept?: DatabaseCopies) {
     this.#kept = kept;
     this.#host = host;
@@ -36,9 +38,35 @@ export class MemberFiles {
 
   /** @param from earlier segments than that of this index are left out */
   async readLog(from = 0n, onEntry?: (entry: LogEntry) => void): Promise<RaftLog> {
-    const folder = logFolder(this.#member);
-    const segments = segmentsAmong([...(await filesIn(this.#host, folder)).keys()]);
-    return readLog(segmentsFrom(segments, from), (segment) => this.#stream(join(folder, segment)), onEntry);
+    const segments = await this.#segments();
+    return this.#readNewest(segments, segmentsFrom(segments, from).length, onEntry);
+  }
+
+  /** Reads as few segments as show the last entry. */
+  async readLogEnd(): Promise<RaftLog> {
+    const segments = await this.#segments();
+    const log = await this.#readNewest(segments, 1);
+    // The newest segment may have no entry yet.
+    return log.firstIndex > log.lastIndex && segments.length > 1 ? this.#readNewest(segments, 2) : log;
+  }
+
+  /** @returns the log from this place on; it is damaged unless the checksums continue there */
+  async readLogFrom(from: LogPlace): Promise<RaftLog> {
+    const segments = (await this.#segments()).filter((segment) => segment >= from.segment);
+    const open = (segment: string, offset: number): AsyncIterable<Uint8Array> =>
+      this.#stream(join(logFolder(this.#member), segment), offset);
+    return readLog(segments, open, undefined, { from, keepsTrail: false });
+  }
+
+  /** Searches, on the host, the segments from that of this entry on, except the newest one. */
+  async olderLogHasNoMatch(from: bigint, patterns: readonly string[]): Promise<boolean> {
+    const searched = segmentsFrom(await this.#segments(), from).slice(0, -1);
+    return hasNoMatch(this.#host, logFolder(this.#member), searched, patterns);
+  }
+
+  /** @param to path on this machine @throws RangeError as `writeOutline` */
+  writeOutline(name: string, to: string): Promise<BoltMeta> {
+    return writeOutline((parts) => partsOf(this.#host, this.#pathOf(name), parts), to);
   }
 
   /** @returns undefined when it is damaged */
@@ -48,10 +76,7 @@ export class MemberFiles {
 
   /** The first bytes of a file. */
   async readHead(name: string, length: number): Promise<Buffer> {
-    let head: Uint8Array = new Uint8Array();
-    const path = this.#pathOf(name);
-    await this.#host.act([{ do: "read-part", path, offset: 0, length, answer: (bytes) => (head = bytes) }]);
-    return Buffer.from(head);
+    return Buffer.from(await this.#readPart(this.#pathOf(name), 0, length));
   }
 
   /** The path at which this machine can read the file; undefined when the host is another machine. */
@@ -81,14 +106,42 @@ export class MemberFiles {
     return this.#kept?.copy(database, to) ?? database.fetch(to);
   }
 
+  async #segments(): Promise<string[]> {
+    return segmentsAmong([...(await filesIn(this.#host, logFolder(this.#member))).keys()]);
+  }
+
+  async #readNewest(all: readonly string[], count: number, onEntry?: (entry: LogEntry) => void): Promise<RaftLog> {
+    const segments = all.slice(Math.max(0, all.length - count));
+    const kept = this.#member.host.kind === "local" ? undefined : this.#kept?.segments;
+    const remote = (segment: string): RemoteSegment => {
+      const path = join(logFolder(this.#member), segment);
+      return {
+        key: `${this.#member.name} ${path}`,
+        readPart: (offset, length) => this.#readPart(path, offset, length),
+        streamFrom: (offset) => this.#stream(path, offset),
+      };
+    };
+    const open = (segment: string): AsyncIterable<Uint8Array> =>
+      kept?.stream(remote(segment)) ?? remote(segment).streamFrom(0);
+    const log = await readLog(segments, open, onEntry);
+    for (const segment of segments.filter((one) => one <= log.end.segment))
+      kept?.keep(remote(segment).key, segment === log.end.segment ? log.end.offset : Infinity);
+    return segments.length < all.length ? { ...log, hasUnreadStart: true } : log;
+  }
+
+  async #readPart(path: string, offset: number, length: number): Promise<Uint8Array> {
+    const [part = new Uint8Array()] = await partsOf(this.#host, path, [{ offset, length }]);
+    return part;
+  }
+
   #pathOf(name: string): string {
     return join(snapFolder(this.#member), name);
   }
 
-  async *#stream(path: string): AsyncGenerator<Uint8Array> {
-    if (this.#member.host.kind !== "local") return yield* streamFile(this.#host, path);
+  async *#stream(path: string, start = 0): AsyncGenerator<Uint8Array> {
+    if (this.#member.host.kind !== "local") return yield* streamFile(this.#host, path, start);
     try {
-      yield* createReadStream(path, { highWaterMark: 1 << 20 });
+      yield* createReadStream(path, { start, highWaterMark: 1 << 20 });
     } catch (error) {
       const message = `${path} cannot be read: ${(error as Error).message}`;
       throw new QuorateError("E_HOST_COMMAND", message, { where: this.#member.name });

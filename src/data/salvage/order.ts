@@ -2,6 +2,7 @@
 import type { ListedMember } from "../../adapters/etcd/cluster.js";
 import type { ChangedBlocks } from "../../adapters/host/action.js";
 import type { Coordination, ExactChoice } from "../coordination/coordination.js";
+import type { HostEtcd } from "../../adapters/host/work-copy/actions.js";
 
 /** A member that has been added, and has never started. */
 export interface Joining {
@@ -36,6 +37,13 @@ export interface SalvageOrder {
   readonly setsBack?: ExactChoice;
 }
 
+/** Where on its host a copy of a member's database is made, and which etcd runs on it there. */
+export interface Workplace {
+  /** The beginning of the path of the copy's directory. */
+  readonly stem: string;
+  readonly etcd: HostEtcd;
+}
+
 /** A file of this machine. */
 export interface SalvagedFile {
   readonly folder: "snap" | "wal";
@@ -53,14 +61,18 @@ export interface Salvaged extends Omit<NewData, "files"> {
   readonly files: readonly SalvagedFile[];
 }
 
-/** What is to replace the members' data: from a backup, or from a survivor. Its files are on this machine. */
+/** What is to replace the members' data: from a backup, or from a survivor. */
 export interface NewData {
   /** By member. */
   readonly files: Readonly<Record<string, readonly SalvagedFile[]>>;
+  /** The directory on the survivor's host that has the database, and its bytes. `files` has only the others then. */
+  readonly workCopy?: { readonly directory: string; readonly length: number } | undefined;
   /** A survivor's checked and unmended database, or a backup that was restore-tested with the version to run. */
   readonly isSound?: boolean | undefined;
   /** The keys are judged only for an order that sets the cluster back. */
   readonly coordination?: Coordination | undefined;
+  /** In place of `coordination`: there are leases and no keys of Patroni, and the keys were not fetched. */
+  readonly hasUnlistedLeases?: true | undefined;
   /** Start a copy of the files in a throw-away etcd, and check it. @throws QuorateError E_SCRATCH_ETCD */
   tryOut(): Promise<void>;
   remove(): Promise<void>;
@@ -74,8 +86,25 @@ export interface RemoteDatabase {
   fetch(to: string): Promise<void>;
 }
 
+export interface RemoteSegment {
+  /** Names the member and the file. */
+  readonly key: string;
+  readonly readPart: (offset: number, length: number) => Promise<Uint8Array>;
+  readonly streamFrom: (offset: number) => AsyncIterable<Uint8Array>;
+}
+
+/** The segments of WALs that were fetched from other machines. */
+export interface SegmentCopies {
+  /** Gives the whole segment, and fetches only what is not kept. */
+  stream(segment: RemoteSegment): AsyncIterable<Uint8Array>;
+  /** Says how many of the bytes that were streamed are whole records. Only those are used again. */
+  keep(key: string, bytes: number): void;
+}
+
 /** The databases that were fetched from other machines. */
 export interface DatabaseCopies {
+  /** They outlast `close`. */
+  readonly segments?: SegmentCopies | undefined;
   /** @param to in a work directory. It shares its bytes with the kept copy, so call `close` before changing it. */
   copy(database: RemoteDatabase, to: string): Promise<void>;
   /** Gives up all copies. It can be used again afterwards. */

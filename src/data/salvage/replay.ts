@@ -6,7 +6,13 @@ import { readdir, readFile, rename } from "node:fs/promises";
 import { join } from "node:path";
 import { asAnsweredBy } from "../../adapters/etcd/wal/as-answered.js";
 import type { WalIdentity } from "../../adapters/etcd/wal-identity.js";
-import { parseSnapshot, snapshotAt, snapshotsAmong, type RaftSnapshot } from "../../adapters/etcd/wal/raft-snapshot.js";
+import {
+  parseSnapshot,
+  snapshotAt,
+  snapshotName,
+  snapshotsAmong,
+  type RaftSnapshot,
+} from "../../adapters/etcd/wal/raft-snapshot.js";
 import { parseV2Store, type Membership, type V2Store } from "../../adapters/etcd/wal/v2-store.js";
 import type { EntryContent } from "../../adapters/etcd/wal/write-log.js";
 import { cutOffEntry, cutOffMembers, cutOffSnapshot } from "./cut-off.js";
@@ -27,6 +33,15 @@ export interface Replaying {
   readonly data: string;
 }
 
+/** How etcd is run on a data folder that was written for a replay. */
+export interface Replay {
+  /** Index of the last entry to apply. */
+  readonly last: bigint;
+  /** etcd writes a Raft snapshot with one of these names when its database has that entry. */
+  readonly snapshots: readonly string[];
+  readonly flags: readonly string[];
+}
+
 /** Apply requests of the v3 API to a database of this machine. @throws QuorateError E_SCRATCH_ETCD; DamagedDatabase */
 export async function replayV3(
   replaying: Replaying,
@@ -35,15 +50,25 @@ export async function replayV3(
   entries: readonly EntryContent[],
 ): Promise<void> {
   const { data, identity } = replaying;
+  await makeDataFolder(data);
+  await rename(database, databaseIn(data));
+  await run(replaying, await writeV3Replay(data, identity, clusterVersion, entries));
+  await rename(databaseIn(data), database);
+}
+
+/** Makes a data folder, which has only its database, one on which etcd applies these requests. @throws DamagedDatabase */
+export function writeV3Replay(
+  data: string,
+  identity: WalIdentity,
+  clusterVersion: string | undefined,
+  entries: readonly EntryContent[],
+): Promise<Replay> {
   const self = { id: identity.memberId, name: "replay", peerUrls: [nowhere], clientUrls: [], isLearner: false };
   const membership: Membership = { members: [self], removed: [], clusterVersion };
   const start = snapshotAt({ index: 1n, term: 1n }, membership);
-  await makeDataFolder(data);
-  await rename(database, databaseIn(data));
   setDatabaseState(databaseIn(data), { index: start.index, term: start.term, membership });
   const answered = entries.map((entry) => asAnsweredBy(identity.memberId, entry));
-  await applyAll(replaying, start, answered);
-  await rename(databaseIn(data), database);
+  return writeReplay(data, identity, start, answered);
 }
 
 /**
@@ -55,27 +80,36 @@ export async function replayV2(
   snapshot: RaftSnapshot | undefined,
   entries: readonly EntryContent[],
 ): Promise<V2Store> {
-  const { data } = replaying;
+  const { data, identity } = replaying;
   await makeDataFolder(data);
   await writeEmptyDatabase(databaseIn(data));
   if (snapshot !== undefined) {
     const { index, term } = snapshot;
     setDatabaseState(databaseIn(data), { index, term, membership: cutOffMembers(parseV2Store(snapshot.v2Store)) });
   }
-  const { v2Store } = await applyAll(replaying, snapshot && cutOffSnapshot(snapshot), entries.map(cutOffEntry));
+  const replay = await writeReplay(data, identity, snapshot && cutOffSnapshot(snapshot), entries.map(cutOffEntry));
+  const { v2Store } = await run(replaying, replay);
   return parseV2Store(v2Store);
 }
 
 /** etcd commits its database and writes a snapshot as soon as it has applied two entries more. */
-async function applyAll(
-  { program, identity, data }: Replaying,
+async function writeReplay(
+  data: string,
+  identity: WalIdentity,
   start: RaftSnapshot | undefined,
   entries: readonly EntryContent[],
-): Promise<RaftSnapshot> {
+): Promise<Replay> {
   const empty: EntryContent = { isChange: false, data: new Uint8Array() };
   await writeRaftFiles(data, identity, start, [...entries, empty, empty]);
   const last = (start?.index ?? 0n) + BigInt(entries.length);
-  const flags = ["--snapshot-count=1", "--election-timeout=50000", "--initial-election-tick-advance=false"];
+  return {
+    last,
+    snapshots: [last + 1n, last + 2n].map((index) => snapshotName({ index, term: start?.term ?? 1n })),
+    flags: ["--snapshot-count=1", "--election-timeout=50000", "--initial-election-tick-advance=false"],
+  };
+}
+
+function run({ program, data }: Replaying, { last, flags }: Replay): Promise<RaftSnapshot> {
   const purpose = "apply the last entries of the log";
   return runUntil(program, { data, flags, purpose }, () => snapshotAfter(data, last));
 }

@@ -18,11 +18,11 @@ import { leftOutOf } from "../coordination/coordination.js";
 import { checksumsOf, writeChangedBlocks } from "./changed-blocks.js";
 import { databaseIn, makeDataFolder, partOf, setDatabaseState, writeRaftFiles } from "./data-folder.js";
 import { snapFolder } from "./folders.js";
-import { contentOf, completeDatabase, fetchDatabase, gatherV2Store, type Gathering } from "./gather.js";
+import { contentOf, completeDatabase, fetchDatabase, gatherV2Store, programIn, type Gathering } from "./gather.js";
 import { leaveOut } from "./leave-out.js";
 import { MemberFiles } from "./member-files.js";
 import type { DatabaseCopies, Salvaged, SalvagedFile, SalvageOrder } from "./order.js";
-import { quickElection, runUntil, type Program } from "../backup/throw-away.js";
+import { quickElection, runUntil } from "../backup/throw-away.js";
 import { withBoltFile } from "../../adapters/etcd/database/bolt-file.js";
 import { snapshotAt } from "../../adapters/etcd/wal/raft-snapshot.js";
 import { checkDatabase } from "../../adapters/etcd/database/scan-changes.js";
@@ -40,9 +40,7 @@ export async function salvage(
   order: SalvageOrder,
   { copyDatabase, kept }: Pick<Gathering, "copyDatabase"> & { readonly kept?: DatabaseCopies | undefined } = {},
 ): Promise<Salvaged> {
-  const { version } = order;
-  let found: Promise<string> | undefined;
-  const program = async (): Promise<Program> => ({ etcd: join(await (found ??= programs()), "etcd"), version });
+  const program = programIn(programs, order.version);
   const folder = await workFolder();
   const memberFiles = new MemberFiles(host, member, kept);
   const gathering: Gathering = { files: memberFiles, order, program, folder: folder.path, copyDatabase };
@@ -101,7 +99,7 @@ async function originalOf(
 }
 
 /** @returns the revision with which etcd must start */
-async function makeAlone(data: string, member: MemberSpec, order: SalvageOrder, v2: V2Store): Promise<bigint> {
+export async function makeAlone(data: string, member: MemberSpec, order: SalvageOrder, v2: V2Store): Promise<bigint> {
   const content = contentOf(databaseIn(data));
   if (content.revision < BigInt(order.revision)) {
     const message = `the database of ${member.name} is at revision ${content.revision}, and was at ${order.revision}`;
@@ -126,12 +124,16 @@ async function makeAlone(data: string, member: MemberSpec, order: SalvageOrder, 
   return bumpTo ?? content.revision;
 }
 
-/** The files of a data folder. @param areSent to another machine, which checks their digests */
-export async function filesOf(data: string, areSent: boolean): Promise<SalvagedFile[]> {
+/**
+ * The files of a data folder.
+ * @param areSent to another machine, which checks their digests @param except the path of one that is left out
+ */
+export async function filesOf(data: string, areSent: boolean, except?: string): Promise<SalvagedFile[]> {
   const files: SalvagedFile[] = [];
   for (const folder of ["snap", "wal"] as const) {
     for (const name of await readdir(partOf(data, folder))) {
       const file = join(partOf(data, folder), name);
+      if (file === except) continue;
       const sha256 = areSent ? await digestOfFile(file) : undefined;
       files.push({ folder, name, file, length: (await stat(file)).size, sha256 });
     }

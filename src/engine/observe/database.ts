@@ -4,6 +4,7 @@ import type { MemberStatus } from "../../adapters/etcd/cluster.js";
 import { parseSize } from "../../cluster-file/quantities.js";
 import type { EtcdSpec } from "../../cluster-file/spec.js";
 import type { TriState } from "./facts.js";
+import { reachableHost, servingIn, type Observation } from "./observation.js";
 
 /** etcd's default quota in bytes (server/etcdserver DefaultQuotaBytes). */
 const defaultQuota = 2n << 30n;
@@ -72,4 +73,10 @@ export function isBelowQuota(spec: Asked, status: Sizes): TriState {
   if (status.dbSize === 0n || (!("etcd" in spec) && status.dbSizeQuota === 0n)) return "unknown";
   const quota = quotaOf(spec, status);
   return quota === undefined || status.dbSize < quota ? "yes" : "no";
+}
+
+/** The size of a member's database file, as its host or its API has told; 0 when neither has. */
+export function databaseBytesOf(observation: Observation, name: string): number {
+  const served = servingIn(observation.etcd).find((one) => one.name === name)?.status.dbSize;
+  return reachableHost(observation, name)?.databaseBytes ?? Number(served ?? 0);
 }

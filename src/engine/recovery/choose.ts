@@ -25,8 +25,9 @@ export function choose(
   const names = voters.map(({ name }) => name);
   const { loss, setAside } = judgeCopies(survivors).continuing(chosen, names, options.keepUncommitted ?? false);
   const removes = others(membersOf(chosen, loss.keep).map(({ id }) => id));
-  const { lastTerm, lastIndex } = log;
-  const choice = { survivor, why, loss, saved, removes, lastTerm, lastIndex, source: sourceOf(situation, chosen) };
+  const { lastTerm, lastIndex, lastEntryAt } = log;
+  const source = sourceOf(situation, chosen);
+  const choice = { survivor, why, loss, saved, removes, lastTerm, lastIndex, lastEntryAt, source };
   const before = facts.recovery;
   const isContinued = before !== undefined && before.phase !== "done" && options.startOver !== true;
   const exact = options.exact ?? (isContinued && before.exact === true);

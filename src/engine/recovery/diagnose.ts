@@ -24,6 +24,7 @@ import { withoutQuorum } from "./without-quorum.js";
 import { findUnheard } from "../observe/unheard-peers.js";
 import { neverFormed } from "./never-formed.js";
 import { readListing } from "../observe/member-list.js";
+import { isReadInPart } from "./read-lone-copy.js";
 
 /** @throws QuorateError E_HOST_* when a host fails while its files are read, E_SNAPSHOT */
 export async function diagnose(situation: Situation, world: World): Promise<Diagnosed> {
@@ -48,7 +49,10 @@ export async function diagnose(situation: Situation, world: World): Promise<Diag
   const voters = (first === undefined ? [] : membersOf(first))
     .filter(({ isLearner }) => !isLearner)
     .map((entry) => dialVoter(situation, world, { ...entry, name: nameOfEntry(situation, survivors, entry) }));
-  return { survivors, diagnosis: withoutQuorum({ ...situation, saved }, survivors, await Promise.all(voters), split) };
+  const diagnosis = withoutQuorum({ ...situation, saved }, survivors, await Promise.all(voters), split);
+  // Every other repair starts etcd on the files as they are, so it depends on all of them.
+  const needsAllFiles = diagnosis.choice === undefined && survivors.some(isReadInPart);
+  return needsAllFiles ? diagnose({ ...situation, readsBriefly: false }, world) : { survivors, diagnosis };
 }
 
 async function dialVoter({ spec, facts, observation }: Situation, world: World, entry: ListedMember): Promise<Voter> {
@@ -73,7 +77,7 @@ async function surveyAll(situation: Situation, world: World): Promise<Surveyed> 
   const mayBeMended = ({ damage }: Survivor): boolean =>
     damage?.kind === "damaged-database" || damage?.kind === "truncated-database";
   const isLastResort = !situation.hasQuorum && !survivors.some(isSalvageable) && survivors.some(mayBeMended);
-  return isLastResort ? surveySurvivors({ ...situation, mends: true }, world) : surveyed;
+  return isLastResort ? surveySurvivors({ ...situation, mends: true, readsBriefly: false }, world) : surveyed;
 }
 
 /** Data that this release cannot read may be sound, and the newest there is. */

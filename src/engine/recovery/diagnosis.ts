@@ -11,6 +11,7 @@ import type { SetAside } from "../copies/set-aside.js";
 import type { Wreck } from "../triage/wreck.js";
 import { configOf, versionOf, type Situation } from "./situation.js";
 import type { Survivor } from "./survivor.js";
+import type { LogPlace } from "../../adapters/etcd/wal/raft-log.js";
 
 export interface Diagnosed {
   readonly diagnosis: Diagnosis;
@@ -47,8 +48,10 @@ export interface Diagnosis {
   readonly wreck?: Wreck;
   readonly objections?: readonly Objection[];
   readonly choice?: Choice;
-  /** What a choice that may lose writes does about leaders, locks and leases; "unread" when reading them failed. */
+  /** What a choice that may lose writes does about leaders, locks and leases; "unread" when they were not read. */
   readonly coordination?: Coordination | "unread" | undefined;
+  /** Why they are unread: the database stays on its host. It has leases, and no key of Patroni. */
+  readonly hasUnlistedLeases?: true | undefined;
   /** The record that is begun or continued. */
   readonly record?: RecoveryRecord;
   /** In place of `record`: the one that ends a recovery which is no longer needed. */
@@ -85,6 +88,7 @@ export interface Choice {
   /** The last entry of its log, which must be the same when the log is changed. */
   readonly lastTerm: bigint;
   readonly lastIndex: bigint;
+  readonly lastEntryAt?: LogPlace | undefined;
   /** IDs of the members that it knows besides itself. */
   readonly removes: readonly string[];
   readonly source: Source;

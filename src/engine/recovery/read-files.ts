@@ -26,12 +26,16 @@ export interface Reading {
   readonly isStopped: boolean;
   /** As in `Situation`. */
   readonly mends?: true | undefined;
+  /** The state in the outline of the file `db`, which is then neither fetched nor checked. */
+  readonly outlined?: OpenStore | undefined;
 }
 
-/** @throws QuorateError E_HOST_*, E_SNAPSHOT */
-export async function readFiles(reading: Reading): Promise<Omit<OpenSurvivor, "name" | "id"> & { log: RaftLog }> {
+export type FilesRead = Omit<OpenSurvivor, "name" | "id"> & { readonly log: RaftLog };
+
+/** @param known its WAL, or the end of that; by default all of it is read @throws QuorateError E_HOST_*, E_SNAPSHOT */
+export async function readFiles(reading: Reading, known?: RaftLog): Promise<FilesRead> {
   const { files, version, served } = reading;
-  const [log, sizes] = await Promise.all([files.readLog(), files.list()]);
+  const [log, sizes] = await Promise.all([known ?? files.readLog(), files.list()]);
   const snapshot = await newestSnapshot(files, sizes, log);
   // From 3.7 on, the record in the log is enough.
   const needsNoFile = version !== undefined && compareVersions(version, "3.7.0") >= 0;
@@ -51,6 +55,7 @@ export async function readFiles(reading: Reading): Promise<Omit<OpenSurvivor, "n
     database,
     mending,
     knownIds,
+    ...(store !== undefined && store === reading.outlined && { isUnchecked: true }),
     store: store && { ...store, members },
     damage: damageOf(log, start, onDisk),
   };
@@ -65,7 +70,9 @@ export async function newestSnapshot(
   const recorded = new Set(log.snapshots.map(snapshotName));
   const isComplete = log.damage?.torn !== false && log.end.segment !== "";
   for (const name of snapshotsAmong(sizes.keys())) {
-    const snapshot = !isComplete || recorded.has(name) ? await files.readSnapshot(name) : undefined;
+    const mayBeRecordedEarlier = log.hasUnreadStart === true && highestNamedIndex([name]) < log.firstIndex;
+    const isUsed = !isComplete || recorded.has(name) || mayBeRecordedEarlier;
+    const snapshot = isUsed ? await files.readSnapshot(name) : undefined;
     if (snapshot !== undefined) return snapshot;
   }
   return undefined;
@@ -94,12 +101,13 @@ async function newestDatabase(
 }
 
 async function readDatabase(
-  { files, version, copy, isStopped }: Reading,
+  { files, version, copy, isStopped, outlined }: Reading,
   sizes: ReadonlyMap<string, number>,
   name: string,
 ): Promise<StoreOnDisk> {
   if ((sizes.get(name) ?? 0) === 0)
     return { damage: { kind: "truncated-database", detail: "the file is missing or empty" } };
+  if (name === "db" && outlined !== undefined) return { store: outlined };
   const inPlace = isStopped ? files.localPath(name) : undefined;
   if (inPlace === undefined) await files.copy(name, `${copy}-${name}`);
   return storeIn(inPlace ?? `${copy}-${name}`, version);
@@ -114,7 +122,7 @@ function damageOf(log: RaftLog, start: bigint, { store, damage: ofDatabase }: St
     return { kind: "lost-disk", detail: "it was started on an empty directory, and has no log" };
   if (damage?.torn === false || end.segment === "")
     return { kind: "damaged-wal", detail: damage?.what ?? "it has no segment" };
-  if (firstIndex > start + 1n) {
+  if (firstIndex > start + 1n && log.hasUnreadStart !== true) {
     const detail = `its log begins at entry ${firstIndex}, and no sound .snap file has the entries before`;
     return { kind: "lost-snapshot", detail };
   }

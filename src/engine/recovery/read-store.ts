@@ -9,7 +9,7 @@ import { checkDatabase } from "../../adapters/etcd/database/scan-changes.js";
 import { storedMember } from "../../adapters/etcd/wal/member-changes.js";
 import { kubeSystemIn, kubeSystemKey } from "../../data/lineage/collect.js";
 import type { DataIdentity } from "../../data/lineage/identity.js";
-import type { Damage, StoredWrite } from "../copies/copy.js";
+import type { Damage, Store, StoredWrite } from "../copies/copy.js";
 import { hashDeadline } from "../observe/hashes.js";
 import type { ServingEndpoint } from "../observe/observation.js";
 import type { OpenStore } from "./survivor.js";
@@ -48,6 +48,10 @@ export function storeIn(path: string, version?: string): StoreOnDisk {
   }
 }
 
+/** @param path of an outline, which has no keys to hash or to search @throws RangeError, SyntaxError for damage */
+export const storeInOutline = (path: string): OpenStore =>
+  reading(path, (file) => ({ ...stateOf(file), hash: undefined, hashAt: async () => undefined }));
+
 function damageOf(error: unknown): Damage {
   if (error instanceof SyntaxError) return { kind: "damaged-database", detail: "its member list cannot be parsed" };
   if (!(error instanceof RangeError)) throw error;
@@ -68,22 +72,22 @@ function demandSound(file: BoltFile): void {
   }
 }
 
-function storeOf(file: BoltFile, path: string, version: string | undefined): OpenStore {
-  demandSound(file);
-  const { revision, compactRevision, consistentIndex, term } = storeState(file);
+function stateOf(file: BoltFile): Omit<Store, "hash"> {
+  const { revision, consistentIndex, term } = storeState(file);
   const members = Array.from(file.entries("members"), ({ key, value }) => storedMember(key.toString(), value));
   if (!members.every(({ id }) => /^[\da-f]{1,16}$/.test(id))) throw new RangeError("a member ID is invalid");
+  return { source: "disk", consistentIndex, commit: consistentIndex, term, revision, members };
+}
+
+function storeOf(file: BoltFile, path: string, version: string | undefined): OpenStore {
+  demandSound(file);
+  const { revision, compactRevision } = storeState(file);
   const hashAt = (at: bigint): KvHash => ({
     hash: reading(path, (again) => hashKvOf(again, at, version)),
     compactRevision,
   });
   return {
-    source: "disk",
-    consistentIndex,
-    commit: consistentIndex,
-    term,
-    revision,
-    members,
+    ...stateOf(file),
     recent: recentWrites(file),
     hash: statSync(path).size <= hashedAtOnce ? hashAt(revision) : undefined,
     hashAt: async (at) => (at <= compactRevision && at < revision ? undefined : hashAt(at)),

@@ -9,14 +9,14 @@ import { beganEmpty, hasIdsOfSettings, isFounder, mayBeFoundedAnew } from "../ob
 import { reachableHost, servingIn, servingUrl } from "../observe/observation.js";
 import { removedBy } from "../observe/recovery-record.js";
 import type { DataIdentity } from "../../data/lineage/identity.js";
-import { logFolder } from "../../data/salvage/folders.js";
 import { MemberFiles } from "../../data/salvage/member-files.js";
 import type { World } from "../../world/world.js";
-import { logEndOn } from "./host-log.js";
 import { readFiles } from "./read-files.js";
 import { storeByApi } from "./read-store.js";
 import { isRunning, versionOf, type Situation } from "./situation.js";
 import type { OpenStore, OpenSurvivor } from "./survivor.js";
+import { isLoneCopy, readLoneCopy } from "./read-lone-copy.js";
+import { workplaceOf } from "./workplace.js";
 
 /** @param copy where on this machine its database may be put @throws QuorateError E_HOST_*, E_SNAPSHOT */
 export async function readSurvivor(
@@ -81,20 +81,18 @@ async function readMember(situation: Situation, world: World, member: MemberSpec
   // With a quorum, the files of a running member change while they are read.
   if (data === undefined || (hasQuorum && isRunning(situation, name) && !(isSuspect && isOfOtherCluster) && !hasOwnIds))
     return { ...known, store: await served };
-  const host = world.host(name);
+  const files = new MemberFiles(world.host(name), member, hasQuorum ? undefined : situation.copies);
   const isStopped = facts.members[name]?.process !== "up";
   const lastIndex = async (): Promise<bigint> =>
-    isStopped || served !== undefined ? 0n : (await logEndOn(host, logFolder(member))).lastIndex;
+    isStopped || served !== undefined ? 0n : (await files.readLogEnd()).lastIndex;
   const before = await lastIndex();
-  const files = new MemberFiles(host, member, hasQuorum ? undefined : situation.copies);
-  const found = await readFiles({
-    files,
-    version: versionOf(situation, name),
-    served,
-    copy,
-    isStopped,
-    mends: situation.mends,
-  });
+  const version = versionOf(situation, name);
+  const reading = { files, version, served, copy, isStopped, mends: situation.mends };
+  // Whether data has begun anew shows only in all of its keys and entries.
+  const isBrief = situation.readsBriefly === true && !hasQuorum && !isSuspect && isLoneCopy(situation, name);
+  const leavesDatabase =
+    situation.leavesDatabase === true && served === undefined && workplaceOf(situation, member, version) !== undefined;
+  const found = await (isBrief ? readLoneCopy(situation, reading, leavesDatabase) : readFiles(reading));
   if (situation.isSupposed === true && found.damage?.kind === "torn-wal")
     return { ...known, ...found, damage: undefined };
   const listed = found.log && membersOf({ ...found, name, id: known.id ?? "", log: found.log });

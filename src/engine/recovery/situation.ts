@@ -38,6 +38,10 @@ export interface Situation {
   readonly usualBump: bigint;
   /** Read databases that have lost pages too. */
   readonly mends?: true;
+  /** Of the only copy that is left, read no more than a recovery from it needs. */
+  readonly readsBriefly?: boolean | undefined;
+  /** With that, a database that its host can check later is not fetched. */
+  readonly leavesDatabase?: boolean | undefined;
   /** A rehearsal supposes the loss, so the survivor's WAL is still being written. */
   readonly isSupposed?: true;
   /** Gets the databases that the survey of a lost quorum fetches. */

@@ -10,6 +10,8 @@ export interface Survivor extends Copy {
   readonly database?: string | undefined;
   /** Its store is that of a mended copy of the database. */
   readonly mending?: Mending | undefined;
+  /** Only the outline of its database was read, so the pages with keys may be damaged. */
+  readonly isUnchecked?: true | undefined;
   /** Its log grew while it was read, so it has a leader. */
   readonly writing?: true;
 }

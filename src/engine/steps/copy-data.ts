@@ -54,7 +54,7 @@ export async function survivorsData(
 function stageSurvivor(step: CopyData, data: NewData, context: StepContext): Promise<void> {
   const files = data.files[step.member];
   invariant(files !== undefined, "the new data is that of another member");
-  const total = files.reduce((sum, { length }) => sum + length, 0);
+  const total = files.reduce((sum, { length }) => sum + length, data.workCopy?.length ?? 0);
   if (total >= (quotaOf(context.spec, { dbSizeQuota: 0n }) ?? Infinity)) {
     const recoverSpace = quorateText(context.spec, "recover-space");
     context.warn(`the database fills its quota, so etcd will reject writes: run ${recoverSpace} afterwards`);

@@ -1,4 +1,4 @@
-/** What a restore and a recovery do alike with the data that they have made on this machine. */
+/** What a restore and a recovery do alike with the data that they have made. */
 import type { Host, HostAction, Owner } from "../../adapters/host/host.js";
 import type { NewData, SalvagedFile } from "../../data/salvage/order.js";
 import type { Facts } from "../observe/facts.js";
@@ -27,7 +27,13 @@ export async function stage(
   const clear = [note.path, ...staged].map((path): HostAction => ({ do: "remove", path }));
   await host.act(clear);
   const trial = startIsTrial === true && data?.isSound === true ? undefined : data?.tryOut();
-  for (const outcome of await Promise.allSettled([trial, sendFiles(host, files, { staged, owner, group }, progress)])) {
+  async function send(): Promise<void> {
+    const [ofData = ""] = staged;
+    if (data?.workCopy !== undefined)
+      await host.act([{ do: "take-work-copy", directory: data.workCopy.directory, staged: ofData }]);
+    await sendFiles(host, files, { staged, owner, group }, progress);
+  }
+  for (const outcome of await Promise.allSettled([trial, send()])) {
     if (outcome.status === "fulfilled") continue;
     // The member may still run, so a failure must not leave its disk full.
     await host.act(clear).catch(() => undefined);

@@ -2,7 +2,9 @@ import { QuorateError } from "../../base/errors/errors.js";
 import { dirname } from "node:path";
 import { markerPath, type HostAction, type HostObservation } from "../../adapters/host/host.js";
 import { withMember } from "../observe/facts.js";
-import { logEndOn } from "../recovery/host-log.js";
+import type { LogPlace, RaftLog } from "../../adapters/etcd/wal/raft-log.js";
+import { memberNamed } from "../../cluster-file/spec.js";
+import { MemberFiles } from "../../data/salvage/member-files.js";
 import { noteRecovery, type NoteRecovery } from "./note-recovery.js";
 import { isInPlace } from "../observe/in-place.js";
 import { putText } from "./put-text.js";
@@ -22,6 +24,8 @@ export interface RemoveOthers extends StepBase<"remove-others"> {
   readonly keep: string;
   /** "TERM/INDEX" of the last entry, as surveyed; "" when etcd cannot have written to this log since. */
   readonly last: string;
+  /** Where the record of that entry begins. */
+  readonly lastAt?: LogPlace;
   readonly exchanges: readonly Omit<Extract<HostAction, { do: "exchange-data" }>, "do">[];
   /** Path of the file which says that the copy is ready. */
   readonly stagedNote: string;
@@ -47,11 +51,12 @@ export const removeOthers: StepKind<RemoveOthers> = {
       staged: undefined,
       old: undefined,
     }),
-  async run({ member, folder, last, exchanges, stagedNote, note }, context) {
+  async run({ member, folder, last, lastAt, exchanges, stagedNote, note }, context) {
     const host = context.world.host(member);
     if (last !== "") {
-      const { lastTerm, lastIndex } = await logEndOn(host, folder);
-      const found = `${lastTerm}/${lastIndex}`;
+      const place = memberNamed(context.spec, member);
+      const files = new MemberFiles(host, { ...place, paths: { ...place.paths, walDir: folder } });
+      const found = await lastEntryOf(files, last, lastAt);
       const message = `the log of ${member} has changed since it was surveyed`;
       if (found !== last) throw new QuorateError("E_CHANGED", message, { where: member, expected: last, found });
     }
@@ -63,6 +68,14 @@ export const removeOthers: StepKind<RemoveOthers> = {
     ]);
   },
 };
+
+/** The checksum of the surveyed entry covers all before it, so the log is read from there as long as nothing differs. */
+async function lastEntryOf(files: MemberFiles, surveyed: string, at: LogPlace | undefined): Promise<string> {
+  const textOf = ({ lastTerm, lastIndex }: RaftLog): string => `${lastTerm}/${lastIndex}`;
+  const rest = at && (await files.readLogFrom(at));
+  const isSame = rest !== undefined && rest.damage?.torn !== false && textOf(rest) === surveyed;
+  return isSame ? surveyed : textOf(await files.readLogEnd());
+}
 
 /** Where the owner runs the member, a cluster of one whose data is younger than the marker counts as founded by accident. */
 function markerAnew({ path, owner, group }: NoteRecovery, host: HostObservation | undefined): HostAction[] {

@@ -15,6 +15,7 @@ import type { Context } from "../context.js";
 import type { RecoverOptions, RecoverResult } from "./recover.js";
 import { KeptCopies } from "../../data/salvage/kept-copies.js";
 import { quotaOf } from "../../engine/observe/database.js";
+import { KeptSegments } from "../../data/salvage/kept-segments.js";
 
 /** One call of `recover`, as far as it has come. */
 export interface Cases {
@@ -41,9 +42,12 @@ export interface AppliedCase {
 export async function withNextCase<T>(cases: Cases, use: (next: PreparedCase | Fenced) => Promise<T>): Promise<T> {
   const { spec, world, options, repaired } = cases;
   const startOver = options.startOver === true && repaired.length === 0;
-  const copies = new KeptCopies();
+  const segments = new KeptSegments();
+  const copies = new KeptCopies(segments);
   const planning = { ...options, startOver, copies, makesData: options.dryRun !== true };
-  const recovery = await planRecovery(spec, world, planning).finally(() => copies.close());
+  const recovery = await planRecovery(spec, world, planning).finally(() =>
+    Promise.all([copies.close(), segments.close()]),
+  );
   return prepareCase(cases, recovery)
     .then(use)
     .finally(() => recovery.surveyed.newData?.remove());

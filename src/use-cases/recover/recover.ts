@@ -1,5 +1,4 @@
 /** Diagnose a cluster, and plan the change that its case needs. */
-import { ifQuorateError } from "../../base/errors/errors.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { reachableHost } from "../../engine/observe/observation.js";
 import { isFenced } from "../../engine/observe/recovery-record.js";
@@ -17,8 +16,8 @@ import { surveyDatabase } from "../change/survey-database.js";
 import { survey, type PlanOptions, type Survey } from "../change/survey.js";
 import { situationOf } from "./situation-of.js";
 import { supposeLoss } from "./suppose-loss.js";
-import { survivorsData } from "../../engine/steps/copy-data.js";
 import { withNamesResolved } from "../change/resolve-names.js";
+import { withDataOnHost, withFetchedData } from "./new-data.js";
 
 export interface PlannedRecovery extends Diagnosed {
   readonly surveyed: Survey;
@@ -45,34 +44,36 @@ const pauseMs = 1_000;
  * @throws QuorateError E_FENCE, E_SNAPSHOT, and E_HOST_* when a host fails while its files are read
  */
 export async function planRecovery(spec: Spec, world: World, options: PlanningOptions = {}): Promise<PlannedRecovery> {
+  const brief = await settledPlan(spec, world, options, world.salvageOnHost !== undefined);
+  if (refused(brief.plan)) return brief;
+  const withHostsData = await withDataOnHost(brief, world, options);
+  if (withHostsData !== undefined) return withHostsData;
+  const isUnchecked = brief.survivors.some((one) => one.isUnchecked);
+  return withFetchedData(isUnchecked ? await settledPlan(spec, world, options, false) : brief, world, options);
+}
+
+/** @param leavesDatabase as in `Situation` */
+async function settledPlan(
+  spec: Spec,
+  world: World,
+  options: PlanningOptions,
+  leavesDatabase: boolean,
+): Promise<PlannedRecovery> {
   const until = world.clock.elapsed() + timeoutMs;
   for (let isLast = false; ; isLast = world.clock.elapsed() >= until) {
-    const planned = await planOnce(await survey(spec, world, "recovered"), world, options);
-    if (isLast || !isTransient(planned.plan)) return withNewData(planned, world, options);
+    const planned = await planOnce(await survey(spec, world, "recovered"), world, options, leavesDatabase);
+    if (isLast || !isTransient(planned.plan)) return planned;
     await world.clock.sleep(pauseMs);
   }
 }
 
-/** Only the new data shows which keys are left out, since the survivor's WAL may change any of them. */
-async function withNewData(planned: PlannedRecovery, world: World, options: PlanningOptions): Promise<PlannedRecovery> {
-  const { diagnosis, plan, surveyed } = planned;
-  const step = plan.stages.flatMap(({ steps }) => steps).find((one) => one.kind === "copy-data");
-  if (step === undefined || refused(plan) || diagnosis.isSupposed === true || world.salvage === undefined)
-    return planned;
-  const setsBack = step.order.setsBack !== undefined;
-  if (!setsBack && options.makesData !== true) return planned;
-  // The preflight checks and the step meet the same obstacle, and report it with their advice.
-  const newData = await survivorsData(step, { ...surveyed, world }, undefined, options.copies).catch(ifQuorateError);
-  const coordination = newData === undefined ? "unread" : newData.coordination;
-  return {
-    ...planned,
-    surveyed: { ...surveyed, newData },
-    diagnosis: { ...diagnosis, ...(setsBack && { coordination }) },
-  };
-}
-
-async function planOnce(found: Survey, world: World, options: PlanningOptions): Promise<PlannedRecovery> {
-  const situation = { ...situationOf(found, options), copies: options.copies };
+async function planOnce(
+  found: Survey,
+  world: World,
+  options: PlanningOptions,
+  leavesDatabase: boolean,
+): Promise<PlannedRecovery> {
+  const situation = { ...situationOf(found, options), copies: options.copies, readsBriefly: true, leavesDatabase };
   const { spec, facts } = situation;
   const real = await explainRefusal(await diagnose(situation, world), spec, world);
   const isSupposed = options.supposesLoss === true && real.diagnosis.case === "healthy";

@@ -2,16 +2,11 @@
 import type { Member } from "../../adapters/etcd/cluster.js";
 import { memberNamed } from "../../cluster-file/spec.js";
 import { saveDatabase, saveSnapshot } from "../../data/salvage/served-database.js";
-import { reachableHost, servingIn, servingUrl } from "../../engine/observe/observation.js";
+import { servingUrl } from "../../engine/observe/observation.js";
 import type { World } from "../../world/world.js";
 import type { Survey } from "../change/survey.js";
 import type { NewData } from "../../data/salvage/order.js";
 import { survivorsData, type CopyData } from "../../engine/steps/copy-data.js";
-
-export function databaseBytesOf({ observation }: Survey, member: string): number {
-  const status = servingIn(observation.etcd).find(({ name }) => name === member)?.status;
-  return Number(status?.dbSize ?? reachableHost(observation, member)?.databaseBytes ?? 0);
-}
 
 const apiOf = (member: string, { spec, observation }: Survey, world: World): Member =>
   world.cluster.member(servingUrl(observation, memberNamed(spec, member)));

@@ -11,8 +11,9 @@ import type { StepContext } from "../../engine/steps/step.js";
 import type { World } from "../../world/world.js";
 import type { Planned } from "../change/compare-before-adding.js";
 import { lackOfRoom } from "./room-to-stage.js";
-import { databaseBytesOf, rehearsedData } from "./served-data.js";
+import { rehearsedData } from "./served-data.js";
 import type { Trial } from "./trial.js";
+import { databaseBytesOf } from "../../engine/observe/database.js";
 
 export const stagingOfData = "the new data, staged beside the old";
 
@@ -52,7 +53,7 @@ export function stagingTrials(planned: Planned, world: World, progress: StepCont
   /** Without room on the survivor's disk, its data is still made and tried on this machine. */
   function ofSurvivor(step: CopyData): Trial[] {
     const paths = [step.note.path, ...step.copies.map(({ to }) => to)];
-    const staging = stage(step, databaseBytesOf(surveyed, step.member), paths);
+    const staging = stage(step, databaseBytesOf(observation, step.member), paths);
     async function tryHere(): Promise<string | undefined> {
       const lack = await staging.catch(() => null);
       if (lack === null) return "its staging has failed";

@@ -132,7 +132,7 @@ function demandApart({ littleEndian }: PageSource, { value: page, position, view
 }
 
 export function* entriesIn(
-  source: PageSource,
+  source: Pick<PageSource, "littleEndian">,
   { value: page, position }: Slice,
   backwards: boolean,
 ): Generator<Entry, void> {

@@ -21,12 +21,15 @@ export function frameSizes(bytes: Buffer, at: number): { length: number; size: n
 /** etcd's members do not accept a longer message from each other (rafthttp, readBytesLimit). */
 const longestRecord = 512 * 2 ** 20;
 
-/** Ends at the zeros with which etcd preallocates a segment, and at a length that no record can have. */
-export async function* framesIn(segment: AsyncIterable<Uint8Array>): AsyncGenerator<Frame> {
+/**
+ * Ends at the zeros with which etcd preallocates a segment, and at a length that no record can have.
+ * @param offset the place in the segment at which these bytes begin
+ */
+export async function* framesIn(segment: AsyncIterable<Uint8Array>, offset = 0): AsyncGenerator<Frame> {
   let pieces: Uint8Array[] = [];
   let held = 0;
   let needed = 8;
-  let start = 0;
+  let start = offset;
   /** Cuts each chunk where the frame that is held ends, so that only that frame is copied. */
   async function* cutChunks(): AsyncGenerator<Uint8Array> {
     for await (const chunk of segment) {

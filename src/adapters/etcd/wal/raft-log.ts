@@ -12,6 +12,13 @@ export interface LogEntry extends LogPosition {
   readonly data: Uint8Array;
 }
 
+/** A place between two records, and the checksum of the log up to there. */
+export interface LogPlace {
+  readonly segment: string;
+  readonly offset: number;
+  readonly crc: number;
+}
+
 export interface RaftLog {
   /** The newest term that the member has heard of. */
   term: bigint;
@@ -34,8 +41,12 @@ export interface RaftLog {
   tail: LogEntry[];
   /** All changes of the member list. */
   changes: LogEntry[];
-  /** Where the last valid record ends, and the checksum up to there. */
-  end: { readonly segment: string; readonly offset: number; readonly crc: number };
+  /** Where the last valid record ends. */
+  end: LogPlace;
+  /** Where the record of the last entry begins. */
+  lastEntryAt?: LogPlace;
+  /** There are older segments, which were not read. */
+  hasUnreadStart?: true;
   /** torn: only the last write is incomplete, and etcd discards it at its start. unknown: no damage, but a newer format. */
   damage?: { readonly torn: boolean; readonly unknown?: true; readonly what: string };
 }

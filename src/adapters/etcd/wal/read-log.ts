@@ -3,7 +3,7 @@ import { crc32c } from "./crc32c.js";
 import { emptyTrail, extendTrail } from "./entry-trail.js";
 import { bytesAt, fieldsOf, numberAt, type Fields } from "./fields.js";
 import { framesIn, isTorn, recordType } from "./frames.js";
-import type { LogEntry, LogPosition, RaftLog } from "./raft-log.js";
+import type { LogEntry, LogPlace, LogPosition, RaftLog } from "./raft-log.js";
 import { storeChangedBy } from "./requests.js";
 
 /** The segments among the names in a folder, oldest first. */
@@ -19,25 +19,34 @@ export function segmentsFrom(segments: readonly string[], index: bigint): string
 /** received: it came from the leader, and replaces the entries before it. */
 type SnapshotRecord = LogPosition & { readonly received: boolean };
 
+interface LogReading {
+  readonly keepsTrail?: boolean;
+  /** A place in the first segment at which the reading begins. */
+  readonly from?: LogPlace;
+}
+
 /**
+ * @param open gives a segment's bytes from this offset on
  * @param onEntry called for each entry, also for one that a later one with the same index replaces
  * @returns the state up to the first damage, which is part of the result
  * @throws the errors of `open`
  */
 export async function readLog(
   segments: readonly string[],
-  open: (segment: string) => AsyncIterable<Uint8Array>,
+  open: (segment: string, offset: number) => AsyncIterable<Uint8Array>,
   onEntry?: (entry: LogEntry) => void,
-  { keepsTrail = true } = {},
+  { keepsTrail = true, from }: LogReading = {},
 ): Promise<RaftLog> {
   const log = emptyLog();
+  log.end = from ?? log.end;
   const snapshots: SnapshotRecord[] = [];
   const visit = (entry: LogEntry): void => {
     if (keepsTrail) extendTrail(log.trail, entry);
     onEntry?.(entry);
   };
   for (const segment of segments) {
-    for await (const frame of framesIn(open(segment))) {
+    const offset = segment === from?.segment ? from.offset : 0;
+    for await (const frame of framesIn(open(segment, offset), offset)) {
       const record = frame.whole ? fieldsOf(frame.record) : undefined;
       const [type, crc, data] = [numberAt(record, 1), Number(numberAt(record, 2)), bytesAt(record, 3)];
       const place = `at byte ${frame.start} of ${segment}`;
@@ -54,6 +63,7 @@ export async function readLog(
         log.damage = { torn: false, unknown: true, what: `${unknown} ${place}` };
         break;
       }
+      if (type === recordType.entry) log.lastEntryAt = log.end;
       log.end = { segment, offset: frame.end, crc };
       if (type === recordType.entry) addEntry(log, entryOf(fields), visit);
       if (type === recordType.state) setState(log, fields);

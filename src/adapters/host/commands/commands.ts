@@ -7,6 +7,7 @@ import {
   putNote,
   readPart,
   replaceEnd,
+  searchFiles,
   settleCopy,
   stageCopy,
   unpackPrograms,
@@ -43,6 +44,7 @@ import { supervisorCommand, type SupervisedMember } from "./supervisor-commands.
 import { supervisorOf } from "../places/supervisors.js";
 import { invariant } from "../../../base/errors/errors.js";
 import { clientCommand } from "../clients/commands.js";
+import { workCopyCommand } from "../work-copy/commands.js";
 
 /** The host that the commands are for. */
 export interface CommandTarget extends Partial<SupervisedMember> {
@@ -117,6 +119,13 @@ function commandFor(
       return listFiles(action);
     case "read-part":
       return readPart(action);
+    case "search-files":
+      return searchFiles(action);
+    case "open-work-copy":
+    case "write-in-work-copy":
+    case "replay-in-work-copy":
+    case "take-work-copy":
+      return workCopyCommand(action);
     case "unpack-programs":
       return unpackPrograms(action);
     case "copy-folder":

@@ -20,6 +20,13 @@ export const readPart = ({ path, offset, length, answer }: Action<"read-part">):
   answerBytes: answer,
 });
 
+export const searchFiles = ({ path, names, patterns, answer }: Action<"search-files">): Command => ({
+  intent: `search ${path}`,
+  script: shellScript("host/scripts/search-files.sh", [quotePath(path), ...[patterns.join("\n"), ...names].map(quote)]),
+  timeoutMs: 1_800_000,
+  answer: (text) => answer(text.trim() === "none"),
+});
+
 export const unpackPrograms = ({ program, image, answer }: Action<"unpack-programs">): Command => ({
   intent: `copy etcd out of ${image}`,
   script: shellScript("host/scripts/unpack-programs.sh", [quote(program), quote(image)]),

@@ -5,8 +5,8 @@ import { again } from "../../../base/errors/advice.js";
 import type { Remedy } from "../../../base/errors/remedy.js";
 import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
 import { adviceFor, platformKeeps } from "../../../platforms/of-cluster.js";
-import { dataRoom, logBytes, roomToRestore } from "../../observe/database.js";
-import { reachableHost, servingIn } from "../../observe/observation.js";
+import { databaseBytesOf, dataRoom, logBytes, roomToRestore } from "../../observe/database.js";
+import { servingIn } from "../../observe/observation.js";
 import { dataFolders, trustRoot } from "../../observe/question.js";
 import { filesRoom, freeForQuorate, stateDiskOf } from "../../observe/writable-disks.js";
 import type { Directory, RoomFor } from "../../steps/needs.js";
@@ -94,7 +94,7 @@ function roomsFor(context: HazardContext, member: MemberSpec, purpose: RoomFor, 
     case "growth":
       return [toGrow];
     case "copy": {
-      const bytes = isWal ? filesRoom : Math.max(filesRoom, databaseBytesOf(context, member.name));
+      const bytes = isWal ? filesRoom : Math.max(filesRoom, databaseBytesOf(context.observation, member.name));
       return [{ ...needed(bytes), text: (size) => `the recovery needs ${size} for a copy of the data` }];
     }
     case "snapshot": {
@@ -112,18 +112,13 @@ function roomsFor(context: HazardContext, member: MemberSpec, purpose: RoomFor, 
 function toJoin(context: HazardContext, isWal: boolean): Room {
   const { request, observation, goal } = context;
   const sources = [...servingIn(observation.etcd).map(({ name }) => name), request.diagnosis?.record?.survivor ?? ""];
-  const database = Math.max(...sources.map((name) => databaseBytesOf(context, name)));
+  const database = Math.max(...sources.map((name) => databaseBytesOf(observation, name)));
   return {
     bytes: (isWal ? 0 : database) + logBytes,
     // The join is the last part of a recovery, and is tried with whatever room there is.
     severity: goal === "recovered" ? "warn" : "refuse",
     text: (size) => `to join, it needs ${size} beside its old data`,
   };
-}
-
-function databaseBytesOf({ observation }: HazardContext, name: string): number {
-  const served = servingIn(observation.etcd).find((one) => one.name === name)?.status.dbSize;
-  return reachableHost(observation, name)?.databaseBytes ?? Number(served ?? 0);
 }
 
 function problemOf(context: HazardContext, { member, host }: MemberNeeds, demand: Demand): Problem | undefined {

@@ -16,7 +16,7 @@ import type { Context } from "../../../library/context.js";
 import type { JobEvent } from "../../../library/events.js";
 import { examineForRepair } from "../../../library/inspect/doctor.js";
 import { runRepair } from "../../../library/upkeep/run-repair.js";
-import { coordinationSentences } from "../../../render/coordination-text.js";
+import { coordinationSentences, unlistedLeases } from "../../../render/coordination-text.js";
 import { keysAccessOf } from "../../../render/restore-text.js";
 import type { Survey } from "../../../use-cases/change/survey.js";
 import type { IncidentCause } from "../incident-state.js";
@@ -75,6 +75,7 @@ export function fixTask(watched: Watched, acceptsLoss: boolean): Task {
 /** @returns what a restore or a recovery does about leaders, locks and leases */
 function leadersIn(event: JobEvent): string[] {
   if (event.type !== "restore-chosen" && event.type !== "diagnosed") return [];
+  if (event.type === "diagnosed" && event.recovery.diagnosis.hasUnlistedLeases === true) return [unlistedLeases];
   const { coordination } = event.type === "diagnosed" ? event.recovery.diagnosis : event.restore;
   const access = event.type === "diagnosed" ? undefined : keysAccessOf(event.spec, event.restore);
   return coordination === undefined || coordination === "unread" ? [] : coordinationSentences(coordination, access);

@@ -1,0 +1,103 @@
+/**
+ * Makes the data of a cluster of one as `salvage` does, but the database stays on its host. There it is copied, and a
+ * throw-away etcd loads the copy, which reads every page and key, and applies the entries that it lacks. Only a few
+ * pages, these entries and the patches cross the link.
+ */
+import { stat } from "node:fs/promises";
+import { join } from "node:path";
+import { withBoltFile } from "../../adapters/etcd/database/bolt-file.js";
+import type { Host } from "../../adapters/host/host.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import { workFolder } from "../../base/files/work-folder.js";
+import type { MemberSpec } from "../../cluster-file/spec.js";
+import type { Coordination } from "../coordination/coordination.js";
+import { coordinationOfV2, v2KeysIn, v2StoreWithout } from "../coordination/old-data.js";
+import { signsOfPatroni } from "../coordination/patroni.js";
+import { databaseIn, makeDataFolder } from "./data-folder.js";
+import { snapFolder } from "./folders.js";
+import { contentOf, gatherV2Store, programIn, unappliedEntries, type Gathering } from "./gather.js";
+import { MemberFiles } from "./member-files.js";
+import type { DatabaseCopies, Salvaged, SalvageOrder, Workplace } from "./order.js";
+import { writeV3Replay } from "./replay.js";
+import { filesOf, makeAlone } from "./salvage.js";
+import { WorkCopy } from "./work-copy.js";
+
+export interface HostSalvage {
+  readonly host: Host;
+  readonly member: MemberSpec;
+  readonly order: SalvageOrder;
+  readonly workplace: Workplace;
+  readonly kept?: DatabaseCopies | undefined;
+  /** Gets the folder with etcd for this machine, which only keys of the v2 API need. */
+  readonly programs: () => Promise<string>;
+}
+
+/** See `World.salvageOnHost`. */
+export async function salvageOnHost(job: HostSalvage): Promise<Salvaged | undefined> {
+  const { host, member, order, workplace, kept, programs } = job;
+  if (order.database === undefined || order.mends === true) return undefined;
+  const folder = await workFolder();
+  const data = join(folder.path, "new");
+  const files = new MemberFiles(host, member, kept);
+  const gathering: Gathering = { files, order, program: programIn(programs, order.version), folder: folder.path };
+  let copy: WorkCopy | undefined;
+  async function remove(): Promise<void> {
+    // The host removes the copy by itself when the connection has ended.
+    await Promise.allSettled([copy?.remove()]);
+    await folder.remove();
+  }
+  let made: Omit<Salvaged, "remove"> | undefined;
+  try {
+    await makeDataFolder(data);
+    copy = await WorkCopy.open(host, workplace, join(snapFolder(member), order.database), data);
+    made = copy && (await makeIn(copy, gathering, member, data));
+  } catch (error) {
+    // Whether the host or the data is at fault shows when the database is fetched.
+    if (!(error instanceof QuorateError || error instanceof RangeError)) throw error;
+  } finally {
+    if (made === undefined) await remove();
+  }
+  return made && { ...made, remove };
+}
+
+/** @returns undefined when keys may have to be left out, for which all of them are read */
+async function makeIn(
+  copy: WorkCopy,
+  gathering: Gathering,
+  member: MemberSpec,
+  data: string,
+): Promise<Omit<Salvaged, "remove"> | undefined> {
+  const { order } = gathering;
+  const outline = databaseIn(data);
+  await copy.readOutline();
+  const { consistentIndex, clusterVersion } = contentOf(outline);
+  const entries = await unappliedEntries(gathering, consistentIndex);
+  if (order.setsBack !== undefined) {
+    const isInEntries = entries.some((one) => signsOfPatroni.some((sign) => Buffer.from(one.data).includes(sign)));
+    if (isInEntries || !(await copy.hasNoMatch(signsOfPatroni))) return undefined;
+  }
+  await copy.replay(await writeV3Replay(data, order, clusterVersion, entries));
+  await copy.readOutline();
+
+  const v2 = await gatherV2Store(gathering);
+  const coordination = order.setsBack && coordinationOfV2(v2KeysIn(v2), order.setsBack);
+  const hasUnlistedLeases = coordination !== undefined && hasLeases(outline);
+  if (hasUnlistedLeases && namesKeys(coordination)) return undefined;
+  await makeAlone(data, member, order, coordination ? v2StoreWithout(v2, coordination) : v2);
+  await copy.sendPatch();
+  return {
+    files: await filesOf(data, true, outline),
+    workCopy: { directory: copy.directory, length: (await stat(outline)).size },
+    ...(hasUnlistedLeases ? { hasUnlistedLeases } : { coordination }),
+    isSound: true,
+    // The throw-away etcd has run on this database already.
+    tryOut: async () => undefined,
+  };
+}
+
+const hasLeases = (outline: string): boolean =>
+  withBoltFile(outline, (file) => file.entries("lease").next().done !== true);
+
+/** The plan has to name these keys, and can do so only beside a true count of the leased ones. */
+const namesKeys = ({ leftOut, keptByExact, definitions = [] }: Coordination): boolean =>
+  leftOut.length + keptByExact.length + definitions.length > 0;

@@ -1,0 +1,93 @@
+/**
+ * Reads the only copy that is left of a cluster without a quorum. No other log is compared with its WAL, and a recovery
+ * begins a new one. So the older segments, which can be as large as the database, are read only where they decide
+ * something.
+ */
+import { snapshotName, snapshotsAmong } from "../../adapters/etcd/wal/raft-snapshot.js";
+import { signsOfV2Writes } from "../../adapters/etcd/wal/requests.js";
+import { compareVersions } from "../../base/versions/versions.js";
+import { everyone } from "../../cluster-file/spec.js";
+import type { MemberFiles } from "../../data/salvage/member-files.js";
+import { reachableHost } from "../observe/observation.js";
+import { readFiles, type FilesRead, type Reading } from "./read-files.js";
+import type { Situation } from "./situation.js";
+import { storeInOutline } from "./read-store.js";
+import type { OpenStore, Survivor } from "./survivor.js";
+
+/** Every other member has an empty directory, or is out of reach and does not answer. */
+export function isLoneCopy({ spec, facts, observation, options }: Situation, name: string): boolean {
+  const mayHaveData = (other: string): boolean => {
+    if (facts.members[other]?.serving === "yes") return true;
+    const kind = reachableHost(observation, other)?.data.kind ?? "absent";
+    return kind !== "absent" && kind !== "empty" && options.replaceData?.includes(other) !== true;
+  };
+  return everyone(spec).every((member) => member.name === name || !mayHaveData(member.name));
+}
+
+type MemberReading = Reading & { readonly files: MemberFiles };
+
+/**
+ * Any damage is judged by all of the files.
+ * @param leavesDatabase read only the outline of the database
+ * @throws QuorateError E_HOST_*, E_SNAPSHOT
+ */
+export async function readLoneCopy(
+  situation: Situation,
+  whole: MemberReading,
+  leavesDatabase: boolean,
+): Promise<FilesRead> {
+  const { files } = whole;
+  const sizes = await files.list();
+  const reading = leavesDatabase ? { ...whole, outlined: await outlinedStore(whole, sizes) } : whole;
+  const orWhole = (found: FilesRead): FilesRead | Promise<FilesRead> =>
+    isReadInPart(found) && !isPlain(found, sizes) ? readFiles(whole) : found;
+  const newest = await orWhole(await readFiles(reading, await files.readLogEnd()));
+  if (newest.log.hasUnreadStart !== true || beginsBeforeSnapshot(newest)) return newest;
+  if (await hasNothingEarlier(situation, whole, newest)) return newest;
+  return orWhole(await readFiles(reading, await files.readLog(newest.snapshot?.index)));
+}
+
+export const isReadInPart = ({ log, isUnchecked }: Pick<Survivor, "log" | "isUnchecked">): boolean =>
+  log?.hasUnreadStart === true || isUnchecked === true;
+
+/** @returns undefined when the file is cut, or when its outline is damaged */
+async function outlinedStore(
+  { files, copy }: MemberReading,
+  sizes: ReadonlyMap<string, number>,
+): Promise<OpenStore | undefined> {
+  const outline = `${copy}-outline`;
+  try {
+    const { pages, pageBytes } = await files.writeOutline("db", outline);
+    return pages * pageBytes <= (sizes.get("db") ?? 0) ? storeInOutline(outline) : undefined;
+  } catch (error) {
+    if (error instanceof RangeError || error instanceof SyntaxError) return undefined;
+    throw error;
+  }
+}
+
+/** Nothing is damaged, and the log that was read continues the database. */
+function isPlain({ log, store, database, snapshot, damage }: FilesRead, sizes: ReadonlyMap<string, number>): boolean {
+  if (store === undefined || database !== "db" || (damage?.kind ?? "torn-wal") !== "torn-wal") return false;
+  const [newestSnapshot] = snapshotsAmong(sizes.keys());
+  const continuesDatabase = log.firstIndex <= store.consistentIndex + 1n && store.consistentIndex <= log.lastIndex;
+  return continuesDatabase && newestSnapshot === (snapshot && snapshotName(snapshot));
+}
+
+const beginsBeforeSnapshot = ({ log, snapshot }: FilesRead): boolean => log.firstIndex <= (snapshot?.index ?? 0n) + 1n;
+
+/** Of the entries since the snapshot, the database lacks the keys of the v2 API, and may have the members wrong. */
+async function hasNothingEarlier(
+  { spec }: Situation,
+  { files, version = "3.5.0" }: MemberReading,
+  { log, store, snapshot }: FilesRead,
+): Promise<boolean> {
+  const urls = everyone(spec).map(({ peer }) => peer.url);
+  const areMembersKnown =
+    store?.source === "api" ||
+    store?.members.every(({ isLearner, peerUrls }) => !isLearner && peerUrls.some((url) => urls.includes(url))) ===
+      true;
+  if (!areMembersKnown) return false;
+  if (compareVersions(version, "3.6.0") >= 0) return true;
+  if (log.lastV2Index > 0n || spec.etcd.settings["enable-v2"] === "true") return false;
+  return files.olderLogHasNoMatch(snapshot?.index ?? 0n, signsOfV2Writes);
+}

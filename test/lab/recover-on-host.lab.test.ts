@@ -1,0 +1,102 @@
+/** A recovery leaves the survivor's database on its host. The kernel counts the bytes, and etcdctl judges the keys. */
+import { createHash } from "node:crypto";
+import { join } from "node:path";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { diagnosisIn } from "../recovery/output.js";
+import { until } from "../support/until.js";
+import type { LabHost } from "./host.js";
+import { createLab, type Lab } from "./lab.js";
+import { Operator, said } from "./operator.js";
+
+/** They do not compress, and fill one segment of the WAL and a little of the next. */
+const values = 68;
+const valueBytes = 1_000_000;
+
+const recover = ["recover", "--yes", "--name", "lab", "--json"];
+
+let lab: Lab;
+let operator: Operator;
+let survivor: LabHost;
+let others: LabHost[];
+let etcdctl: Awaited<ReturnType<Operator["exportedEtcdctl"]>>;
+let content: string;
+
+const gone = () => others.flatMap(({ name }) => ["--gone", name]);
+
+async function contentNow() {
+  const ended = await etcdctl(["get", "--prefix", "", "--keys-only"]);
+  const last = await etcdctl(["get", `key-${values}`, "-w", "json"]);
+  expect([ended.code, last.code], said(ended)).toEqual([0, 0]);
+  return createHash("sha256").update(ended.stdout).update(JSON.parse(last.stdout).kvs[0].value).digest("hex");
+}
+
+beforeAll(async () => {
+  lab = await createLab();
+  operator = await Operator.of(lab);
+  survivor = lab.host("etcd-host0");
+  others = lab.hosts.filter((host) => host !== survivor);
+  const up = await operator.quorate(["up", "--yes"]);
+  expect(up.code, said(up)).toBe(0);
+  const endpoint = `https://${survivor.address}:2379`;
+  etcdctl = await operator.exportedEtcdctl({ ETCDCTL_ENDPOINTS: endpoint });
+  const { stdout: variables } = await operator.quorate(["export", "etcdctl"]);
+  const puts = `for n in $(seq ${values}); do head -c ${valueBytes} /dev/urandom | "$0" put key-$n || exit; done`;
+  const script = `${variables}\nexport ETCDCTL_ENDPOINTS=${endpoint}\n${puts}`;
+  const filled = await lab.run(["sh", "-c", script, join(operator.etcd, "etcdctl")], { timeout: 300_000 });
+  expect(filled.code, said(filled)).toBe(0);
+  content = await contentNow();
+  await Promise.all(others.map((host) => host.powerLoss()));
+}, 600_000);
+
+afterAll(() => lab.destroy());
+
+/** @returns the share of the database's size that the survivor's host has sent meanwhile */
+async function sentDuring(args: readonly string[]) {
+  const sent = async () => Number(await survivor.must("awk '/eth0:/ { print $10 }' /proc/net/dev"));
+  const before = await sent();
+  const ended = await operator.quorate(args);
+  return { ended, share: ((await sent()) - before) / (values * valueBytes) };
+}
+
+const copies = () => survivor.must("find /var/lib -maxdepth 2 -name '*aside-copy*'");
+
+const untilLeaderless = () =>
+  until(async () => (await etcdctl(["endpoint", "status"])).stdout.includes("etcdserver: no leader"));
+
+test("the plan for a survivor that runs fetches little, and leaves nothing on its host", async () => {
+  await untilLeaderless();
+  const { ended, share } = await sentDuring([...recover, ...gone(), "--dry-run"]);
+  expect(diagnosisIn(ended.stdout), said(ended)).toMatchObject({
+    case: "quorum-lost",
+    coordination: { leasedKeys: 0 },
+  });
+  expect([share < 0.15, await copies()], `${share}`).toEqual([true, ""]);
+});
+
+test("a quorate that is killed while the host has its copy leaves none", async () => {
+  const child = operator.start([...recover, ...gone(), "--dry-run"]);
+  // The throw-away etcd is held, so that the kill comes while it runs.
+  const pid = await survivor.must("until cat /var/lib/*aside-copy*/etcd.pid 2>/dev/null; do :; done");
+  await survivor.must(`kill -STOP ${pid.trim()}`);
+  child.kill("SIGKILL");
+  await until(async () => (await copies()) === "");
+  expect((await survivor.exec(`test -d /proc/${pid.trim()}`)).code).toBe(1);
+});
+
+test("a damaged database is fetched, and is judged by all its pages", async () => {
+  await survivor.must("systemctl kill -s KILL etcd; systemctl stop etcd; cp -p /var/lib/etcd/member/snap/db /root/db");
+  const pageOfKey = "$(($(grep -aob -m 1 key-20 db | head -n 1 | cut -d : -f 1) / 4096))";
+  const wipe = `dd if=/dev/zero of=db bs=4096 seek=$((${pageOfKey} - 2000)) count=4000 conv=notrunc`;
+  await survivor.must(`cd /var/lib/etcd/member/snap && ${wipe}`);
+  const { ended, share } = await sentDuring([...recover, ...gone(), "--dry-run"]);
+  await survivor.must("cp -p /root/db /var/lib/etcd/member/snap/db");
+  expect(diagnosisIn(ended.stdout).survivors, said(ended)).toMatchObject([{ damage: { kind: "damaged-database" } }]);
+  expect([share > 1, await copies()], `${share}`).toEqual([true, ""]);
+});
+
+test("a survivor that was killed serves every key again, and its database has not crossed", async () => {
+  const { ended, share } = await sentDuring([...recover, ...gone()]);
+  expect(ended.code, said(ended)).toBe(3);
+  expect([await contentNow(), share < 0.15, await copies()], `${share}`).toEqual([content, true, ""]);
+  expect((await etcdctl(["put", "after", "1"])).code).toBe(0);
+});
