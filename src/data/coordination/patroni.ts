@@ -91,16 +91,15 @@ export function showsPatroni(role: PatroniRole, value: Uint8Array): boolean {
 }
 
 /**
- * Data without any of these texts has no key that `showsPatroni`. The last two are the end of a key's name, in the
- * database and in a request. No character is special in a regular expression.
+ * Data in which none of these regular expressions matches has no key that `showsPatroni`. The last one is the end of a
+ * key's name, in the database and in a request.
  */
 export const signsOfPatroni: readonly string[] = [
   '"conn_url"',
   '"sync_standby"',
   '"optime"',
   '"loop_wait"',
-  "/initialize\x10",
-  "/initialize\x12",
+  "/initialize[\x10\x12]",
 ];
 
 /** Patroni clears `failover` and `sync` by writing an empty object. */

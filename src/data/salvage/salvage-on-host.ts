@@ -73,7 +73,8 @@ async function makeIn(
   const { consistentIndex, clusterVersion } = contentOf(outline);
   const entries = await unappliedEntries(gathering, consistentIndex);
   if (order.setsBack !== undefined) {
-    const isInEntries = entries.some((one) => signsOfPatroni.some((sign) => Buffer.from(one.data).includes(sign)));
+    const anySign = new RegExp(signsOfPatroni.join("|"));
+    const isInEntries = entries.some((one) => anySign.test(Buffer.from(one.data).toString("latin1")));
     if (isInEntries || !(await copy.hasNoMatch(signsOfPatroni))) return undefined;
   }
   await copy.replay(await writeV3Replay(data, order, clusterVersion, entries));

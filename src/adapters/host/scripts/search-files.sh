@@ -4,7 +4,7 @@
 # Arguments: FOLDER PATTERNS FILE...
 #   PATTERNS  extended regular expressions, one on each line
 #   FILE      a name in FOLDER
-# Output: "none" when no file has a match. Nothing when one has, or when that cannot be told
+# Output: "none" when no file has a match; no word when one has, or when that cannot be told
 # Exit codes: 0 in all three cases; 84 untrusted link; 85 no permission
 
 set -eu
@@ -21,12 +21,18 @@ done
 # Not every grep looks behind a zero byte, or takes every other byte for a character.
 printf '\000a\377b\n' | grep -aqE 'a.b' 2>/dev/null || exit 0
 
-# grep skips through a file only while it has a single pattern.
+# grep skips through a file only while it has a single pattern, so there is one for each, and they run side by side.
 printf '%s\n' "$patterns" | {
+  pids=
   while IFS= read -r pattern; do
-    status=0
-    grep -aqE -e "$pattern" -- "$@" </dev/null 2>/dev/null || status=$?
-    [ "$status" = 1 ] || exit 0
+    grep -aqE -e "$pattern" -- "$@" </dev/null 2>/dev/null &
+    pids="$pids $!"
   done
-  echo none
+  verdict=none
+  for pid in $pids; do
+    status=0
+    wait "$pid" || status=$?
+    [ "$status" = 1 ] || verdict=
+  done
+  echo "$verdict"
 }
