@@ -22,6 +22,7 @@ import { sampleSpec } from "../fake/sample-spec.js";
 import { etcdFolder } from "../support/etcd-binaries.js";
 import { HandCluster } from "../upgrade-check/by-hand.js";
 import type { RaftLog } from "../../src/adapters/etcd/wal/raft-log.js";
+import { logFrom } from "../../src/engine/recovery/host-log.js";
 
 const keys = 300;
 const valueBytes = 20_000;
@@ -233,13 +234,14 @@ test("a WAL crosses once, however often it is read, and anew when it is another 
   onTestFinished(() => segments.close());
   const files = new MemberFiles(host, member, new KeptCopies(segments));
   const local = await FolderFiles.at(cluster.first.data);
+  const wal = join(cluster.first.data, "member/wal");
   const fetched = counting(host, ".wal");
   const first = await files.readLog();
   await put(cluster, keys, 3);
   await cluster.stop();
   const expected = await gistOf(local.readLog());
   expect([await gistOf(files.readLog()), await gistOf(files.readLogEnd())]).toEqual([expected, expected]);
-  expect((await files.readLogFrom(first.lastEntryAt!)).lastIndex).toBe(first.lastIndex + 3n);
+  expect((await logFrom(host, wal, first.lastEntryAt!)).lastIndex).toBe(first.lastIndex + 3n);
   expect(fetched() / (keys * valueBytes)).toBeCloseTo(1, 1);
 
   rmSync(cluster.first.data, { recursive: true });
@@ -247,5 +249,5 @@ test("a WAL crosses once, however often it is read, and anew when it is another 
   await put(cluster, 0, keys + 10);
   await cluster.stop();
   expect(await gistOf(files.readLog())).toEqual(await gistOf(local.readLog()));
-  expect((await files.readLogFrom(first.lastEntryAt!)).lastIndex).toBe(0n);
+  expect((await logFrom(host, wal, first.lastEntryAt!)).lastIndex).toBe(0n);
 });

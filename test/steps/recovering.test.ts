@@ -2,7 +2,7 @@
 import { afterEach, expect, it, vi } from "vitest";
 import { memberNamed } from "../../src/cluster-file/spec.js";
 import { QuorateError } from "../../src/base/errors/errors.js";
-import { MemberFiles } from "../../src/data/salvage/member-files.js";
+import * as hostLog from "../../src/engine/recovery/host-log.js";
 import { effectOf } from "../../src/engine/steps/kinds.js";
 import type { NoteRecovery } from "../../src/engine/steps/note-recovery.js";
 import { otherwise } from "../plan/world-of.js";
@@ -20,7 +20,7 @@ it.each([
   ["has the torn end that was surveyed", three().subarray(0, -50), "2/2", true],
   ["has grown", three(), "2/2", false],
 ])("the exchange of the survivor's data, when its log %s", async (_, segment, last, isExchanged) => {
-  vi.spyOn(MemberFiles.prototype, "readLogEnd").mockResolvedValue(await read([segment]));
+  vi.spyOn(hostLog, "logEndOn").mockResolvedValue(await read([segment]));
   const page = await performed(["", "remove-others", {}, { last }]);
   expect([/recordFormed.*exchange-data/s.test(page), page.includes("E_CHANGED")]).toEqual([isExchanged, !isExchanged]);
 });

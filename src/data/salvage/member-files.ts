@@ -5,9 +5,9 @@ import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { headBytes, type BoltMeta } from "../../adapters/etcd/database/bolt-meta.js";
 import { QuorateError } from "../../base/errors/errors.js";
-import type { LogEntry, LogPlace, RaftLog } from "../../adapters/etcd/wal/raft-log.js";
+import type { LogEntry, RaftLog } from "../../adapters/etcd/wal/raft-log.js";
 import { parseSnapshot, type RaftSnapshot } from "../../adapters/etcd/wal/raft-snapshot.js";
-import { readLog, segmentsAmong, segmentsFrom } from "../../adapters/etcd/wal/read-log.js";
+import { logEndBy, readLog, segmentsAmong, segmentsFrom } from "../../adapters/etcd/wal/read-log.js";
 import type { Host } from "../../adapters/host/host.js";
 import { filesIn, streamFile } from "../../adapters/host/stream-file.js";
 import { logFolder, snapFolder, type DataPlace } from "./folders.js";
@@ -45,17 +45,7 @@ export class MemberFiles {
   /** Reads as few segments as show the last entry. */
   async readLogEnd(): Promise<RaftLog> {
     const segments = await this.#segments();
-    const log = await this.#readNewest(segments, 1);
-    // The newest segment may have no entry yet.
-    return log.firstIndex > log.lastIndex && segments.length > 1 ? this.#readNewest(segments, 2) : log;
-  }
-
-  /** @returns the log from this place on; it is damaged unless the checksums continue there */
-  async readLogFrom(from: LogPlace): Promise<RaftLog> {
-    const segments = (await this.#segments()).filter((segment) => segment >= from.segment);
-    const open = (segment: string, offset: number): AsyncIterable<Uint8Array> =>
-      this.#stream(join(logFolder(this.#member), segment), offset);
-    return readLog(segments, open, undefined, { from, keepsTrail: false });
+    return logEndBy((count) => this.#readNewest(segments, count), segments.length);
   }
 
   /** Searches, on the host, the segments from that of this entry on, except the newest one. */

@@ -1,16 +1,15 @@
 import { QuorateError } from "../../base/errors/errors.js";
 import { dirname } from "node:path";
-import { markerPath, type HostAction, type HostObservation } from "../../adapters/host/host.js";
+import { markerPath, type Host, type HostAction, type HostObservation } from "../../adapters/host/host.js";
 import { withMember } from "../observe/facts.js";
 import type { LogPlace, RaftLog } from "../../adapters/etcd/wal/raft-log.js";
-import { memberNamed } from "../../cluster-file/spec.js";
-import { MemberFiles } from "../../data/salvage/member-files.js";
 import { noteRecovery, type NoteRecovery } from "./note-recovery.js";
 import { isInPlace } from "../observe/in-place.js";
 import { putText } from "./put-text.js";
 import type { StepBase, StepKind } from "./step.js";
 import { exchangeGuard } from "./new-data.js";
 import { filesIn, writable } from "./needs.js";
+import { logEndOn, logFrom } from "../recovery/host-log.js";
 
 /**
  * Make a stopped member a cluster of one, by moving its data aside and the tried copy in. etcd is never started with
@@ -54,9 +53,7 @@ export const removeOthers: StepKind<RemoveOthers> = {
   async run({ member, folder, last, lastAt, exchanges, stagedNote, note }, context) {
     const host = context.world.host(member);
     if (last !== "") {
-      const place = memberNamed(context.spec, member);
-      const files = new MemberFiles(host, { ...place, paths: { ...place.paths, walDir: folder } });
-      const found = await lastEntryOf(files, last, lastAt);
+      const found = await lastEntryOf(host, folder, last, lastAt);
       const message = `the log of ${member} has changed since it was surveyed`;
       if (found !== last) throw new QuorateError("E_CHANGED", message, { where: member, expected: last, found });
     }
@@ -70,11 +67,11 @@ export const removeOthers: StepKind<RemoveOthers> = {
 };
 
 /** The checksum of the surveyed entry covers all before it, so the log is read from there as long as nothing differs. */
-async function lastEntryOf(files: MemberFiles, surveyed: string, at: LogPlace | undefined): Promise<string> {
-  const textOf = ({ lastTerm, lastIndex }: RaftLog): string => `${lastTerm}/${lastIndex}`;
-  const rest = at && (await files.readLogFrom(at));
+async function lastEntryOf(host: Host, folder: string, surveyed: string, at: LogPlace | undefined): Promise<string> {
+  const textOf = ({ lastTerm, lastIndex }: Omit<RaftLog, "trail">): string => `${lastTerm}/${lastIndex}`;
+  const rest = at && (await logFrom(host, folder, at));
   const isSame = rest !== undefined && rest.damage?.torn !== false && textOf(rest) === surveyed;
-  return isSame ? surveyed : textOf(await files.readLogEnd());
+  return isSame ? surveyed : textOf(await logEndOn(host, folder));
 }
 
 /** Where the owner runs the member, a cluster of one whose data is younger than the marker counts as founded by accident. */

@@ -77,6 +77,13 @@ export async function readLog(
   return log;
 }
 
+/** Reads as few of the newest segments as show the last entry. @param readNewest reads so many of them */
+export async function logEndBy(readNewest: (count: number) => Promise<RaftLog>, segments: number): Promise<RaftLog> {
+  const log = await readNewest(1);
+  // The newest segment may have no entry yet.
+  return log.firstIndex > log.lastIndex && segments > 1 ? readNewest(2) : log;
+}
+
 export const emptyLog = (): RaftLog => ({
   term: 0n,
   firstIndex: 1n,

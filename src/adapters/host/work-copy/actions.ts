@@ -1,5 +1,4 @@
 /** What is done with a work copy: a copy of a member's database on its own host, beside its data. Types only. */
-import type { Payload } from "../payload.js";
 
 /** The etcd of a host that may run on a work copy. */
 export interface HostEtcd {
@@ -28,7 +27,8 @@ export type WorkCopyAction =
       readonly directory: string;
       readonly name: string;
       readonly offset: number;
-      readonly content: Payload;
+      /** Bytes, or a file of the operator's machine. */
+      readonly content: Uint8Array | { readonly file: string; readonly length: number };
       readonly sha256: string;
       /** Otherwise the file ends with this content. */
       readonly keepsRest?: boolean;
