@@ -11,6 +11,7 @@ import { openPeerProbe } from "./peer-probe.js";
 import { Caller, type UserCredentials } from "./transport/caller.js";
 import { Connection, type ConnectionOptions } from "./transport/connection.js";
 import { withLoadedIdentity } from "./transport/identity-time.js";
+import { KeptConnections } from "./transport/kept-connections.js";
 
 export interface ClusterOptions extends Pick<ConnectionOptions, "tls" | "through" | "timeouts" | "mayBeBalanced"> {
   /** Logs in with this password. Absent: etcd takes the user from the client certificate. */
@@ -30,6 +31,8 @@ export interface MetricsRoute extends Pick<ConnectionOptions, "through"> {
 /** Does not connect yet: the first call to a member opens its connection. */
 export function openCluster(options: ClusterOptions): Cluster {
   const members = new Map<string, { connection: Connection; member: Member }>();
+  /** By client URL. Other readings of the metrics dial, since behind a balancer that is how they reach each member. */
+  const forLinks = new Map<string, KeptConnections>();
   const { userLogin } = options;
   const userAt = (own: Connection): UserCredentials | undefined =>
     userLogin && {
@@ -51,9 +54,12 @@ export function openCluster(options: ClusterOptions): Cluster {
     ...openPeerProbe({ tls: options.probe ?? options.tls, through: options.through }, options.mayRefuseProbe),
     dialAnew(clientUrl) {
       for (const [url, { connection }] of members) if (url === (clientUrl ?? url)) connection.retire();
+      for (const [url, kept] of forLinks) if (url === (clientUrl ?? url)) kept.retire();
     },
     async peerLinks(clientUrl, deadline) {
-      const text = await metricsTextOf(clientUrl, options, deadline);
+      const kept = forLinks.get(clientUrl) ?? new KeptConnections();
+      forLinks.set(clientUrl, kept);
+      const text = await metricsTextOf(clientUrl, options, deadline, kept);
       return text === undefined ? undefined : linksIn(text);
     },
     async listenerAt(clientUrl, deadline) {
@@ -61,6 +67,7 @@ export function openCluster(options: ClusterOptions): Cluster {
       return probeListener(clientUrl, await withLoadedIdentity(clientUrl, options), deadline).catch(() => undefined);
     },
     async close() {
+      for (const kept of forLinks.values()) kept.retire();
       await Promise.all([...members.values()].map(({ connection }) => connection.close()));
     },
   };
@@ -94,10 +101,15 @@ async function metricsTextOf(
   clientUrl: string,
   options: ClusterOptions,
   deadline: number,
+  kept?: KeptConnections,
 ): Promise<string | undefined> {
   const routes = options.metricsRoutesOf?.(clientUrl) ?? [];
   for (const { url, through = options.through } of routes.length > 0 ? routes : [{ url: clientUrl }]) {
-    const text = await readMetricsText(url, await withLoadedIdentity(url, { tls: options.tls, through }), deadline);
+    const text = await readMetricsText(
+      url,
+      await withLoadedIdentity(url, { tls: options.tls, through, kept }),
+      deadline,
+    );
     if (text !== undefined) return text;
   }
   return undefined;

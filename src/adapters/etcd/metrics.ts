@@ -1,16 +1,16 @@
 /** Reads a member's metrics, which its client port serves without a login by password. */
 import { within } from "../../base/time/within.js";
 import type { MemberMetrics } from "./cluster.js";
-import type { ConnectionOptions } from "./transport/connection.js";
-import { httpGet } from "./transport/http-get.js";
+import { httpGet, type GetOptions } from "./transport/http-get.js";
 
 /** @returns Prometheus' text format; undefined when it cannot be read within `deadline` milliseconds. Never throws. */
 export function readMetricsText(
   clientUrl: string,
-  options: Pick<ConnectionOptions, "tls" | "through">,
+  options: Pick<GetOptions, "tls" | "through" | "kept">,
   deadline: number,
 ): Promise<string | undefined> {
-  const text = httpGet(clientUrl, "/metrics", options, deadline).catch(() => undefined);
+  // The text has 170 kB, and a tenth of that compressed.
+  const text = httpGet(clientUrl, "/metrics", { ...options, acceptsGzip: true }, deadline).catch(() => undefined);
   return within(deadline, text, undefined);
 }
 

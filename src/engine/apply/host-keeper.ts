@@ -4,7 +4,7 @@ import { QuorateError } from "../../base/errors/errors.js";
 import { everyPlace, memberNamed } from "../../cluster-file/spec.js";
 import type { HostSite } from "../../world/upkeep-world.js";
 import type { Observation } from "../observe/observation.js";
-import { completed, observeEndpoints } from "../observe/observe.js";
+import { completed, observeLinkedEndpoints } from "../observe/observe.js";
 import { questionFor } from "../observe/question.js";
 import { stateOwnerOf } from "../plan/desired.js";
 import { goals } from "../plan/goals/goals.js";
@@ -50,8 +50,13 @@ export function hostKeeper(run: HostRun): Keeper {
         throw asChange(error, plan);
       });
       async function observe(): Promise<Observation> {
-        await Promise.all([lock.alongside, ...closed.map(observeHost)]);
-        const [members, clients] = await Promise.all([observeLocked(run, observed), observeClientsAgain(run)]);
+        // Every lock is held by now, so the members can be asked while the hosts still answer.
+        const [etcd] = await Promise.all([
+          observeLinkedEndpoints(spec, world),
+          lock.alongside,
+          ...closed.map(observeHost),
+        ]);
+        const [members, clients] = await Promise.all([observeLocked(run, observed, etcd), observeClientsAgain(run)]);
         return { ...members, ...clients };
       }
       return { observe, release: lock.release, unwritable: lock.unwritable };
@@ -101,13 +106,14 @@ const isOpenedBy = ({ stages }: Plan, member: string): boolean =>
 async function observeLocked(
   { spec, world, plan }: HostRun,
   observed: Record<string, HostObservation>,
+  etcd: Observation["etcd"],
 ): Promise<Observation> {
   const at = world.clock.now();
   const hosts: Record<string, HostObservation> = {};
   for (const { name } of everyPlace(spec)) {
     hosts[name] = observed[name] ?? { reach: "unreachable", error: unreachableBefore(plan, name) };
   }
-  return completed(spec, world, { at, hosts, etcd: await observeEndpoints(spec, world) });
+  return completed(spec, world, { at, hosts, etcd });
 }
 
 function unreachableBefore(plan: Plan, name: string): QuorateError {

@@ -46,7 +46,7 @@ export class StreamLogs {
     const due = everyone(spec).filter(({ name }) => unproven.has(name) && now >= (this.#due.get(name) ?? now));
     for (const { name } of due) this.#due.set(name, now + (unproven.get(name) ?? 0) / 2);
     return perMember(due, (member) =>
-      world.host(member.name).observe({ ...questionFor(spec, member, []), streams: true }),
+      world.host(member.name).observe({ ...questionFor(spec, member, []), only: ["process"], streams: true }),
     );
   }
 

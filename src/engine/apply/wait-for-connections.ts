@@ -9,6 +9,8 @@ import type { Watcher } from "./watcher.js";
 
 /** Milliseconds between two requests for connections while other effects are missing too. */
 const pause = 1_000;
+/** The same when only they are missing: half of the time for which the member has answered, within 25 and 250. */
+const pauseAlone = (answering: number): number => Math.min(250, Math.max(25, answering / 2));
 
 /**
  * Milliseconds for which connections may still be stalled after this has ended. TCP doubles its pause between
@@ -42,7 +44,8 @@ export class Connecting {
   async look(open: readonly FactSource[]): Promise<void> {
     if (!open.includes("connections")) return;
     const now = this.#world.clock.elapsed();
-    if (now - this.#askedAt < (open.some((source) => source !== "connections") ? pause : pause / 4)) return;
+    const isAlone = open.every((source) => source === "connections");
+    if (now - this.#askedAt < (isAlone ? pauseAlone(now - (this.#answersSince ?? now)) : pause)) return;
     this.#askedAt = now;
     await this.#watcher.observeConnections();
     const facts = this.#watcher.facts().members[this.#member];

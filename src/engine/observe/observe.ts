@@ -40,13 +40,18 @@ export async function observe(
     perMember(everyPlace(spec), (member) =>
       world.host(member.name).observe({ ...questionFor(spec, member, versions), ...more }),
     ),
-    observeEndpoints(spec, world),
+    observeLinkedEndpoints(spec, world),
   ]);
   const observation = await completed(spec, world, { at, hosts, etcd });
   return { ...observation, peers: peersIn(spec, observation.etcd) };
 }
 
-/** Adds certificates, members at other addresses, connections, users and roles to the first answers. */
+/** The members' answers with their connections. They need nothing of the hosts, so they can be read meanwhile. */
+export async function observeLinkedEndpoints(spec: Spec, world: World): Promise<Observation["etcd"]> {
+  return linked(spec, world, await observeEndpoints(spec, world));
+}
+
+/** Adds certificates, members at other addresses, missing connections, users and roles to the first answers. */
 export async function completed(
   spec: Spec,
   world: World,
@@ -62,13 +67,21 @@ export async function completed(
   );
   const trust = await observeTrust(spec, world, hosts, answered.at);
   const observation = await withPublished(spec, world, { ...answered, hosts, ...trust });
-  return withAuth(spec, world, await withLinks(spec, world, observation));
+  const unlinked = Object.entries(observation.etcd).filter(([, endpoint]) => !("links" in endpoint));
+  const etcd = { ...observation.etcd, ...(await linked(spec, world, Object.fromEntries(unlinked))) };
+  return withAuth(spec, world, { ...observation, etcd: await withFollowing(everyone(spec), world.cluster, etcd) });
 }
 
 /** Adds the connections that the serving members report. */
 export async function withLinks(spec: Spec, world: World, observation: Observation): Promise<Observation> {
+  const etcd = await linked(spec, world, observation.etcd);
+  return { ...observation, etcd: await withFollowing(everyone(spec), world.cluster, etcd) };
+}
+
+/** Each serving member gets the property `links`, which is undefined where they cannot be read. */
+async function linked(spec: Spec, world: World, answers: Observation["etcd"]): Promise<Observation["etcd"]> {
   const etcd = await Promise.all(
-    Object.entries(observation.etcd).map(async ([name, endpoint]): Promise<[string, EndpointObservation]> => {
+    Object.entries(answers).map(async ([name, endpoint]): Promise<[string, EndpointObservation]> => {
       if (endpoint.state !== "serving") return [name, endpoint];
       const { memberId } = endpoint.status;
       const published = endpoint.listing?.members.find(({ id }) => id === memberId)?.clientUrls ?? [];
@@ -81,7 +94,7 @@ export async function withLinks(spec: Spec, world: World, observation: Observati
       return [name, { ...endpoint, links: undefined }];
     }),
   );
-  return { ...observation, etcd: await withFollowing(everyone(spec), world.cluster, Object.fromEntries(etcd)) };
+  return Object.fromEntries(etcd);
 }
 
 /** Adds the users and roles that a serving member reports. */

@@ -38,8 +38,7 @@ export const moveLeader: RequestKind<MoveLeader> = {
     return led ? resigned : withMember(resigned, step.to, { leader: true });
   },
   async run(step, context) {
-    const target = await entryAt(context, step.toPeerUrl);
-    const { member, id } = await leaderOf(context);
+    const [target, { member, id }] = await Promise.all([entryAt(context, step.toPeerUrl), leaderOf(context)]);
     if (target === undefined || target.id === id) return;
     await member.moveLeader(target.id, deadline);
   },

@@ -65,6 +65,9 @@ export const restartMember: StepKind<RestartMember> = {
   disturbs: () => ({ kind: "stop", isBrief: true }),
   // etcd reads its database at the start; gigabytes take minutes.
   timeoutMs: 600_000,
+  // A new unit, and a control plane, show in other parts of the host too.
+  changes: ({ file, withControlPlane }) =>
+    file === undefined && withControlPlane !== true ? ["process", "data"] : undefined,
   restart: (step) => (step.file === undefined ? undefined : { ...step, file: step.file }),
   writes: ({ file }) => (file === undefined ? [] : [file]),
   removes: ({ file }) => file?.dropIns ?? [],
