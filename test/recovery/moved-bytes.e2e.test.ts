@@ -81,7 +81,7 @@ async function recoverCounting(cluster: HandCluster, hooks: { afterSurvey?(): un
   const bytes = { fetched: 0, sent: 0 };
   for (const action of acts.mock.calls.flatMap(([actions]) => actions)) {
     if (action.do === "read-part" && action.path === database)
-      bytes.fetched += Math.min(action.length, size - action.offset);
+      bytes.fetched += Math.max(0, Math.min(action.length, size - action.offset));
     if (action.do === "receive-file") bytes.sent += action.source.length;
     if (action.do === "receive-changes") bytes.sent += action.changes.length;
   }

@@ -6,11 +6,11 @@ import { chunksOf, piecesOf, type Payload, type Piece } from "./payload.js";
 
 /** The host starts up to three processes for each block. */
 const blockBytes = 2 << 20;
-/** Blocks that are compressed while an earlier one crosses. */
+/** Blocks that are compressed while an earlier one crosses. `chunksOf` has buffers for no more. */
 const blocksAhead = 1;
 /** It still fills 100 Mbit/s on one core. Higher levels save little more, and take three times as long. */
 const level = 6;
-const mostSharedBytes = 24 << 20;
+const mostSharedBytes = 16 << 20;
 
 /** Undefined for a block that is sent as it is. */
 type Compressed = Promise<Uint8Array | undefined>;

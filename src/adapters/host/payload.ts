@@ -16,14 +16,19 @@ const pieceBytes = 262_144;
 
 /**
  * Always yields `length` bytes, since the host's shell would take the next frames for the rest. What cannot be read is
- * sent as zeros, which the script finds by the digest.
+ * sent as zeros, which the script finds by the digest. A file's chunks take turns in two buffers, so each is valid
+ * only until the one after the next is asked for.
  */
 export async function* chunksOf(payload: Payload, chunkBytes: number): AsyncGenerator<Uint8Array> {
   const handle = "file" in payload ? await open(payload.file).catch(() => undefined) : undefined;
+  const buffers: Buffer[] = [];
   try {
     for (let sent = 0; sent < payload.length; sent += chunkBytes) {
       const size = Math.min(chunkBytes, payload.length - sent);
-      const chunk = "file" in payload ? Buffer.alloc(size) : payload.subarray(sent, sent + size);
+      const chunk =
+        "file" in payload
+          ? (buffers[(sent / chunkBytes) % 2] ??= Buffer.allocUnsafe(size)).subarray(0, size).fill(0)
+          : payload.subarray(sent, sent + size);
       await handle?.read(chunk, 0, size, sent).catch(() => undefined);
       yield chunk;
     }
