@@ -40,7 +40,7 @@ export function diagnosisJson(cluster: string, { diagnosis, survivors }: Diagnos
   const { summary, members, choice, record } = diagnosis;
   return {
     ...{ type: "diagnosis", cluster, case: diagnosis.case, summary, members },
-    survivors: survivors.map((one) => ({ ...survivorJson(one), damage: one.damage })),
+    survivors: survivors.map((one) => ({ ...survivorJson(one), damage: one.damage, isUnchecked: one.isUnchecked })),
     setAside: diagnosis.setAside && setAsideJson(diagnosis.setAside),
     coordination: diagnosis.coordination,
     hasUnlistedLeases: diagnosis.hasUnlistedLeases,

@@ -172,6 +172,11 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
         : await world.release.fetch(version, thisArch());
     return path;
   }
+  const salvageOnHost: NonNullable<World["salvageOnHost"]> = async (member, order, workplace, kept) => {
+    const onHost = await import("../data/salvage/salvage-on-host.js");
+    const programs = (): Promise<string> => programsFor(order.version);
+    return onHost.salvageOnHost({ host: world.host(member.name), member, order, workplace, kept, programs });
+  };
   const world: World = {
     ...vaults,
     ...api,
@@ -191,11 +196,8 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
       const { salvage } = await import("../data/salvage/salvage.js");
       return salvage(() => programsFor(order.version), world.host(member.name), member, order, { copyDatabase, kept });
     },
-    async salvageOnHost(member, order, workplace, kept) {
-      const { salvageOnHost } = await import("../data/salvage/salvage-on-host.js");
-      const programs = (): Promise<string> => programsFor(order.version);
-      return salvageOnHost({ host: world.host(member.name), member, order, workplace, kept, programs });
-    },
+    // A work copy is a write to a host.
+    ...(options.observing !== true && { salvageOnHost }),
     withJoiningData: async (...given) => (await import("../data/salvage/joining-data.js")).withJoiningData(...given),
     release: openRelease(spec.release, process.env, options.notice),
     ledger,

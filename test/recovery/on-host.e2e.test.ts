@@ -2,7 +2,7 @@
 import { createHash, randomBytes } from "node:crypto";
 import { chmodSync, copyFileSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { userInfo } from "node:os";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { withBoltFile } from "../../src/adapters/etcd/database/bolt-file.js";
 import { changesIn } from "../../src/adapters/etcd/database/mvcc.js";
@@ -23,6 +23,7 @@ import { etcdFolder } from "../support/etcd-binaries.js";
 import { HandCluster } from "../upgrade-check/by-hand.js";
 import type { RaftLog } from "../../src/adapters/etcd/wal/raft-log.js";
 import { logFrom } from "../../src/engine/recovery/host-log.js";
+import { WorkCopy } from "../../src/data/salvage/work-copy.js";
 
 const keys = 300;
 const valueBytes = 20_000;
@@ -117,7 +118,7 @@ async function recovered(cluster: HandCluster) {
 
 const copiesIn = ({ folder }: HandCluster) => readdirSync(folder).filter((name) => name.includes("aside-copy"));
 
-test.each(["3.4.23", "3.5.30", "3.6.16", "3.7.3"])(
+test.each(["3.5.16", "3.5.30", "3.6.16", "3.7.3"])(
   "etcd %s gets the writes that are only in the WAL, and its database stays on its host",
   async (version) => {
     const cluster = await filled(version);
@@ -177,15 +178,31 @@ test.each([
 
 test.each<[string, (bytes: Buffer, valueAt: number) => unknown]>([
   ["an overwritten page", (bytes, valueAt) => bytes.fill(0, valueAt - (valueAt % 4096), valueAt)],
+  ["a revision out of order", (bytes, valueAt) => bytes.fill(0x80, valueAt - 17, valueAt - 16)],
   ["a key that cannot be decoded", (bytes, valueAt) => bytes.fill(0xff, valueAt, valueAt + 12)],
 ])("a database with %s is left to be fetched", async (_, harm) => {
-  const cluster = await filled();
+  // The first version to which a database is left.
+  const cluster = await filled("3.5.16");
   await cluster.stop();
-  const { position } = withBoltFile(databaseOf(cluster), (file) => [...changesIn(file)][0]!.entry);
+  const { position } = withBoltFile(databaseOf(cluster), (file) => [...changesIn(file)][keys / 2]!.entry);
   const bytes = readFileSync(databaseOf(cluster));
   harm(bytes, position);
   writeFileSync(databaseOf(cluster), bytes);
   expect([(await salvagedOn(cluster)).salvaged, copiesIn(cluster)]).toEqual([undefined, []]);
+});
+
+test("two copies of one connection do not disturb each other", async () => {
+  const cluster = await HandCluster.start({ version: "3.5.30" });
+  await cluster.insist("put", "first", "1");
+  await cluster.stop();
+  const { host } = hostOf(cluster);
+  const etcd = { version: "3.5.30", arch: thisArch(), programs: [join(etcdFolder("3.5.30"), "etcd")] };
+  const open = () =>
+    WorkCopy.open(host, { stem: `${cluster.first.data}.aside-copy`, etcd }, databaseOf(cluster), cluster.folder);
+  const [first, second] = [await open(), await open()];
+  await first!.remove();
+  expect(copiesIn(cluster)).toEqual([basename(second!.directory)]);
+  await second!.remove();
 });
 
 test("no etcd runs that has another version, or that others can change", async () => {
@@ -220,6 +237,7 @@ test("the search of a WAL finds each write of the v2 API, whatever its length, a
   for (const length of [1, 7, 200, 1_300])
     expect(await isFound((cluster) => cluster.v2("PUT", `keys/${"k".repeat(length)}`, "value=1"))).toBe(true);
   expect(await isFound((cluster) => cluster.v2("POST", "keys/queue", "value=1"))).toBe(true);
+  expect(new RegExp(signsOfV2Writes.join("|"), "m").test("\x12\x03PUT\x1a\n/2/enabled")).toBe(true);
 });
 
 async function gistOf(reading: Promise<RaftLog>) {

@@ -39,6 +39,7 @@ export const diagnosis = {
       ...{ member: text, memberId: known, source: z.enum(["api", "disk"]).optional(), hash: z.number().optional() },
       ...{ term: known, lastTerm: known, lastIndex: known, commit: known, consistentIndex: known, revision: known },
       damage: z.strictObject({ kind: text, detail: text }).optional(),
+      isUnchecked: z.literal(true).optional(),
     }),
   ),
   setAside: setAside.optional(),

@@ -10,6 +10,8 @@ import { stepOf } from "../properties/arbitrary/step.js";
 import { read, three } from "../recovery/sample-log.js";
 import { refused, spec } from "../support/recording-world.js";
 import { performed } from "./performed.js";
+import { copyData, type CopyData } from "../../src/engine/steps/copy-data.js";
+import { FakeWorld } from "../fake/fake-world.js";
 
 afterEach(() => vi.restoreAllMocks());
 
@@ -84,4 +86,20 @@ it("a note does not take back a later phase", () => {
   const note = stepOf("note-recovery", spec, b) as NoteRecovery;
   const { facts } = otherwise({ facts: { recovery: { ...note.record, phase: "checked" } } });
   expect(effectOf(note, facts).recovery?.phase).toBe("checked");
+});
+
+it("new data whose work copy has ended with its connection is made again on this machine", async () => {
+  const step = stepOf("copy-data", spec, b) as CopyData;
+  const session = new FakeWorld(spec).session();
+  const made = new QuorateError("E_SNAPSHOT", "it is made again");
+  const newData = {
+    files: { [step.member]: [] },
+    workCopy: { directory: "/var/lib/etcd.aside-copy-1a2b3c-77", length: 1 << 30 },
+    tryOut: async () => undefined,
+    remove: async () => undefined,
+  };
+  const world = { ...session, salvage: () => Promise.reject(made) };
+  const nothing = () => undefined;
+  const context = { spec, world, newData, hostOf: nothing, urlOf: () => "", progress: nothing, warn: nothing };
+  await expect(copyData.run(step, context, undefined)).rejects.toBe(made);
 });

@@ -1,14 +1,17 @@
 /** The segments of WALs that were fetched from other machines, so that a later reading fetches only what is new. */
 import { randomUUID } from "node:crypto";
 import { createReadStream } from "node:fs";
-import { appendFile, truncate } from "node:fs/promises";
-import { join } from "node:path";
+import { appendFile, statfs, truncate } from "node:fs/promises";
+import { dirname, join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { workFolder, type WorkFolder } from "../../base/files/work-folder.js";
 import type { RemoteSegment, SegmentCopies } from "./order.js";
 
 /** So many kept bytes are fetched again and compared. Records have checksums of the whole log before them. */
 const overlapBytes = 4_096;
+
+/** Older segments must not take the room for two copies of a database, of which etcd recommends at most 8 GiB. */
+const roomForDatabases = 16 * 2 ** 30;
 
 interface Kept {
   readonly path: string;
@@ -26,7 +29,8 @@ export class KeptSegments implements SegmentCopies {
     const kept = await this.#confirmed(segment);
     this.#segments.set(segment.key, kept);
     if (kept.length > 0) yield* createReadStream(kept.path, { highWaterMark: 1 << 20 });
-    let hasRoom = true;
+    const { bavail, bsize } = await statfs(dirname(kept.path));
+    let hasRoom = segment.isNewest || bavail * bsize > roomForDatabases;
     for await (const bytes of segment.streamFrom(kept.length)) {
       // What this machine has no room for is fetched again.
       hasRoom &&= await appendFile(kept.path, bytes, { mode: 0o600 }).then(

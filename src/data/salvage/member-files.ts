@@ -15,6 +15,9 @@ import type { DatabaseCopies, RemoteDatabase, RemoteSegment } from "./order.js";
 import { writeOutline } from "../../adapters/etcd/database/outline.js";
 import { hasNoMatch, partsOf } from "../../adapters/host/read-parts.js";
 
+/** Enough for the entries with which a cluster or a restore begins. */
+const logStartBytes = 64 << 10;
+
 /** What is needed to judge a member's files. */
 export type StoredFiles = Pick<MemberFiles, "list" | "readLog" | "readSnapshot" | "localPath" | "copy">;
 
@@ -46,6 +49,16 @@ export class MemberFiles {
   async readLogEnd(): Promise<RaftLog> {
     const segments = await this.#segments();
     return logEndBy((count) => this.#readNewest(segments, count), segments.length);
+  }
+
+  /** The first records, which show what the log begins with. It ends as if it were torn. */
+  async readLogStart(): Promise<RaftLog> {
+    const oldest = (await this.#segments()).slice(0, 1);
+    const startOf = (segment: string): Promise<Uint8Array> =>
+      this.#readPart(join(logFolder(this.#member), segment), 0, logStartBytes);
+    return readLog(oldest, async function* (segment) {
+      yield await startOf(segment);
+    });
   }
 
   /** Searches, on the host, the segments from that of this entry on, except the newest one. */
@@ -107,6 +120,7 @@ export class MemberFiles {
       const path = join(logFolder(this.#member), segment);
       return {
         key: `${this.#member.name} ${path}`,
+        isNewest: segment === all.at(-1),
         readPart: (offset, length) => this.#readPart(path, offset, length),
         streamFrom: (offset) => this.#stream(path, offset),
       };

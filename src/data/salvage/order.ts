@@ -89,6 +89,7 @@ export interface RemoteDatabase {
 export interface RemoteSegment {
   /** Names the member and the file. */
   readonly key: string;
+  readonly isNewest: boolean;
   readonly readPart: (offset: number, length: number) => Promise<Uint8Array>;
   readonly streamFrom: (offset: number) => AsyncIterable<Uint8Array>;
 }

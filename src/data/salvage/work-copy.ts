@@ -1,5 +1,5 @@
 /** A copy of a member's database on its own host. This machine has only its outline, and sends what changes in that. */
-import { createHash } from "node:crypto";
+import { createHash, randomBytes } from "node:crypto";
 import { open, readdir, rm, stat } from "node:fs/promises";
 import { join, posix } from "node:path";
 import { readAt } from "../../adapters/etcd/database/bolt-file.js";
@@ -36,7 +36,8 @@ export class WorkCopy {
    */
   static async open(host: Host, workplace: Workplace, database: string, data: string): Promise<WorkCopy | undefined> {
     let directory: string | undefined;
-    await host.act([{ do: "open-work-copy", database, ...workplace, answer: (made) => (directory = made) }]);
+    const name = randomBytes(3).toString("hex");
+    await host.act([{ do: "open-work-copy", database, ...workplace, name, answer: (made) => (directory = made) }]);
     return directory === undefined ? undefined : new WorkCopy(host, workplace, directory, data);
   }
 

@@ -6,13 +6,15 @@
 import { snapshotName, snapshotsAmong } from "../../adapters/etcd/wal/raft-snapshot.js";
 import { signsOfV2Writes } from "../../adapters/etcd/wal/requests.js";
 import { compareVersions } from "../../base/versions/versions.js";
-import { everyone } from "../../cluster-file/spec.js";
+import { everyone, type Spec } from "../../cluster-file/spec.js";
 import type { MemberFiles } from "../../data/salvage/member-files.js";
 import { reachableHost } from "../observe/observation.js";
 import { readFiles, type FilesRead, type Reading } from "./read-files.js";
 import type { Situation } from "./situation.js";
 import { storeInOutline } from "./read-store.js";
 import type { OpenStore, Survivor } from "./survivor.js";
+import type { ListedMember } from "../../adapters/etcd/cluster.js";
+import { beginsWithCluster } from "../copies/copy.js";
 
 /** Every other member has an empty directory, or is out of reach and does not answer. */
 export function isLoneCopy({ spec, facts, observation, options }: Situation, name: string): boolean {
@@ -32,7 +34,7 @@ type MemberReading = Reading & { readonly files: MemberFiles };
  * @throws QuorateError E_HOST_*, E_SNAPSHOT
  */
 export async function readLoneCopy(
-  situation: Situation,
+  { spec }: Pick<Situation, "spec">,
   whole: MemberReading,
   leavesDatabase: boolean,
 ): Promise<FilesRead> {
@@ -43,7 +45,8 @@ export async function readLoneCopy(
     isReadInPart(found) && !isPlain(found, sizes) ? readFiles(whole) : found;
   const newest = await orWhole(await readFiles(reading, await files.readLogEnd()));
   if (newest.log.hasUnreadStart !== true || beginsBeforeSnapshot(newest)) return newest;
-  if (await hasNothingEarlier(situation, whole, newest)) return newest;
+  if (newest.snapshot === undefined && (await mayHaveLostSnapshot(whole))) return readFiles(whole);
+  if (await hasNothingEarlier(spec, whole, newest)) return newest;
   return orWhole(await readFiles(reading, await files.readLog(newest.snapshot?.index)));
 }
 
@@ -75,18 +78,29 @@ function isPlain({ log, store, database, snapshot, damage }: FilesRead, sizes: R
 
 const beginsBeforeSnapshot = ({ log, snapshot }: FilesRead): boolean => log.firstIndex <= (snapshot?.index ?? 0n) + 1n;
 
+/** Before 3.7, only a WAL that begins with its cluster needs no snapshot's file. */
+async function mayHaveLostSnapshot({ files, version = "3.5.0" }: MemberReading): Promise<boolean> {
+  return compareVersions(version, "3.7.0") < 0 && !beginsWithCluster(await files.readLogStart());
+}
+
+/** A database may have members from before a restore, or a voter as a learner: see `raftMembers`. */
+async function hasRaftsMembers(spec: Spec, files: MemberFiles, { store, snapshot }: FilesRead): Promise<boolean> {
+  if (store?.source === "api") return true;
+  const urls = everyone(spec).map(({ peer }) => peer.url);
+  const voters = snapshot && (await files.readSnapshot(snapshotName(snapshot)))?.voters;
+  const isConfirmed = ({ id, isLearner, peerUrls }: ListedMember): boolean =>
+    !isLearner && peerUrls.some((url) => urls.includes(url)) && voters?.includes(id) !== false;
+  return store?.members.every(isConfirmed) === true;
+}
+
 /** Of the entries since the snapshot, the database lacks the keys of the v2 API, and may have the members wrong. */
 async function hasNothingEarlier(
-  { spec }: Situation,
+  spec: Spec,
   { files, version = "3.5.0" }: MemberReading,
-  { log, store, snapshot }: FilesRead,
+  found: FilesRead,
 ): Promise<boolean> {
-  const urls = everyone(spec).map(({ peer }) => peer.url);
-  const areMembersKnown =
-    store?.source === "api" ||
-    store?.members.every(({ isLearner, peerUrls }) => !isLearner && peerUrls.some((url) => urls.includes(url))) ===
-      true;
-  if (!areMembersKnown) return false;
+  const { log, snapshot } = found;
+  if (!(await hasRaftsMembers(spec, files, found))) return false;
   if (compareVersions(version, "3.6.0") >= 0) return true;
   if (log.lastV2Index > 0n || spec.etcd.settings["enable-v2"] === "true") return false;
   return files.olderLogHasNoMatch(snapshot?.index ?? 0n, signsOfV2Writes);

@@ -8,9 +8,13 @@ import { databaseBytesOf, dataRoom } from "../observe/database.js";
 import { reachableHost, type Observation } from "../observe/observation.js";
 import { releasePath } from "../observe/question.js";
 import { restoreFolders } from "../observe/restore-folders.js";
+import { compareVersions } from "../../base/versions/versions.js";
 
 /** A smaller database crosses even a slow link in less time than the work on its host takes. */
 const leastBytes = 16 << 20;
+
+/** An earlier etcd starts on a database whose keys are out of order, so its start would be no check. */
+const firstCheckingVersion = "3.5.16";
 
 /** @returns undefined where the database is on this machine, or has to be fetched */
 export function workplaceOf(
@@ -22,6 +26,7 @@ export function workplaceOf(
   const host = reachableHost(observation, member.name);
   if (place === undefined || host === undefined || version === undefined || member.host.kind === "local")
     return undefined;
+  if (compareVersions(version, firstCheckingVersion) < 0) return undefined;
   const bytes = databaseBytesOf(observation, member.name);
   const disk = host.disks[member.paths.data];
   // The plan is checked again under the lock, and then wants room for a copy beside this one.

@@ -8,6 +8,9 @@ import type { DatabaseCopies, NewData, SalvageOrder } from "../../data/salvage/o
 import { stage, type Staging } from "./new-data.js";
 import type { StepBase, StepContext, StepKind } from "./step.js";
 import { filesIn, room } from "./needs.js";
+import { posix } from "node:path";
+import type { Host } from "../../adapters/host/host.js";
+import { filesIn as filesOnHost } from "../../adapters/host/stream-file.js";
 
 /** Put a changed copy of a member's data beside it, as a cluster of one, and try it. The member is not touched. */
 export interface CopyData extends StepBase<"copy-data">, Pick<Staging, "note" | "startIsTrial"> {
@@ -31,13 +34,22 @@ export const copyData: StepKind<CopyData> = {
   effect: ({ member, note }, now) => withMember(now, member, { staged: note.text }),
   async run(step, context) {
     try {
-      const data = context.newData ?? (await survivorsData(step, context));
+      const planned = context.newData;
+      const isThere = planned !== undefined && (await isStillThere(planned, context.world.host(step.member)));
+      const data = isThere ? planned : await survivorsData(step, context);
       await stageSurvivor(step, data, context).finally(() => data.remove());
     } catch (error) {
       throw withAlternative(step.member, error);
     }
   },
 };
+
+/** A work copy ends with the connection, which may have been lost while the plan waited for consent. */
+async function isStillThere({ workCopy }: NewData, host: Host): Promise<boolean> {
+  return (
+    workCopy === undefined || (await filesOnHost(host, posix.join(workCopy.directory, "new/member/snap"))).has("db")
+  );
+}
 
 /** Makes the step's data on this machine. @throws as `World.salvage` */
 export async function survivorsData(

@@ -18,6 +18,8 @@ export type WorkCopyAction =
       readonly do: "open-work-copy";
       readonly database: string;
       readonly stem: string;
+      /** Letters and digits that tell it from other copies of the same connection. */
+      readonly name: string;
       readonly etcd: HostEtcd;
       readonly answer: (directory: string) => void;
     }

@@ -13,18 +13,19 @@ const etcdArguments = ({ version, arch, programs }: HostEtcd): string[] =>
 export function workCopyCommand(action: WorkCopyAction): Command {
   switch (action.do) {
     case "open-work-copy": {
-      const { database, stem, etcd } = action;
+      const { database, stem, name, etcd } = action;
       return {
         intent: `copy ${database}`,
         script: shellScript("host/work-copy/open.sh", [
           quotePath(database),
           quoteOwnPath(stem),
+          quote(name),
           ...etcdArguments(etcd),
         ]),
         timeoutMs,
         answer(text) {
           const directory = text.trim();
-          if (directory.startsWith(stem) && /^-\d+$/.test(directory.slice(stem.length))) action.answer(directory);
+          if (directory.startsWith(stem) && /^-\w+-\d+$/.test(directory.slice(stem.length))) action.answer(directory);
         },
       };
     }

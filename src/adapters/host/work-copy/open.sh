@@ -1,8 +1,8 @@
 #!/bin/sh
-# Copies a member's database into the new directory STEM-PID, where PID is that of quorate's shell. A guard removes that
-# directory when the shell ends, so a killed quorate leaves nothing. What a power loss has left is removed first.
+# Copies a member's database into the new directory STEM-NAME-PID, where PID is that of quorate's shell. A guard removes
+# it when the shell ends, so a killed quorate leaves nothing. What a power loss has left is removed first.
 #
-# Arguments: DATABASE STEM VERSION ARCH PROGRAMS
+# Arguments: DATABASE STEM NAME VERSION ARCH PROGRAMS
 #   DATABASE  the member's file, which is only read
 #   PROGRAMS  paths at which etcd may be, one on each line
 # Output: the path of the directory. Nothing when there is no such etcd, or when the database has changed meanwhile
@@ -14,7 +14,7 @@ set -eu
 
 database=$1
 stem=$2
-directory=$stem-$$
+directory=$stem-$3-$$
 
 remove_abandoned() {
   for abandoned in "./${stem##*/}"-*; do
@@ -22,7 +22,7 @@ remove_abandoned() {
     case $owner_pid in
       "" | *[!0-9]*) continue ;;
     esac
-    if [ "$owner_pid" = $$ ] || [ ! -d "/proc/$owner_pid" ]; then rm -rf -- "$abandoned"; fi
+    [ -d "/proc/$owner_pid" ] || rm -rf -- "$abandoned"
   done
 }
 
@@ -40,7 +40,7 @@ print_meta_digest() {
   print_bytes "${database##*/}" 0 131072 | sha256sum
 }
 
-open_etcd "$3" "$4" "$5" || exit 0
+open_etcd "$4" "$5" "$6" || exit 0
 enter_parent "$stem"
 remove_abandoned
 create_and_enter_own_folder "$directory"

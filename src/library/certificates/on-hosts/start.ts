@@ -69,7 +69,7 @@ async function contextOn(
 function startStopped(context: Context, { options }: RenewalRun): Promise<string | undefined> {
   return context.inWorld({}, (spec, world) => {
     const cases = { context, spec, world, repaired: [] };
-    // As a dry run, it prepares no data for a case that is not applied here.
+    // As a dry run, it prepares only the data on which a plan depends.
     return withNextCase({ ...cases, options: { dryRun: true } }, async (next) => {
       if (next.kind === "fenced") return "a recovery is unfinished";
       const { diagnosis } = next.recovery;
