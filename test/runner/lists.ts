@@ -223,6 +223,8 @@ export const gateFiles: readonly string[] = [
   lab("layouts"),
   // One short life on hosts that fall sick
   lab("lives"),
+  // A recovery whose database stays on its host
+  lab("recover-on-host"),
   ...longUnitFiles,
   ...slowUnitFiles,
 ];
