@@ -21,9 +21,10 @@ const unknown = words.find((word) => !cases.some(({ name }) => name.startsWith(w
 if (unknown !== undefined)
   exitWithUsage(`there is no bench ${unknown}; available: ${cases.map((entry) => entry.name).join(", ")}`);
 
-function whyNotRun({ needsLab, followsRelease }: Case): string | undefined {
+function whyNotRun({ needsLab, followsRelease, provide }: Case): string | undefined {
   if (options.release !== undefined && followsRelease !== true) return "it can measure only this checkout";
-  return needsLab ? process.env["QUORATE_BENCH_LAB_LACKS"] : undefined;
+  const labLacks = needsLab ? process.env["QUORATE_BENCH_LAB_LACKS"] : undefined;
+  return labLacks ?? provide?.();
 }
 
 interface Results {

@@ -42,6 +42,8 @@ export interface Case {
   readonly title: string;
   /** Requires root and the packages of the lab. */
   readonly needsLab: boolean;
+  /** Installs other programs that the case needs. @returns why they cannot be had, or nothing */
+  readonly provide?: () => string | undefined;
   /** With `--release`, the case measures that build. Other cases are skipped then. */
   readonly followsRelease?: true;
   /** Removes what the case shares with others, after the last of them. */

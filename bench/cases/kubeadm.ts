@@ -1,6 +1,7 @@
 /** `quorate restore` on three nodes of kubeadm, against Kubernetes' documented steps as a script over SSH. */
 import { copyFile, rm } from "node:fs/promises";
 import { join } from "node:path";
+import { installClients } from "../../scripts/test-clients.mjs";
 import { createKubeadmLab, isApiReady } from "../../test/lab/by-kubeadm.js";
 import type { Ended } from "../../test/lab/execute.js";
 import { project } from "../../test/lab/folders.js";
@@ -69,6 +70,7 @@ export const kubeadm: Case = {
   name: "kubeadm",
   title: "a restore of three nodes of kubeadm",
   needsLab: true,
+  provide: installClients,
   runs: 3,
   async measure(runs) {
     const lab = await createKubeadmLab();

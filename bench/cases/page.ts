@@ -1,4 +1,5 @@
 /** How fast the page of `quorate serve` appears in Chromium. */
+import { provideProgram } from "../../test/runner/provide-program.js";
 import { freePorts } from "../../test/support/free-ports.js";
 import { needProgram } from "../../test/support/programs.js";
 import { launch, signIn } from "../../test/web/chromium.js";
@@ -17,6 +18,7 @@ export const page: Case = {
   name: "page",
   title: "the overview of a cluster in Chromium, with nothing cached",
   needsLab: false,
+  provide: () => provideProgram("chromium"),
   runs: 9,
   async measure(runs) {
     const browser = await launch(needProgram("chromium"));

@@ -2,6 +2,7 @@
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
+import { installClients } from "../../scripts/test-clients.mjs";
 import { createPodsLab, type PodPlace } from "../../test/lab/by-pods.js";
 import { execute, must } from "../../test/lab/execute.js";
 import { project } from "../../test/lab/folders.js";
@@ -48,6 +49,7 @@ export const podsQuorum: Case = {
   name: "pods-quorum",
   title: "a StatefulSet that has lost its quorum is repaired",
   needsLab: true,
+  provide: installClients,
   runs: 5,
   async measure(runs) {
     await buildReleases([anchorCommit]);

@@ -1,5 +1,6 @@
 /** `doctor --kube` on three pods, and the rebuild of one against the steps by hand. */
 import { isDeepStrictEqual } from "node:util";
+import { installClients } from "../../scripts/test-clients.mjs";
 import { createPodsLab, type PodPlace } from "../../test/lab/by-pods.js";
 import type { Ended } from "../../test/lab/execute.js";
 import { said } from "../../test/lab/operator.js";
@@ -81,6 +82,7 @@ export const pods: Case = {
   name: "pods",
   title: "a StatefulSet is examined, and one of its pods rebuilt",
   needsLab: true,
+  provide: installClients,
   runs: 3,
   async measure(runs) {
     const site = await createPodsLab();

@@ -1,7 +1,6 @@
 /** Downloads, installs and builds what test files need. That happens before any of them enters its namespace. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { fetchLists, install, isDebian, isHere } from "../../scripts/apt.mjs";
 import { labLacks } from "../../scripts/lab-needs.mjs";
 import { installClients } from "../../scripts/test-clients.mjs";
 import { lifeEtcdLacks, testEtcdLacks } from "../../scripts/test-etcd.mjs";
@@ -9,9 +8,8 @@ import { installOldEtcd } from "../../scripts/test-old-etcd.mjs";
 import { buildS3Server } from "../../scripts/test-s3.mjs";
 import prepareLabs from "../lab/before-all.js";
 import { project } from "../lab/folders.js";
-import { packageOf } from "../support/programs.js";
 import { tierOf } from "./files.js";
-import { isRoot } from "./namespaces.js";
+import { provideProgram } from "./provide-program.js";
 
 /** @returns why it cannot be had, or nothing when it is there */
 type Provide = () => Promise<string | undefined> | string | undefined;
@@ -46,11 +44,6 @@ const byTier: Readonly<Record<string, Provide>> = {
   lab: labLacks,
   "root file system": orReason(prepareLabs),
 };
-
-function provideProgram(name: string): string | undefined {
-  if (!isHere(name) && isDebian() && isRoot() && fetchLists()) install([packageOf(name)]);
-  return isHere(name) ? undefined : `it needs ${name}: \`apt-get install ${packageOf(name)}\``;
-}
 
 /** @returns the names of its needs; a program of the distribution is `program NAME` */
 export function needsOf(file: string): string[] {
