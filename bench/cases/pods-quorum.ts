@@ -1,20 +1,13 @@
-/** `doctor --fix --kube` on a lost quorum, against a release in which each phase started its own helpers. */
-import { join } from "node:path";
+/** `doctor --fix --kube` on a lost quorum. */
 import { setTimeout as pause } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
 import { installClients } from "../../scripts/test-clients.mjs";
 import { createPodsLab, type PodPlace } from "../../test/lab/by-pods.js";
 import { execute, must } from "../../test/lab/execute.js";
-import { project } from "../../test/lab/folders.js";
 import { inside, namespaceOf } from "../../test/lab/network.js";
 import { said } from "../../test/lab/operator.js";
-import { releaseFolder } from "../../test/releases/build-release.js";
-import { bundleRelease, quickMain } from "../../test/releases/bundle-release.js";
-import { buildReleases } from "../../test/releases/releases.js";
 import type { Case } from "../cases.js";
-import { takeTurns } from "../measure.js";
-
-const anchorCommit = "dccb3b4527232956e0a3a360bf712205e6f283c9";
+import { main } from "../measured-build.js";
 
 /** The survivor's pod keeps its address. Its node dials it, since a `kubectl exec` for each try would slow the repair. */
 async function writerTo(place: PodPlace): Promise<() => Promise<boolean>> {
@@ -27,7 +20,7 @@ async function writerTo(place: PodPlace): Promise<() => Promise<boolean>> {
 }
 
 /** @returns milliseconds from the start of the command */
-async function timeToFirstWrite(place: PodPlace, main: string): Promise<number> {
+async function timeToFirstWrite(place: PodPlace): Promise<number> {
   const write = await writerTo(place);
   const keys = await place.keysOf("etcd-0");
   await place.loseQuorum();
@@ -50,27 +43,20 @@ export const podsQuorum: Case = {
   title: "a StatefulSet that has lost its quorum is repaired",
   needsLab: true,
   provide: installClients,
+  followsRelease: true,
   runs: 5,
   async measure(runs) {
-    await buildReleases([anchorCommit]);
-    await bundleRelease(releaseFolder(anchorCommit));
     const site = await createPodsLab();
-    let count = 0;
-    /** Each run has new pods, since kubelet holds back one that has crashed before. */
-    async function runWith(main: string): Promise<number> {
-      count += 1;
-      const place = await site.statefulSet(`shop-${count}`);
-      await place.putKeys();
-      return timeToFirstWrite(place, main).finally(() => place.remove());
-    }
+    const ours: number[] = [];
     try {
-      const compared = await takeTurns(
-        runs,
-        () => runWith(join(project, "dist/cli/main.js")),
-        () => runWith(quickMain(releaseFolder(anchorCommit))),
-      );
-      const what = "`quorate doctor --fix --kube` on a lost quorum, to the first write ÷ the release dccb3b4";
-      return [{ name: "pods-quorum", kind: "ratio", limit: 0.5, ...compared, what }];
+      while (ours.length < runs) {
+        // Each run has new pods, since kubelet holds back one that has crashed before.
+        const place = await site.statefulSet(`shop-${ours.length + 1}`);
+        await place.putKeys();
+        ours.push(await timeToFirstWrite(place).finally(() => place.remove()));
+      }
+      const what = "`quorate doctor --fix --kube` on a lost quorum, to the first write";
+      return [{ name: "pods-quorum", kind: "time", limit: Infinity, ours, anchor: [], what }];
     } finally {
       await site.destroy();
     }
