@@ -15,6 +15,7 @@ import { optionsOf, usage, UsageError, type Options } from "./options.js";
 import { jobsOfPart } from "./parts.js";
 import { sumOf } from "./results.js";
 import { runJobs } from "./run-jobs.js";
+import { runOverdue } from "./run-overdue.js";
 import { failuresOf, linesOf, type Summary } from "./summary.js";
 import { changedSince, commitsSince, treeOf } from "./tree.js";
 
@@ -90,6 +91,7 @@ async function runSet(chosen: Chosen, options: Options, tree: string | undefined
   const { files, scripts } = chosen;
   const run = { tree, secondsLeft: secondsLeftOf(options.minutes ?? Infinity) };
   const durations = readDurations();
+  if (options.minutes !== undefined) return runOverdue(jobsOf(files, scripts, durations), run);
   if (options.set !== "quick" || scripts.length === 0) return runJobs(jobsOf(files, scripts, durations), run);
   const counts: Summary[] = [];
   for (const script of scripts) {

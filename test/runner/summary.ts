@@ -12,6 +12,8 @@ export interface Summary extends Count {
 
 /** The logs have all of them. */
 const mostNamed = 40;
+/** The next run begins with these. */
+const mostLeft = 20;
 
 /** A file that cannot run is a failure. Only the lab may be excused, since no script can fetch root on Debian. */
 export function failuresOf({ failures, lacks }: Summary, { allowNoLab }: Pick<Options, "allowNoLab">): string[] {
@@ -21,7 +23,8 @@ export function failuresOf({ failures, lacks }: Summary, { allowNoLab }: Pick<Op
 
 export function linesOf(summary: Summary, options: Pick<Options, "allowNoLab">): string[] {
   const failures = failuresOf(summary, options);
-  const lines = summary.left.map(({ name }) => `LEFT ${name}`);
+  const lines = summary.left.slice(0, mostLeft).map(({ name }) => `LEFT ${name}`);
+  if (summary.left.length > mostLeft) lines.push(`LEFT and ${summary.left.length - mostLeft} more`);
   if (summary.left.length > 0) lines.push(`${summary.left.length} left; the same command goes on with them`);
   const withoutLab = [...summary.lacks.values()].filter(({ need }) => need === "lab");
   if (withoutLab.length > 0) lines.push(`files that did not run: ${withoutLab.length}; ${withoutLab[0]?.why}`);
