@@ -9,6 +9,7 @@ import { unifiedDiff } from "./diff.js";
 import { memberDiffs, type MemberDiffs } from "./diff-text.js";
 import { equalSteps, forAnyMember, type EqualSteps } from "./equal-steps.js";
 import { problemBlocks, type TextLayout } from "./error-text.js";
+import { settingLines } from "./setting-lines.js";
 import { spreadLines } from "./table.js";
 import { hanging, wrap } from "./wrap.js";
 
@@ -40,7 +41,7 @@ export function planLines(plan: Plan, layout: PlanLayout): string[] {
       `Nothing was changed: ${count(plan.problems.filter(refusing).length, "problem")} must be solved first.`,
     ];
   if (isEmpty(plan)) return [...problems, ...wrap(nothingToDo(plan), width)];
-  const members = Object.values(plan.before.members).filter(({ isPlace }) => isPlace !== true);
+  const members = Object.keys(plan.before.members).filter((name) => plan.before.members[name]?.isPlace !== true);
   const head = `${style.bold(plan.cluster)}  etcd ${plan.version} (${layout.versionSource}), ${count(members.length, "member")}`;
   const quorums = [formatQuorum(observedQuorum(plan.before)), ...plan.stages.map(({ quorum }) => quorum)];
   const now = hanging(`   ${style.dim("now   ")}`, style.dim(quorums[0] ?? ""), width);
@@ -52,7 +53,8 @@ export function planLines(plan: Plan, layout: PlanLayout): string[] {
     const isHarmless = stage.quorum === quorums[index] && stage.steps.every((step) => kindOf(step).risk === "none");
     return isHarmless ? lines : [...lines, ...then];
   });
-  return [...problems, ...wrap(head, width), ...now, ...stages, "", ...wrap(summary(plan), width)];
+  const settings = plan.settings === undefined ? [] : ["", ...settingLines(plan.settings, members, layout), ""];
+  return [...problems, ...wrap(head, width), ...settings, ...now, ...stages, "", ...wrap(summary(plan), width)];
 }
 
 /** One sentence for a plan without stages. */

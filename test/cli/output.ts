@@ -55,6 +55,12 @@ const facts = deprecated(z.looseObject({ formed: text, members: z.record(text, z
 const plan = {
   ...{ cluster: text, goal: text, version: text, clusterId: text, problems: z.array(problem) },
   stages: z.array(z.strictObject({ title: text, quorum: text, steps: z.array(step) })),
+  settings: z
+    .strictObject({
+      changed: z.array(z.strictObject({ name: text, from: text.nullable(), to: text.nullable(), members: texts })),
+      unknown: texts,
+    })
+    .optional(),
   before: facts,
   after: facts,
 };

@@ -10,6 +10,7 @@ import {
   isOfCommand,
   lastingCommand,
   settingsOfCommand,
+  settingsOfRunScript,
   settingsOfUnit,
   startsEtcd,
   type UnitSettings,
@@ -103,9 +104,11 @@ export function changedSettings(before: string, after: string): string[] {
 const setsVariables = (section: ServiceSection): boolean =>
   ["EnvironmentFile", "UnsetEnvironment"].some((directive) => section[directive] !== undefined);
 
-/** The unit's name matters only for the specifiers in drop-ins. */
-const settingsInText: (text: string) => UnitSettings = byText((text) =>
-  settingsOfUnit({ name: "", text, dropIns: [], textOf: () => undefined }),
+/** Of quorate's unit or run script. The unit's name matters only for the specifiers in drop-ins. */
+export const settingsInText: (text: string) => UnitSettings = byText((text) =>
+  text.startsWith("#!")
+    ? settingsOfRunScript(text)
+    : settingsOfUnit({ name: "", text, dropIns: [], textOf: () => undefined }),
 );
 
 /** What follows the digest, such as the trusted CAs, changes no argument. */
@@ -132,8 +135,8 @@ function differences(wanted: UnitSettings, found: UnitSettings, version: string)
     .map((name) => ({
       name,
       kind: name === "program" && !startsEtcd(found) ? "vital" : kindOf(name),
-      wanted: shown(name, wanted[name]),
-      found: shown(name, found[name]),
+      wanted: shownValue(name, wanted[name]),
+      found: shownValue(name, found[name]),
     }));
 }
 
@@ -154,7 +157,7 @@ function kindOf(name: string): Difference["kind"] {
 }
 
 /** Any variable may be a secret, and so may a flag that quorate does not know. */
-function shown(name: string, value: string | undefined): string | undefined {
+export function shownValue(name: string, value: string | undefined): string | undefined {
   if (value === undefined) return undefined;
   const isUnknownFlag = name.startsWith("--") && !everyFlag.includes(name.slice(2));
   if (name.startsWith("$") || isUnknownFlag || /^--discovery(-password|-token)?$/.test(name)) return hidden;

@@ -10,7 +10,7 @@ import {
 } from "../../adapters/host/places/systemd/unit-file.js";
 import { variableOf } from "../../cluster-file/flags/lines.js";
 import { flagsInForce, type Command } from "./flags.js";
-import { withoutLauncher } from "./unit-command.js";
+import { commandOfRunScript, withoutLauncher } from "./unit-command.js";
 
 /**
  * Values by the name of a setting, which is one of: `program`; a flag, as `--name`; a variable, as `$GOGC`; a directive
@@ -52,10 +52,7 @@ export function settingsOfUnit({ name, text, dropIns, textOf }: UnitFiles): Unit
   const section = serviceSection([text, ...dropIns], specifiersOf(name));
   const ownFiles = environmentFilesOf(own);
   const command = commandOf(section, (path) => (ownFiles.includes(path) ? bootstrapText : textOf(path)));
-  const settings: Record<string, string> = { ...settingsOfCommand(command) };
-  for (const [variable, value] of Object.entries(command.environment)) {
-    if (value !== "") settings[`$${variable}`] = value;
-  }
+  const settings: Record<string, string> = { ...settingsOfCommand(command), ...variablesOf(command) };
   for (const directive of directives) {
     const value = section[directive]?.at(-1);
     if (value !== undefined) settings[`${directive}=`] = value;
@@ -67,6 +64,16 @@ export function settingsOfUnit({ name, text, dropIns, textOf }: UnitFiles): Unit
   if (unread.length > 0) settings["EnvironmentFile="] = unread.join(", ");
   return settings;
 }
+
+export function settingsOfRunScript(text: string): UnitSettings {
+  const command = commandOfRunScript(text);
+  return { ...settingsOfCommand(command), ...variablesOf(command) };
+}
+
+const variablesOf = ({ environment }: Command): UnitSettings =>
+  Object.fromEntries(
+    Object.entries(environment).flatMap(([name, value]) => (value === "" ? [] : [[`$${name}`, value]])),
+  );
 
 /**
  * The command without what has no effect after the start. A process has bootstrap flags only at its first start, and a

@@ -19,6 +19,24 @@ export interface Plan {
   /** The facts after all steps. */
   readonly after: Facts;
   readonly problems: readonly Problem[];
+  /** Absent when no member gets other settings, and in the journals of earlier releases. */
+  readonly settings?: SettingChanges;
+}
+
+export interface SettingChanges {
+  /** Sorted by name. A name occurs once for each pair of values. */
+  readonly changed: readonly SettingChange[];
+  /** These members get a new unit, but what they run with now is not known. */
+  readonly unknown: readonly string[];
+}
+
+export interface SettingChange {
+  /** A flag of etcd, as `--snapshot-count`; a variable, as `$GOGC`; or a directive of systemd, as `User=`. */
+  readonly name: string;
+  /** null: not set. What may be a secret is "[redacted]". */
+  readonly from: string | null;
+  readonly to: string | null;
+  readonly members: readonly string[];
 }
 
 export const isRepair = (goal: Goal): boolean => goal === "restored" || goal === "recovered" || goal === "rebuilt";

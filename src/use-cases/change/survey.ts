@@ -28,6 +28,7 @@ import { differingSourceHazards } from "../../engine/plan/hazards/differing-sour
 import { withDropIns } from "../../engine/plan/hazards/drop-ins.js";
 import { strayProcesses } from "../../engine/plan/overridden.js";
 import { isEmpty, refused, type Goal, type Plan, type Problem } from "../../engine/plan/plan.js";
+import { withSettingChanges } from "../../engine/plan/setting-changes.js";
 import { withUpkeep } from "../../engine/plan/upkeep.js";
 import { oldestFirst } from "../../base/versions/versions.js";
 import type { PlanRequest } from "../../engine/plan/request.js";
@@ -201,7 +202,7 @@ export function planOf(surveyed: Survey, options: PlanOptions = {}): Plan {
     ...(surveyed.deferredEdits ?? []),
   ];
   const fit = checkedPlan({ ...context, ...ownership, unresolved: surveyed.unresolved }, found);
-  const planned = withDropIns(context, fit);
+  const planned = withSettingChanges(context, withDropIns(context, fit));
   const later =
     surveyed.later === undefined || planned.stages.length === 0 ? [] : laterRunProblem(spec, surveyed.later);
   const closed = closedPortHazards(context, planned);

@@ -7,11 +7,10 @@ import type { Reachable } from "../../../adapters/host/host.js";
 import { reachableHost } from "../../observe/observation.js";
 import { differencesText, pathsOf, removalText } from "../../observe/override-reports.js";
 import { changedSettings, overridesOf, type Override } from "../../observe/overrides.js";
-import { keptUnitPath } from "../../observe/question.js";
-import { configIn } from "../../observe/unit-command.js";
-import { effectOf, kindOf, type Step } from "../../steps/kinds.js";
+import { effectOf, type Step } from "../../steps/kinds.js";
 import { goals } from "../goals/goals.js";
 import type { HazardContext } from "../hazards.js";
+import { presentUnit, unitsWrittenBy } from "../member-units.js";
 import { dropInProblem, wantedUnit } from "../overridden.js";
 import { refuse, refused, type Plan, type Problem } from "../plan.js";
 import { startsMember } from "./stop-effects.js";
@@ -67,23 +66,6 @@ function repairsBeforeRestarts({ stages }: Plan): Plan["stages"] {
 
 /** systemd starts a member again that a drill has killed. */
 const leadsToStart = (step: Step): boolean => startsMember(step) || step.kind === "kill-member";
-
-const unitsWrittenBy = (steps: readonly Step[], { paths }: MemberSpec): string[] =>
-  steps
-    .flatMap((step) => kindOf(step).writes?.(step) ?? [])
-    .flatMap(({ path, text }) => (path === paths.unit ? [text] : []));
-
-/**
- * The unit of the process. After a killed run, the one on the disk may be newer.
- * @returns undefined when the member has no unit of quorate's
- */
-function presentUnit({ member, host }: Subject): string | undefined {
-  const units = [member.paths.unit, keptUnitPath(member)].map((path) => host.texts[path] ?? "");
-  const { config } = host.service;
-  const [onDisk = ""] = units;
-  if (configIn(onDisk) === undefined) return undefined;
-  return units.find((text) => config !== undefined && configIn(text) === config) ?? onDisk;
-}
 
 function overridesIn({ context, member, host }: Subject, text: string): readonly Override[] {
   const setAside = context.facts.members[member.name]?.adopted?.dropIns;

@@ -1,0 +1,29 @@
+/** The unit that a member runs with, and those that a plan gives it. */
+import type { Reachable } from "../../adapters/host/host.js";
+import type { MemberSpec } from "../../cluster-file/spec.js";
+import { keptUnitPath } from "../observe/question.js";
+import { configIn } from "../observe/unit-command.js";
+import { kindOf, type Step } from "../steps/kinds.js";
+
+export const unitsWrittenBy = (steps: readonly Step[], { paths }: MemberSpec): string[] =>
+  steps
+    .flatMap((step) => kindOf(step).writes?.(step) ?? [])
+    .flatMap(({ path, text }) => (path === paths.unit ? [text] : []));
+
+/**
+ * The unit of the process. After a killed run, the one on the disk may be newer.
+ * @returns undefined when the member has no unit of quorate's
+ */
+export function presentUnit({
+  member,
+  host,
+}: {
+  readonly member: MemberSpec;
+  readonly host: Reachable;
+}): string | undefined {
+  const units = [member.paths.unit, keptUnitPath(member)].map((path) => host.texts[path] ?? "");
+  const { config } = host.service;
+  const [onDisk = ""] = units;
+  if (configIn(onDisk) === undefined) return undefined;
+  return units.find((text) => config !== undefined && configIn(text) === config) ?? onDisk;
+}
