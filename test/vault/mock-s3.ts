@@ -29,7 +29,8 @@ export interface Stored {
 
 export interface Quirks {
   versions?: boolean;
-  noConditions?: boolean;
+  /** The status with which If-None-Match is refused as NotImplemented. */
+  noConditions?: 400 | 501 | undefined;
   noCrc32?: boolean;
   noInitiated?: boolean;
   /** Operations that get this status. */
@@ -117,7 +118,8 @@ export class MockS3 {
   #refusal(operation: string, { headers, body }: Request): Answer | undefined {
     const status = this.quirks.refuses?.[operation];
     if (status !== undefined) return failure(status, status === 403 ? "AccessDenied" : "NotImplemented");
-    if (this.quirks.noConditions && headers["if-none-match"]) return failure(501, "NotImplemented");
+    if (this.quirks.noConditions && headers["if-none-match"])
+      return failure(this.quirks.noConditions, "NotImplemented");
     if (this.quirks.noCrc32 && Object.keys(headers).some((name) => /checksum-(crc32|algorithm)/.test(name)))
       return failure(400, "InvalidArgument");
     const digest = headers["content-md5"];

@@ -37,7 +37,7 @@ describe("a store without a region that refuses CRC32 and lists no time of uploa
   vaultContract(store.url, async () => store.uploads.size);
 });
 
-describe.each([false, true])("without If-None-Match: %s", (noConditions) => {
+describe.each([undefined, 501, 400] as const)("If-None-Match is refused with: %s", (noConditions) => {
   test.each([
     ["PutObject", 5],
     ["UploadPart", 9 << 20],

@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import { S3 } from "@aws-sdk/client-s3";
 import type { S3VaultSpec } from "../../cluster-file/vault-url.js";
-import { ifStatus, messageOf, statusOf } from "./s3-errors.js";
+import { ifNotImplemented, ifStatus, messageOf, statusOf } from "./s3-errors.js";
 
 /** What most compatible stores accept when they have no regions. */
 const usualRegion = "us-east-1";
@@ -64,7 +64,7 @@ function replaceMissingCondition(client: S3): void {
       const { IfNoneMatch, ...input } = args.input as { Bucket: string; Key: string; IfNoneMatch?: string };
       const givesName = ["PutObject", "CompleteMultipartUpload"].includes(operationOf(context.commandName));
       if (IfNoneMatch === undefined || !givesName) return next(args);
-      const conditional = isImplemented ? await next(args).catch(ifStatus([501], undefined)) : undefined;
+      const conditional = isImplemented ? await next(args).catch(ifNotImplemented) : undefined;
       if (conditional !== undefined) return conditional;
       const found = await client.headObject({ Bucket: input.Bucket, Key: input.Key }).catch(ifStatus([404], undefined));
       if (found !== undefined) throw Object.assign(new Error("it exists"), { $metadata: { httpStatusCode: 412 } });

@@ -12,6 +12,10 @@ export const ifStatus =
     return answer;
   };
 
+/** For `catch`. Most stores say this with HTTP 501, and Alibaba's OSS with 400. */
+export const ifNotImplemented = (error: unknown): undefined =>
+  ifStatus(error instanceof Error && error.name === "NotImplemented" ? [400, 501] : [501], undefined)(error);
+
 /** How stores answer a request that they do not know, or that the account may not make. */
 export const unavailable: readonly number[] = [400, 403, 405, 501];
 
