@@ -25,8 +25,7 @@ export async function keptClient(
   options: AuthorityOptions,
   commonName: string = name,
 ): Promise<SetFiles> {
-  const stored = (): Promise<SetFiles | undefined> =>
-    readLive(join(clientsFolder(spec), name), ["ca.pem", "client.pem", "client-key.pem"]);
+  const stored = (): Promise<SetFiles | undefined> => storedClient(spec, name);
   const pem = (await stored())?.["client.pem"];
   const subject = commonName === "" ? { withoutCommonName: true } : { commonName };
   // No organization: the one in the cluster file may grant rights in Kubernetes.
@@ -35,6 +34,17 @@ export async function keptClient(
   const [files, trusted] = [await stored(), await authority.trusted()];
   invariant(files !== undefined && trusted !== undefined, `${name} has a certificate`);
   return { ...files, "ca.pem": trusted };
+}
+
+const storedClient = (spec: Spec, name: string): Promise<SetFiles | undefined> =>
+  readLive(join(clientsFolder(spec), name), ["ca.pem", "client.pem", "client-key.pem"]);
+
+/** Whether the stored certificate of this name exists, and has neither expired nor been revoked. */
+export async function isKeptClientValid(spec: Spec, name: string, now: number): Promise<boolean> {
+  const pem = (await storedClient(spec, name))?.["client.pem"];
+  const [leaf] = pem === undefined ? [] : certificatesIn(pem, "client.pem");
+  if (leaf === undefined || revokedSerials(pkiFolder(spec)).has(leaf.serialNumber)) return false;
+  return validityOf(leaf).notAfter.getTime() > now;
 }
 
 /** The fingerprint of the trusted CA that the certificate from `keptClient` chains up to. */
