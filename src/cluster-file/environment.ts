@@ -25,33 +25,39 @@ export type PartialDraft = { [K in keyof Draft]?: Draft[K] | undefined } & { mem
 
 /**
  * @param where source to name in problems: the file's path, or "the environment".
+ * @param needsMembers nothing else names members, so ETCD_ENDPOINTS may. Many shells have it for another cluster.
  * @returns undefined when the variables name no member.
  * @throws QuorateErrors E_ENVIRONMENT with all problems.
  */
-export function readEnvironment(variables: TutorialEnvironment, where: string): PartialDraft | undefined {
+export function readEnvironment(
+  variables: TutorialEnvironment,
+  where: string,
+  needsMembers: boolean = false,
+): PartialDraft | undefined {
   const problems: QuorateError[] = [];
   const report = (name: Name, message: string, found: string, expected: string): void => {
     problems.push(new QuorateError("E_ENVIRONMENT", `${name}: ${message}`, { where, found, expected }));
   };
-  const ips = words(variables.NODE_IPS);
   const nodes = words(variables.ETCD_NODES).flatMap((entry) => node(entry, report));
   const endpoints = words(variables.ETCD_ENDPOINTS).flatMap((entry) => url("ETCD_ENDPOINTS", entry, report));
-  if (nodes.length === 0 && ips.length === 0 && problems.length === 0) return undefined;
+  const ips = words(variables.NODE_IPS);
+  const addresses = ips.length > 0 || !needsMembers ? ips : endpoints.map(({ host }) => host);
+  if (nodes.length === 0 && addresses.length === 0 && problems.length === 0) return undefined;
   for (const ip of ips)
     if (parseAddress(ip).kind === "wrong")
       report("NODE_IPS", `${ip} is not an address`, ip, "IP addresses with spaces between");
   const names = words(variables.NODE_NAMES);
-  if (nodes.length === 0 && names.length > 0 && names.length !== ips.length)
+  if (nodes.length === 0 && names.length > 0 && names.length !== addresses.length)
     report(
       "NODE_NAMES",
-      `has ${names.length} names for ${ips.length} addresses`,
+      `has ${names.length} names for ${addresses.length} addresses`,
       names.join(" "),
-      "one name for each of NODE_IPS",
+      `one name for each of ${ips.length > 0 ? "NODE_IPS" : "ETCD_ENDPOINTS"}`,
     );
   const members =
     nodes.length > 0
       ? nodes.map(({ name, host, port }) => member(name, host, port, endpoints))
-      : ips.map((ip, index) => member(names[index] ?? nameOf(variables, ip, index), ip, 2380, endpoints));
+      : addresses.map((ip, index) => member(names[index] ?? nameOf(variables, ip, index), ip, 2380, endpoints));
   if (nodes.length > 0) agree(variables, ips, members, report);
   const schemes = new Set([...nodes, ...endpoints].map((each) => each.scheme));
   if (schemes.size > 1)

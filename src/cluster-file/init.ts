@@ -47,14 +47,18 @@ export async function draftFrom({
   environmentFile,
   isFree,
 }: InitSources): Promise<Draft> {
-  const found = environmentOf(environment, environmentFile);
   const local = flags.hosts === "local";
+  const found = environmentOf(environment, environmentFile, !local && (flags.members ?? []).length === 0);
   const named = (flags.members ?? []).map((text, index) => memberFrom(text, index, local));
   const members = named.length > 0 ? named : local ? unnamed(flags.count ?? 3) : (found?.members ?? []);
   if (members.length === 0) {
-    const why = environmentFile === undefined ? "" : `: ${environmentFile.file} sets neither ETCD_NODES nor NODE_IPS`;
+    const why =
+      environmentFile === undefined
+        ? ""
+        : `: ${environmentFile.file} sets neither ETCD_NODES, NODE_IPS nor ETCD_ENDPOINTS`;
     throw new QuorateError("E_USAGE", `no members given${why}`, {
-      expected: "--member NAME=ADDRESS for each, --hosts local, or the variables ETCD_NODES or NODE_IPS",
+      expected:
+        "--member NAME=ADDRESS for each, --hosts local, or the variables ETCD_NODES, NODE_IPS or ETCD_ENDPOINTS",
       next: "for example: quorate init --member a=10.0.0.1 --member b=10.0.0.2 --member c=10.0.0.3",
     });
   }
@@ -74,12 +78,13 @@ export async function draftFrom({
 function environmentOf(
   environment: Readonly<Record<string, string | undefined>>,
   file: InitSources["environmentFile"],
+  needsMembers: boolean,
 ): PartialDraft | undefined {
-  if (file === undefined) return readEnvironment(tutorialPart(environment), "the environment");
+  if (file === undefined) return readEnvironment(tutorialPart(environment), "the environment", needsMembers);
   const assigned = parseEnvironmentFile(file.text, file.file, readVariables, environment);
   const values = Object.fromEntries(Object.entries(assigned).map(([name, { value }]) => [name, value]));
   try {
-    return readEnvironment({ ...tutorialPart(environment), ...values }, file.file) ?? settingsOf(values);
+    return readEnvironment({ ...tutorialPart(environment), ...values }, file.file, needsMembers) ?? settingsOf(values);
   } catch (error) {
     if (!(error instanceof QuorateErrors)) throw error;
     throw new QuorateErrors(error.problems.map((problem) => inFile(problem, assigned)));

@@ -137,6 +137,15 @@ test("expands variables of the calling environment", () => {
 
 const nodes = "a=https://10.0.0.1:2380,b=https://10.0.0.2:2380,c=https://10.0.0.3:2380";
 
+test("takes the members from ETCD_ENDPOINTS when nothing else names them", () => {
+  expect(readEnvironment({ ETCD_ENDPOINTS: "https://10.0.0.1:2379,https://10.0.0.2:4000" }, "here", true)).toEqual({
+    members: [
+      { name: "etcd-host0", address: "10.0.0.1" },
+      { name: "etcd-host1", address: "10.0.0.2", client: { port: "4000" } },
+    ],
+  });
+});
+
 test("reads members, addresses and peer ports from ETCD_NODES, and client ports from ETCD_ENDPOINTS", () => {
   const ETCD_NODES = "a=https://10.0.0.1:2380,b=https://10.0.0.2:4001,c=https://[fd00::3]:2380";
   const ETCD_ENDPOINTS = "https://10.0.0.1:4000,https://10.0.0.2:2379,https://[fd00::3]:2379";

@@ -130,3 +130,9 @@ test("reports an invalid variable of the environment file with its line", async 
     { code: "E_ENVIRONMENT", details: { where: "environment.sh", line: 2, found: "a" } },
   ]);
 });
+
+test("ETCD_ENDPOINTS alone gives the members, but does not switch TLS off for those of the flags", async () => {
+  const environment = { ETCD_ENDPOINTS: "http://10.0.0.1:2379" };
+  expect(await draftFrom({ environment })).toMatchObject({ members: [{ address: "10.0.0.1" }], tls: "off" });
+  expect((await draftFrom({ environment, flags: { members: ["a=10.0.0.7"] } })).tls).toBeUndefined();
+});

@@ -66,6 +66,12 @@ test("reports only the first error in invalid YAML, with its line", () => {
   ]);
 });
 
+test("says that a file is nested too deeply", () => {
+  expect(problemsIn(`name: demo\nmembers: ${"[".repeat(9000)}${"]".repeat(9000)}\n`)).toEqual([
+    expect.stringContaining("lists or mappings are nested too deeply to be read"),
+  ]);
+});
+
 test("reports a missing closing quote", () => {
   expect(problemsIn("name: 'demo\n")).toEqual([
     "E_YAML 2:1  | not valid YAML: missing closing 'quote | found the end of the file | correct the named line",

@@ -83,6 +83,13 @@ function yamlProblem(error: YAMLError, lines: LineCounter, text: string, file: s
       next: "keep one document per file",
     });
   }
+  if (error.code === "RESOURCE_EXHAUSTION") {
+    return new QuorateError("E_YAML", "lists or mappings are nested too deeply to be read", {
+      ...position,
+      expected: `at most ${deepest} levels`,
+      next: "check that this is the cluster file, and correct the named line",
+    });
+  }
   const said = error.message.split("\n")[0] ?? error.code;
   const written = text.split("\n")[position.line - 1] ?? "";
   const line = written.trim();
