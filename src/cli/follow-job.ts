@@ -6,6 +6,7 @@ import type { JobOptions } from "../library/job.js";
 import { movedText, transferLine } from "../render/progress.js";
 import { leavingSignal, onInterrupt, type Interrupt } from "./interrupt.js";
 import type { Session } from "./session.js";
+import { surveyView } from "./survey-view.js";
 
 export type OnEvent = NonNullable<JobOptions["onEvent"]>;
 
@@ -13,12 +14,14 @@ export type OnEvent = NonNullable<JobOptions["onEvent"]>;
 export function followJob(session: Session, onEvent?: OnEvent): JobOptions {
   const stop = new AbortController();
   const showProgress = progressView(session);
+  const showSurvey = surveyView(session);
   let interrupt: Interrupt | undefined;
   let planned: Extract<JobEvent, { type: "planned" }> | undefined;
   let rest: RestOfRepair | undefined;
   return {
     signal: AbortSignal.any([stop.signal, leavingSignal]),
     onEvent(event) {
+      showSurvey(event);
       if (event.type === "progress") showProgress(event);
       if (event.type === "planned") [planned, rest] = [event, undefined];
       if (event.type === "run" && event.event.type === "stage-started")

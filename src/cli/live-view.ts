@@ -33,9 +33,9 @@ export function viewOf(session: Session, surveyed?: Survey): View {
   });
 }
 
-/** The journal and --verbose have the whole of an interim message, and a failure names its cause again. */
-function linesOf(event: RunEvent, text: string, { layout, verbose }: Session): string[] {
-  const isCut = event.type === "waiting" && event.isInterim === true && !verbose;
+/** Only a terminal cuts an interim message. The journal has all of it, and a failure names its cause again. */
+function linesOf(event: RunEvent, text: string, { layout, verbose, terminal }: Session): string[] {
+  const isCut = event.type === "waiting" && event.isInterim === true && terminal.interactive && !verbose;
   return isCut ? [cut(text.replaceAll("\n", " "), layout.width)] : fitted([text], layout.width);
 }
 

@@ -33,6 +33,9 @@ export type Phase = "prepare" | "transfer" | "files" | "apply";
 
 /** Later releases may add types. */
 export type JobEvent =
+  /** The members are examined for a plan. hosts: those that are reached over SSH. */
+  | { readonly type: "survey-started"; readonly hosts: readonly string[] }
+  | { readonly type: "survey-ended" }
   /** A plan was made. It may be empty or refused. */
   | { readonly type: "planned"; readonly plan: Plan; readonly survey: Survey }
   /** The cluster changed between planning and applying. Nothing was done, and a new plan follows. */

@@ -1,4 +1,5 @@
 /** What all jobs that take a while share: events and a signal. */
+import type { Spec } from "../cluster-file/spec.js";
 import type { Transfer } from "../data/backup/fetch.js";
 import type { JobEvent, Phase } from "./events.js";
 
@@ -16,6 +17,17 @@ export async function inPhase<T>({ onEvent }: JobOptions, phase: Phase, work: ()
     return await work();
   } finally {
     onEvent?.({ type: "phase-ended", phase });
+  }
+}
+
+/** Call `work`, which examines the members for a plan, and report its start, and its end in any case. */
+export async function inSurvey<T>({ onEvent }: JobOptions, { members }: Spec, work: () => Promise<T>): Promise<T> {
+  const hosts = members.flatMap(({ host }) => (host.kind === "ssh" ? [host.host] : []));
+  onEvent?.({ type: "survey-started", hosts: [...new Set(hosts)] });
+  try {
+    return await work();
+  } finally {
+    onEvent?.({ type: "survey-ended" });
   }
 }
 

@@ -1,5 +1,5 @@
 /** The live view of a run: its state as a fold of events, and its lines. Both are pure. */
-import type { Failure, RunEvent } from "../engine/apply/events.js";
+import { stepId, type Failure, type RunEvent } from "../engine/apply/events.js";
 import { elapsed } from "./duration.js";
 import type { TextLayout } from "./error-text.js";
 import { size } from "./size.js";
@@ -9,6 +9,8 @@ import { cut } from "./wrap.js";
 
 export interface Progress {
   readonly stages: readonly { readonly title: string; readonly members: readonly string[] }[];
+  /** IDs of the steps that install etcd. They take nearly all the time of the steps that begin together with them. */
+  readonly installs?: readonly string[];
   /** Index of the current stage; -1 before the first. */
   readonly stage: number;
   /** Start of the stage, in milliseconds since the epoch. */
@@ -20,13 +22,15 @@ export interface MemberProgress {
   /** Number of the member's steps in this stage. */
   readonly total: number;
   readonly done: number;
-  /** Title of the step that was started last. */
+  /** Title of the step that is at work. */
   readonly title: string;
+  /** Of all begun steps, by ID. A member's steps may begin together, long before the last one is at work. */
+  readonly titles: Readonly<Record<string, string>>;
   readonly moved: { readonly done: number; readonly total: number | undefined } | undefined;
   readonly failure: Failure | undefined;
 }
 
-const idle: MemberProgress = { total: 0, done: 0, title: "", moved: undefined, failure: undefined };
+const idle: MemberProgress = { total: 0, done: 0, title: "", titles: {}, moved: undefined, failure: undefined };
 
 export const notBegun: Progress = { stages: [], stage: -1, since: 0, members: {} };
 
@@ -35,11 +39,16 @@ export function afterEvent(now: Progress, event: RunEvent): Progress {
     const before = now.members[member] ?? idle;
     return { ...now, members: { ...now.members, [member]: { ...before, ...changed } } };
   };
+  const titleOf = ({ member, step }: { readonly member: string; readonly step: string }): string =>
+    now.members[member]?.titles[step] ?? now.members[member]?.title ?? "";
   switch (event.type) {
     case "run-started":
       return {
         ...notBegun,
         stages: event.plan.stages.map(({ title, steps }) => ({ title, members: steps.map(({ member }) => member) })),
+        installs: event.plan.stages.flatMap(({ steps }, stage) =>
+          steps.flatMap(({ kind }, at) => (kind === "install-release" ? [stepId(stage, at)] : [])),
+        ),
       };
     case "stage-started":
       return {
@@ -48,14 +57,17 @@ export function afterEvent(now: Progress, event: RunEvent): Progress {
         since: Date.parse(event.at),
         members: begin(now.stages[event.stage]?.members ?? []),
       };
-    case "step-started":
-      return change(event.member, { title: event.title, moved: undefined });
+    case "step-started": {
+      const titles = { ...now.members[event.member]?.titles, [event.step]: event.title };
+      const install = now.installs?.find((step) => titles[step] !== undefined);
+      return change(event.member, { title: titles[install ?? event.step] ?? event.title, titles, moved: undefined });
+    }
     case "step-progress":
-      return change(event.member, { moved: { done: event.done, total: event.total } });
+      return change(event.member, { title: titleOf(event), moved: { done: event.done, total: event.total } });
     case "step-done":
       return change(event.member, { done: (now.members[event.member]?.done ?? 0) + 1 });
     case "step-failed":
-      return change(event.member, { failure: event.failure });
+      return change(event.member, { title: titleOf(event), failure: event.failure });
     default:
       return now;
   }

@@ -24,7 +24,7 @@ it("names the open steps within every ten seconds, or else the stage, and nothin
     silence.hear({ type: "step-done", step: "a", member: "a", milliseconds: 1, already: false });
     await vi.advanceTimersByTimeAsync(10_000);
   });
-  expect(said).toEqual(["still waiting: the stage", "still waiting: copy (a, b)", "still waiting: copy (b)"]);
+  expect(said).toEqual(["still waiting: the stage", "still waiting for a, b: copy", "still waiting for b: copy"]);
 });
 
 it("names a cause once while members start", async () => {

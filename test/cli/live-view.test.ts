@@ -107,7 +107,7 @@ it.each([
 
 it.each([
   [{ interactive: true, verbose: false }, 1],
-  [{ interactive: false, verbose: false }, 1],
+  [{ interactive: false, verbose: false }, 3],
   [{ interactive: false, verbose: true }, 3],
 ])("with %j, a long interim message takes %i lines", ({ interactive, verbose }, lines) => {
   const tty = collect();

@@ -69,7 +69,7 @@ test("without the trial, the failure has its cause, no wait is silent, and --und
   const before = await units();
   const failed = said(await operator.quorate(["restore", "--yes", "--skip-host-checks"]));
   expect(failed.replaceAll(/\s+/g, " ")).toMatch(
-    /still waiting: [^]*dials its peers from 10\.6\d\.3\.1\d\d[^]*quorate restore --undo/,
+    /still waiting(:| for) [^]*dials its peers from 10\.6\d\.3\.1\d\d[^]*quorate restore --undo/,
   );
   await dialFromSecondAddresses("del");
   await must("restore", "--undo", "--yes");

@@ -6,6 +6,7 @@ import type { Prepared } from "../../src/library/change/prepared.js";
 import { up } from "../../src/library/change/up.js";
 import type { Context } from "../../src/library/context.js";
 import type { JobEvent } from "../../src/library/events.js";
+import { status } from "../../src/library/inspect/status.js";
 import { recover, recoverChosen } from "../../src/library/upkeep/recover.js";
 import { worldContext } from "../../src/library/world-context.js";
 import { FakeWorld, type FakeSession } from "../fake/fake-world.js";
@@ -33,6 +34,20 @@ it("a plan that is left is neither asked about nor applied", async () => {
   expect(seen).toMatchObject([{ kind: "plan", question: { cluster: fake.spec.name, needsName: false } }]);
   expect(result).toMatchObject({ outcome: "planned", report: undefined });
   expect(fake.machines.flatMap(({ done }) => done)).toEqual(["probe-routes", "probe-routes", "probe-routes"]);
+});
+
+it("up reports which hosts it examines before its plan", async () => {
+  const events: JobEvent[] = [];
+  await up(context, { dryRun: true, onEvent: (event) => events.push(event) });
+  expect(events.slice(0, 2)).toEqual([
+    { type: "survey-started", hosts: ["10.64.3.7", "10.64.3.8", "10.64.3.9"] },
+    { type: "survey-ended" },
+  ]);
+});
+
+it("status has the members of the cluster file", async () => {
+  await up(context);
+  expect((await status(context)).members?.map(({ name }) => name)).toEqual(["a", "b", "c"]);
 });
 
 it.each([

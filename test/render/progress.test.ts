@@ -38,11 +38,12 @@ describe("progressLines", () => {
     expect(progressLines(progress, progress.since, layout).slice(1)).toEqual(["  a  ✓", "  b  ✓", "  c  ✓"]);
   });
 
-  it("shows the progress of a file transfer", () => {
+  it("shows the progress of a file transfer beside the step that makes it", () => {
     const at = new Date(0).toISOString();
     const begun: Progress = { ...notBegun, stages: [{ title: "prepare the hosts", members: ["a"] }], stage: 0 };
     const events: RunEvent[] = [
       { at, run: "r", type: "step-started", step: "1.1", member: "a", title: "install etcd" },
+      { at, run: "r", type: "step-started", step: "1.2", member: "a", title: "write etcd.service" },
       {
         at,
         run: "r",
@@ -57,6 +58,15 @@ describe("progressLines", () => {
     expect(progressLines(events.reduce(afterEvent, begun), 0, layout)[1]).toBe(
       "  a  install etcd  ██████░░░░░░ 12 MiB of 24 MiB",
     );
+  });
+
+  it("names the installation of etcd, and not the last step that began with it", async () => {
+    const events = await eventsOf(() => undefined);
+    const begun = events.slice(
+      0,
+      events.findIndex(({ type }) => type === "step-progress" || type === "step-done"),
+    );
+    expect(begun.reduce(afterEvent, notBegun).members["a"]?.title).toMatch(/^install etcd 3\.5\.30/);
   });
 
   it("shows the failed step", async () => {

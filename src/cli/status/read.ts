@@ -1,5 +1,5 @@
 /** What `quorate status` reports of one cluster, and its exit code. */
-import type { Connection } from "../../cluster-file/connection.js";
+import { specBehind, type Connection } from "../../cluster-file/connection.js";
 import { isServing } from "../../engine/diagnosis/verdict/members.js";
 import { status, type Status } from "../../library/inspect/status.js";
 import { troubleLines } from "../../render/backup-text.js";
@@ -27,7 +27,7 @@ export async function readStatus(session: Session, flags: StatusFlags): Promise<
   const found = await status(context);
   const { verdict, observation, backup, healing, members } = found;
   const given = await context.readConnection();
-  const connection = members === undefined ? given : { ...given, members };
+  const connection = members === undefined || specBehind(given) !== undefined ? given : { ...given, members };
   const rows = statusRows(connection, observation, found.disks);
   const unexpected = unexpectedRows(connection, observation);
   const serving = Object.values(observation.etcd).find((endpoint) => endpoint.state === "serving");

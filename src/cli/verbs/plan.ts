@@ -6,6 +6,7 @@ import { planJson } from "../../render/run-json.js";
 import { textOn } from "../../use-cases/change/observe-hosts.js";
 import { declarePlanning, type PlanningFlags } from "../planning-flags.js";
 import { exit } from "../session.js";
+import { surveyView } from "../survey-view.js";
 import { examples, type Verb } from "../verb.js";
 import { contextOf } from "../world.js";
 
@@ -25,7 +26,11 @@ export const verb: Verb = {
   },
 
   async run(session, _args, options: PlanOptions) {
-    const { survey, plan: planned, digest } = await plan(contextOf(session, options), options);
+    const {
+      survey,
+      plan: planned,
+      digest,
+    } = await plan(contextOf(session, options), { ...options, onEvent: surveyView(session) });
     const { versionSource, observation } = survey;
     session.answer({ ...planJson(planned, survey), versionSource, digest });
     const textOf = (member: string, path: string): string | undefined => textOn(observation.hosts[member], path);

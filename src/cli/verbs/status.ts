@@ -1,4 +1,5 @@
 /** `quorate status`: the verdict with the next step, then one line per member. */
+import { specBehind } from "../../cluster-file/connection.js";
 import { platformOfCluster } from "../../platforms/of-cluster.js";
 import { latestLine } from "../../render/backup-text.js";
 import { clientLines } from "../../render/client-lines.js";
@@ -38,14 +39,14 @@ export const verb: Verb = {
   async run(session, paths, options: StatusFlags) {
     if (paths.length > 0) return (await import("../status/several.js")).printSeveral(session, paths, options);
     const report = await readStatus(session, options);
-    const { verdict, backup, healing, members, connection, rows, unexpected, trouble } = report;
+    const { verdict, backup, healing, connection, rows, unexpected, trouble } = report;
     session.answer(report.json);
     session.print(
       ...verdictLines(connection.name, verdict, session.layout, invocationOf(session), diskWarnings(rows)),
       "",
     );
     const wide = options.output === "wide";
-    if (members === undefined)
+    if (specBehind(connection) !== undefined)
       session.print(
         ...statusTable(
           rows,

@@ -61,11 +61,12 @@ export class Silence {
     const open = [...this.#open.values()];
     const parts = [...new Set(open.map(({ title }) => title))].map((title) => {
       const members = open.filter((step) => step.title === title).map(({ member }) => member);
-      return `${title} (${members.join(", ")})`;
+      return `for ${members.join(", ")}: ${title}`;
     });
     this.#options.emit({
       type: "waiting",
-      message: `still waiting: ${parts.join("; ") || this.#subject}`,
+      // The members come first, since a terminal cuts the end of the line.
+      message: parts.length > 0 ? `still waiting ${parts.join("; ")}` : `still waiting: ${this.#subject}`,
       isInterim: true,
     });
     if (this.#awaited.length > 0 && !this.#isAsking) void this.#reportCause();

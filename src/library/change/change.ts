@@ -24,7 +24,7 @@ import { hasHosts } from "../../world/upkeep-world.js";
 import type { World } from "../../world/world.js";
 import { obtainConsent, type NameOptions } from "../consent.js";
 import type { Context } from "../context.js";
-import { inPhase, progressOf } from "../job.js";
+import { inPhase, inSurvey, progressOf } from "../job.js";
 import { replaceClusterFile } from "../write-cluster-file.js";
 import type { ChangeOptions, TrialOptions } from "./options.js";
 import { preparedOf, unapplied, type Applicable, type Prepared } from "./prepared.js";
@@ -82,7 +82,7 @@ export async function prepare(
   planned?: Planned,
 ): Promise<Prepared> {
   const { spec, planning, closer, rewrite, needsName = false, apply = applyPlan } = change;
-  const found = planned ?? (await settledPlan(spec, change.world, planning, closer));
+  const found = planned ?? (await inSurvey(options, spec, () => settledPlan(spec, change.world, planning, closer)));
   const { surveyed: survey } = found;
   const { plan: secured, world } = await secureReleases(found, change.world, progressOf(options));
   const stealsLock = options.stealLock ?? false;

@@ -5,6 +5,7 @@ import { withDeferredEdits } from "../../use-cases/change/applied-file.js";
 import { settledPlan } from "../../use-cases/change/settled-plan.js";
 import type { Survey } from "../../use-cases/change/survey.js";
 import type { Context } from "../context.js";
+import { inSurvey, type JobOptions } from "../job.js";
 import { planningOf, type Allowances } from "./options.js";
 
 export interface Planned {
@@ -15,11 +16,13 @@ export interface Planned {
 }
 
 /** What `up` would do. */
-export const plan = (context: Context, options: Allowances = {}): Promise<Planned> =>
+export const plan = (context: Context, options: Allowances & Pick<JobOptions, "onEvent"> = {}): Promise<Planned> =>
   context.inWorld({ check: true, newPasswords: options.newPassword }, async (spec, world) => {
     demandCurrentFile(spec);
-    const planned = await settledPlan(spec, world, planningOf(spec, options), (surveyed) =>
-      withDeferredEdits(surveyed, world.ledger, context.options.env),
+    const planned = await inSurvey(options, spec, () =>
+      settledPlan(spec, world, planningOf(spec, options), (surveyed) =>
+        withDeferredEdits(surveyed, world.ledger, context.options.env),
+      ),
     );
     return { plan: planned.plan, survey: planned.surveyed, digest: digestOf(planned.plan) };
   });

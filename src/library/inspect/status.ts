@@ -33,7 +33,7 @@ export interface Status {
   readonly overrides?: readonly Problem[] | undefined;
   /** The free space on each member's disks. A member whose host was not read has no entry. */
   readonly disks?: DisksByMember | undefined;
-  /** Only without a cluster file: etcd's members, under the names that the observation uses. */
+  /** The members of the cluster file, or else etcd's, under the names that the observation uses. */
   readonly members?: Connection["members"] | undefined;
 }
 
@@ -61,6 +61,11 @@ export async function status(context: Context): Promise<Status> {
       observation,
       backup,
       healing,
+      members: spec.members.map(({ name, client, peer }) => ({
+        name,
+        client: { url: client.url },
+        peer: { url: peer.url },
+      })),
       disks: disksOfMembers(spec, observation),
       ...(hasClients && { clients: { problems, unknown, hosts } }),
       ...(overrides.length > 0 && { overrides }),

@@ -22,7 +22,7 @@ import { planningOf, type Allowances, type ChangeOptions } from "../change/optio
 import type { Fenced } from "../change/prepared.js";
 import { hasEnded, type ChangeResult } from "../change/result.js";
 import type { Context } from "../context.js";
-import { inPhase, inTransfer } from "../job.js";
+import { inPhase, inSurvey, inTransfer } from "../job.js";
 import { inheritRecords } from "./inherit-records.js";
 import type { LostNodes } from "./lost-nodes.js";
 import { sourceOf, type SourceChoice } from "./source.js";
@@ -123,7 +123,7 @@ async function restoreIn(
   };
   const choices = { ...options, source, defersTrial: options.dryRun !== true && options.isRehearsal !== true };
   const planning = { ...planningOf(spec, options), goal: "restored" } as const;
-  const first = await survey(spec, world, planning.goal);
+  const first = await inSurvey(options, spec, () => survey(spec, world, planning.goal));
   if (continuesBehindFence(first, choices)) return { kind: "fenced" };
   const surveyor = restoreSurveyor(world, choices, (prepared) => {
     chosen = prepared;

@@ -11,6 +11,7 @@ import type { Prepared } from "../change/prepared.js";
 import type { ChangeResult } from "../change/result.js";
 import { demandSameName, type NameOptions } from "../consent.js";
 import type { Context } from "../context.js";
+import { inSurvey } from "../job.js";
 
 /** `name` is needed only where writes may be lost. */
 export interface RebuildOptions extends ChangeOptions, NameOptions, TrialOptions {
@@ -40,8 +41,8 @@ export async function prepareRebuild(context: Context, site: HostSite, options: 
   const { spec, world } = site;
   const { member, force } = options;
   const planning: PlanOptions = { goal: "rebuilt" };
-  const planned = await settledPlan(spec, world, planning, (surveyed) =>
-    surveyDatabase(surveyed, world, { rebuild: member, force }),
+  const planned = await inSurvey(options, spec, () =>
+    settledPlan(spec, world, planning, (surveyed) => surveyDatabase(surveyed, world, { rebuild: member, force })),
   );
   const setAside = await lossOfPlan(planned, world);
   const needsName = losesWrites(setAside);

@@ -12,6 +12,7 @@ import { carryOut, prepare } from "../change/change.js";
 import type { Fenced, Prepared } from "../change/prepared.js";
 import { hasEnded } from "../change/result.js";
 import type { Context } from "../context.js";
+import { inSurvey } from "../job.js";
 import type { RecoverOptions, RecoverResult } from "./recover.js";
 import { KeptCopies } from "../../data/salvage/kept-copies.js";
 import { quotaOf } from "../../engine/observe/database.js";
@@ -45,7 +46,7 @@ export async function withNextCase<T>(cases: Cases, use: (next: PreparedCase | F
   const segments = new KeptSegments();
   const copies = new KeptCopies(segments);
   const planning = { ...options, startOver, copies, makesData: options.dryRun !== true };
-  const recovery = await planRecovery(spec, world, planning).finally(() =>
+  const recovery = await inSurvey(options, spec, () => planRecovery(spec, world, planning)).finally(() =>
     Promise.all([copies.close(), segments.close()]),
   );
   return prepareCase(cases, recovery)

@@ -17,7 +17,8 @@ const newsForMs = 86_400_000;
 
 export async function unfinishedRun(records: Records): Promise<UnfinishedRun | undefined> {
   const last = await lastRun(records);
-  return last === undefined || last.outcome !== undefined ? undefined : { run: last.run, command: last.command };
+  const isUnfinished = last !== undefined && (last.outcome === undefined || last.outcome === "interrupted");
+  return isUnfinished ? { run: last.run, command: last.command } : undefined;
 }
 
 /** Whether the last run was a restore or a recovery that has not succeeded. Only the hosts know what became of it. */
