@@ -1,7 +1,6 @@
 /** `quorate certs revoke NAME|SERIAL`. */
-import type { Reason } from "../../adapters/pki/revocation-record.js";
 import type { JobEvent } from "../../library/events.js";
-import { revokeCertificate } from "../../library/certificates/revoke.js";
+import { revokeCertificate, type RevokeOptions } from "../../library/certificates/revoke.js";
 import { followChange } from "../follow-change.js";
 import type { SecretOptions } from "../secrets.js";
 import type { Session } from "../session.js";
@@ -12,11 +11,12 @@ import { printTrustProblems } from "./trust-problems.js";
 export async function run(
   session: Session,
   [certificate = ""]: readonly string[],
-  options: SecretOptions & ChangeOptions & { readonly reason?: Reason },
+  options: SecretOptions & ChangeOptions & Pick<RevokeOptions, "reason" | "acceptDowntime">,
 ): Promise<number> {
   const context = contextOf(session, options);
   const following = followChange(session, context, { ...options, onEvent: (event) => print(session, event) });
-  const result = await revokeCertificate(context, { ...following, certificate, reason: options.reason });
+  const { reason, acceptDowntime } = options;
+  const result = await revokeCertificate(context, { ...following, certificate, reason, acceptDowntime });
   return printTrustProblems(session, result);
 }
 

@@ -51,6 +51,7 @@ const revoke: Subcommand = {
     command
       .argument("<name>", "a client, a member, root, or a serial number")
       .addOption(command.createOption("--reason <word>", "why it is revoked").choices(reasons))
+      .option("--accept-downtime", "restart members although the cluster is unavailable meanwhile (one or two members)")
       .option("-y, --yes", "do not ask");
     declareSecrets(command, { ca: "make" });
     examples(command, [["quorate certs revoke backup --reason key-compromise", "rejected from its next handshake on"]]);

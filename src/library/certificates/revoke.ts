@@ -2,13 +2,14 @@ import type { Reason } from "../../adapters/pki/revocation-record.js";
 import { demandNotKept } from "../../platforms/of-cluster.js";
 import { revoke } from "../../use-cases/certificates/revoke.js";
 import { applyQuestion, demandNotAborted, makeChange } from "../change/change.js";
+import type { Allowances } from "../change/options.js";
 import type { ChangeResult } from "../change/result.js";
 import { demandTls } from "../check-options.js";
 import { obtainConsent } from "../consent.js";
 import type { Context } from "../context.js";
 import { demandRealRun, type TrustOptions } from "./trust-options.js";
 
-export interface RevokeOptions extends TrustOptions {
+export interface RevokeOptions extends TrustOptions, Pick<Allowances, "acceptDowntime"> {
   /** The name of a client or member, "root", or a serial. */
   readonly certificate: string;
   readonly reason?: Reason | undefined;
@@ -26,6 +27,7 @@ export async function revokeCertificate(context: Context, options: RevokeOptions
     demandNotAborted(options);
     const revocation = await revoke(spec, world, certificate, { reason, passphrase: context.options.passphrase });
     options.onEvent?.({ type: "revoked", revocation });
-    return makeChange(context, { spec, world, planning: {}, question: applyQuestion(spec) }, options);
+    const planning = { downtime: options.acceptDowntime };
+    return makeChange(context, { spec, world, planning, question: applyQuestion(spec) }, options);
   });
 }
