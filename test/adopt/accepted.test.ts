@@ -480,3 +480,31 @@ test.each([
   const plan = planOf({ ...surveyed, outlook: undefined, spec: { ...named, ...observed } });
   expect([stepsOf(plan).includes("restart-member a"), codesOf(plan)]).toEqual([restarts, []]);
 });
+
+describe("the changed settings of adopted members", () => {
+  const edited = { "snapshot-count": "6000" };
+
+  test("have the old value of the running process", () => {
+    const running: EtcdStart = {
+      arguments: ["/root/local/bin/etcd", "--snapshot-count=5000"],
+      environment: {},
+      configuration: undefined,
+    };
+    const plan = planOf(
+      withSettings(
+        adoptedSurvey(() => ({ foreignStart: { running, next: running } })),
+        edited,
+      ),
+    );
+    expect(plan.settings?.changed).toContainEqual({
+      name: "--snapshot-count",
+      from: "5000",
+      to: "6000",
+      members: ["a", "b", "c"],
+    });
+  });
+
+  test("are unknown when the process was not read", () => {
+    expect(planOf(withSettings(adoptedSurvey(), edited)).settings).toEqual({ changed: [], unknown: ["a", "b", "c"] });
+  });
+});

@@ -52,7 +52,8 @@ function changesOf(subject: Subject): OwnChange[] | undefined {
   // An edit of the unit by hand has not reached a process that runs with the desired configuration.
   if (service.config === configIn(subject.unit)) return changesOfOwn(subject, subject.unit);
   if (service.config !== undefined && service.config !== configIn(present ?? "")) return undefined;
-  return present === undefined ? [] : changesOfOwn(subject, present);
+  if (present !== undefined) return changesOfOwn(subject, present);
+  return service.state === "running" ? undefined : [];
 }
 
 function changesOfOwn({ member, host, unit, version }: Subject, present: string): OwnChange[] {
