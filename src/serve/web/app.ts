@@ -1,14 +1,13 @@
 /** Everything that the server answers: the page's files, its calls, and the metrics. */
 import { Hono } from "hono";
-import { compress } from "hono/compress";
 import { HTTPException } from "hono/http-exception";
 import { QuorateError, QuorateErrors } from "../../base/errors/errors.js";
-import { packageText } from "../../base/files/package-file.js";
 import { metricsContentType, metricsText } from "../monitor/metrics/text.js";
 import { apiOf } from "./api.js";
 import { audited } from "./audited.js";
 import type { Call, Env, Site } from "./context.js";
 import { atLeast, headers, knownHost } from "./guards.js";
+import { pageFile } from "./page-file.js";
 import type { Refusal } from "./protocol.js";
 
 const files = [
@@ -28,10 +27,7 @@ export function appOf(site: Site): Hono<Env> {
     await next();
     call.res.headers.set("Cache-Control", "no-store");
   });
-  for (const [path, file, type] of files) {
-    const text = packageText("dist", "page", file);
-    app.get(path, compress(), (call) => call.body(text, 200, { "Content-Type": `${type}; charset=utf-8` }));
-  }
+  for (const [path, file, type] of files) app.get(path, pageFile(file, type));
   if (!site.config.isLocal) app.use("/metrics", atLeast("viewer"));
   app.get("/metrics", (call) =>
     call.body(metricsText(site.monitor.list()), 200, { "Content-Type": metricsContentType }),
