@@ -6,8 +6,11 @@ import { renews } from "../../cluster-file/maintenance.js";
 import { platformKeeps } from "../../platforms/of-cluster.js";
 import { fileWords } from "./cluster-files.js";
 import { driftOf } from "./drift.js";
+import { figuresOf } from "./figures.js";
 import { incidentViews } from "./heal/incidents.js";
+import { withSpeed } from "./observe/metrics.js";
 import { withoutLogins } from "./problems.js";
+import { unavailableIn } from "./runs/unavailable.js";
 import { schedulesOf } from "./schedule/due.js";
 import type { ClusterState, MemberState } from "./state.js";
 import type { Watched } from "./watched.js";
@@ -15,6 +18,18 @@ import { isLocalCluster } from "../../cluster-file/local-cluster.js";
 import { advisedCommand, type Invocation } from "../../base/errors/advised-command.js";
 
 export function stateOf(watched: Watched): ClusterState {
+  const state = observedStateOf(watched);
+  const repair = watched.examiner.examined?.repair;
+  const connection = watched.loaded?.connection;
+  const hasUnreadVolumes = connection?.workload !== undefined && connection.canRepair === true;
+  return {
+    ...state,
+    figures: figuresOf(withSpeed(state.members, watched.metrics.fresh)),
+    unavailable: unavailableIn({ state, repair, hasUnreadVolumes, isBusy: watched.busy !== undefined }),
+  };
+}
+
+function observedStateOf(watched: Watched): ClusterState {
   const { id, name, file, fileProblems, memory, api, hosts, hashes, backups, rehearsals, archiver } = watched;
   const { spec } = watched;
   const connection = watched.loaded?.connection;

@@ -6,12 +6,13 @@
 import type { DrilledMember, DrillPromise } from "../../adapters/records/drill-report.js";
 import type { Diagnosis } from "../../engine/diagnosis/diagnosis.js";
 import type { Finding } from "../../engine/diagnosis/finding.js";
+import type { DiskState } from "../../engine/observe/member-disk.js";
 import type { DrillCharts } from "../../render/chart-data.js";
 import type { BackupMark, LocationTimeline } from "../../use-cases/backup/timeline-types.js";
 import type { ApiState } from "../../use-cases/watch/api-state.js";
 import type { HealingState, Incident } from "./incident-state.js";
 import type { RehearsalsState } from "./rehearsal-state.js";
-import type { PlanView, ProblemView, RunRow } from "./views.js";
+import type { PlanView, ProblemView, RunRow, Unavailable } from "./views.js";
 import type { ClientHost } from "../../engine/plan/clients/client-host.js";
 
 export type * from "../../use-cases/watch/api-state.js";
@@ -69,6 +70,23 @@ export interface ClusterState extends ApiState {
   /** Values of the cluster file, such as `etcd.version`. */
   readonly settings: readonly { readonly name: string; readonly value: string }[];
   readonly duty: Duty;
+  readonly figures?: Figures | undefined;
+  readonly unavailable?: Unavailable | undefined;
+}
+
+/** Each is the value of the worst member, and is absent when that of no member is known. */
+export interface Figures {
+  readonly database?: (Figure & { readonly bytes: number; readonly quotaBytes: number }) | undefined;
+  readonly disk?: (Figure & { readonly freeBytes: number; readonly state: DiskState }) | undefined;
+  /** `fsyncMs` is that of `Speed`. */
+  readonly sync?: (Figure & { readonly fsyncMs: number }) | undefined;
+}
+
+export interface Figure {
+  readonly member: string;
+  readonly level: "ok" | "warning" | "critical";
+  /** The number of members whose value is known. */
+  readonly known: number;
 }
 
 export type Source = "api" | "hosts" | "hashes" | "backups";

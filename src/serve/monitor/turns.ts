@@ -16,7 +16,7 @@ import { apiOfMembers, observeApi, type ApiState, type Clues, type Diagnosing } 
 import { observeVaults } from "./observe/backups.js";
 import { observeHostsState } from "./observe/hosts.js";
 import { diagnoseObserved } from "./observe/evidence.js";
-import { isAnswering, observeMetrics } from "./observe/metrics.js";
+import { isAnswering, observeMetrics, withSpeed } from "./observe/metrics.js";
 import { drillsOf } from "./observe/drills.js";
 import { observeRehearsals } from "./observe/rehearsals.js";
 import { compareSeenMembers, observeWithoutHosts } from "./observe/without-hosts.js";
@@ -88,8 +88,7 @@ async function observeState(watched: Watched): Promise<void> {
   memory.learners = Object.fromEntries(learners.map(({ name }) => [name, memory.learners[name] ?? at]));
   // Endpoints alone would replace the members in the history.
   if (hasHosts || watched.listing !== undefined) {
-    const read = watched.metrics.fresh?.members;
-    const measured = members.map((one) => ({ ...one, ...(isAnswering(one) && read?.get(one.name)?.speed) }));
+    const measured = withSpeed(members, watched.metrics.fresh);
     addPoint(memory.points, { at, leaderChanges: memory.leaderChanges, members: measured }, watched.api.staleAfterMs);
   }
   if (before === undefined) watched.wake("metrics");

@@ -8,6 +8,25 @@ export type Action = "apply" | "backup" | "defragment" | "drill" | "rehearse";
 /** fix: the repair of `quorate doctor --fix`. */
 export type RunKind = Action | "fix";
 
+export type Hindrance =
+  | "invalid-file"
+  | "no-hosts"
+  | "plan-refused"
+  | "no-quorum"
+  | "voter-down"
+  | "no-spare"
+  | "alarm"
+  | "corrupt"
+  | "no-room"
+  | "cannot-rehearse"
+  | "no-backup"
+  | "not-examined"
+  | "no-repair"
+  | "busy";
+
+/** The actions that cannot work now, each with its reason. */
+export type Unavailable = Readonly<Partial<Record<RunKind, Hindrance>>>;
+
 export interface ProblemView {
   readonly code: string;
   readonly severity: "refuse" | "degraded" | "warn";

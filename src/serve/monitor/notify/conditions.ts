@@ -19,6 +19,8 @@ export interface Condition extends Pick<Alert, "severity" | "next"> {
   find(state: ClusterState, now: number): Finding | readonly (readonly [subject: string, Finding])[];
 }
 
+export const quotaShareLimit = 0.8;
+
 const warning = (next: string, find: Condition["find"]): Condition => ({ severity: "warning", next, find });
 const critical = (next: string, find: Condition["find"]): Condition => ({ severity: "critical", next, find });
 
@@ -123,7 +125,7 @@ export const conditions: Readonly<Record<string, Condition>> = {
   "database-full": memberWarning(
     "quorate advise",
     ofMembers(({ name, dbBytes, quotaBytes = Infinity }) =>
-      above(dbBytes, quotaBytes * 0.8, `the database of ${name} has more than 80 % of its quota`),
+      above(dbBytes, quotaBytes * quotaShareLimit, `the database of ${name} has more than 80 % of its quota`),
     ),
   ),
   "disk-full": memberWarning(

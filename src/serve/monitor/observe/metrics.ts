@@ -29,6 +29,9 @@ const roundTrip = "etcd_network_peer_round_trip_time_seconds";
 
 export const isAnswering = ({ role }: MemberState): boolean => role !== "silent" && role !== "unknown";
 
+export const withSpeed = (members: readonly MemberState[], read: MetricsState | undefined): (MemberState & Speed)[] =>
+  members.map((one) => ({ ...one, ...(isAnswering(one) && read?.members.get(one.name)?.speed) }));
+
 export async function observeMetrics(
   members: readonly MemberState[],
   { cluster, clock }: ConnectionWorld,

@@ -5,10 +5,13 @@ const proposals = "etcd_server_proposals_failed_total";
 /** Maintenance is slow by its nature, and so is the check of a password. */
 const ordinary = 'grpc_type="unary",grpc_method!~"Defragment|Compact|Hash|HashKV|MoveLeader|Authenticate"';
 
+/** For the 99th percentile of the syncs of the log. */
+export const syncLimitSeconds = { warning: 0.5, critical: 1 } as const;
+
 export const speedRules: readonly AlertRule[] = [
   {
     ...{ alert: "EtcdLogSyncSlow", severity: "warning", minutes: 10 },
-    ...slowerThan(0.5, "etcd_disk_wal_fsync_duration_seconds"),
+    ...slowerThan(syncLimitSeconds.warning, "etcd_disk_wal_fsync_duration_seconds"),
     summary: "<member> needs more than 0.5 s for 1 % of the syncs of its log",
     runbook:
       "Writes wait for these syncs. Run `iostat -x 1` on the host, and move other work off the disk. To move the " +
@@ -17,7 +20,7 @@ export const speedRules: readonly AlertRule[] = [
   },
   {
     ...{ alert: "EtcdLogSyncVerySlow", severity: "critical", minutes: 10 },
-    ...slowerThan(1, "etcd_disk_wal_fsync_duration_seconds"),
+    ...slowerThan(syncLimitSeconds.critical, "etcd_disk_wal_fsync_duration_seconds"),
     summary: "<member> needs more than 1 s for 1 % of the syncs of its log",
     runbook:
       "Such a member causes elections. If `quorate status` shows it as the leader, `quorate restart <member>` " +
