@@ -35,7 +35,7 @@ afterAll(async () => {
 async function visit(options?: BrowserContextOptions): Promise<Page> {
   const page = await newPage(browser, url, options);
   await signIn(page, url, tokenIn(cluster.folder, "operator"));
-  await page.getByRole("link", { name: "trial" }).press("Enter");
+  await page.getByRole("heading", { name: "trial", level: 1 }).waitFor();
   return page;
 }
 

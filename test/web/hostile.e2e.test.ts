@@ -14,7 +14,7 @@ afterAll(() => browser.close());
 async function signedIn() {
   const site = await startSite();
   const page = await newPage(browser, site.url);
-  await signIn(page, site.url, site.operator);
+  await signIn(page, `${site.url}/#/clusters`, site.operator);
   return { site, page, open: (tab: string) => page.goto(`${site.url}/#/clusters/prod/${tab}`) };
 }
 
@@ -94,7 +94,7 @@ it("shows markup in findings, logs, keys and past alerts as text", async () => {
 it("shows what is unknown as unknown, never as good", async () => {
   const { page, open } = await signedIn();
   await open("overview");
-  await expectText(page, /Quorum\s+unknown\s+Leader\s+unknown\s+Alarms\s+unknown/);
+  await expectText(page, /Quorum\s+unknown[^]*Leader\s+unknown\s+Alarms\s+unknown/);
   expect(await page.locator("main .good").count()).toBe(0);
 });
 

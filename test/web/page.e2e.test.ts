@@ -41,7 +41,7 @@ afterAll(async () => {
 async function visit(user: string, options?: BrowserContextOptions): Promise<Page> {
   const page = await newPage(browser, url, options);
   await signIn(page, url, tokenIn(operator.folder, user));
-  await page.getByRole("link", { name: "trial" }).press("Enter");
+  await page.getByRole("heading", { name: "trial", level: 1 }).waitFor();
   return page;
 }
 
@@ -59,12 +59,12 @@ function setSnapshotCount(count: number): void {
 it("signs in once with --open, with no secret in the browser's arguments or in the log", async () => {
   await expect.poll(() => readFileSync(at("opened"), "utf8"), { timeout: 60_000 }).toMatch(/^\/\S+\/sign-in\.html$/);
   const [first, second] = [await newPage(browser, url), await newPage(browser, url)];
-  for (const [page, text] of [
-    [first, "3 of 3 voters, 1 to spare"],
-    [second, "used up"],
+  for (const [page, route, text] of [
+    [first, "clusters/trial", "3 of 3 voters, 1 to spare"],
+    [second, "", "used up"],
   ] as const) {
     await page.goto(`file://${readFileSync(at("opened"), "utf8")}`, { waitUntil: "commit" });
-    await page.waitForURL(`${url}/#/`);
+    await page.waitForURL(`${url}/#/${route}`);
     await expectText(page, text);
   }
   await expectUsable(second, "sign-in");
@@ -137,7 +137,7 @@ it.each([
   const isOperator = user === "operator";
   const views = [
     ["clusters/trial/plan", "snapshot-count=40000", "ファイルと差異あり"],
-    ["", "3 of 3 voters", "3 台中 3 台"],
+    ["clusters", "3 of 3 voters", "3 台中 3 台"],
     ["audit", "POST /api/clusters/trial/apply", "E_FORBIDDEN"],
     ["clusters/trial/overview", "leader · 1 vote", "リーダー · 1 票"],
     ["clusters/trial/members/etcd-1", /Free disk space\s+\d/, /ディスク空き容量\s+\d/],
@@ -151,7 +151,7 @@ it.each([
   for (const [route, english, japanese] of views) {
     await page.goto(`${url}/#/${route}`);
     await expectText(page, isOperator ? english : japanese);
-    await expectUsable(page, `${look}-${route.split("/").at(-1) || "fleet"}`);
+    await expectUsable(page, `${look}-${route.split("/").at(-1)}`);
   }
   await page.locator("td a").first().click();
   await page.getByRole("log").waitFor();
@@ -185,6 +185,7 @@ it("shows a cluster that is down, with no secret in its answers or its log", asy
   await operator.quorate("stop", "--yes");
   await expectText(page, "down", "[role=status]");
   await expectText(page, "cluster-down", ".incident");
+  expect(await page.getByRole("button", { name: /Back up|Defragment|Drill/ }).count()).toBe(0);
   await expectUsable(page, "down");
   const token = tokenIn(operator.folder, "operator");
   const answers = await Promise.all(

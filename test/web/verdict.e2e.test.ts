@@ -53,7 +53,7 @@ const state = async (): Promise<ClusterState> => (await update()).cluster!;
 async function visit(user = "viewer", options?: BrowserContextOptions): Promise<Page> {
   const page = await newPage(browser, url, options);
   await signIn(page, url, tokenIn(cluster.folder, user));
-  await page.getByRole("link", { name: "trial" }).press("Enter");
+  await page.getByRole("heading", { name: "trial", level: 1 }).waitFor();
   return page;
 }
 
@@ -97,6 +97,8 @@ it("shows the cause and the log of a member that was stopped, a gap in its chart
   );
   await eventually(async () => (await update()).history?.members["etcd-0"]?.requestRate?.at(-1)).toBeGreaterThan(0);
   expect((await update()).history?.members["etcd-1"]?.requestRate?.at(-1)).toBeNull();
+  await page.getByRole("button", { name: "Fix" }).waitFor();
+  await expectText(page, "Defragment, Drill (a voter does not serve)");
   await expectUsable(page, "stopped");
   await cluster.must("up", "--yes");
   await expectText(page, /etcd-1 is not healthy[^]*Cause: etcd-1 did not fail/, "section:has(h2:text('Past alerts'))");

@@ -31,10 +31,10 @@ export function duration(ms: number): string {
 }
 
 /** "5 minutes ago", "in 3 days". */
-export function relative(at: number): string {
+export function relative(at: number, style: Intl.RelativeTimeFormatStyle = "long"): string {
   const [unit, length] = unitOf(at - now()) ?? units[3];
   const numeric = unit === "second" ? "auto" : "always";
-  return new Intl.RelativeTimeFormat(language(), { numeric }).format(Math.trunc((at - now()) / length), unit);
+  return new Intl.RelativeTimeFormat(language(), { numeric, style }).format(Math.trunc((at - now()) / length), unit);
 }
 
 export const date = (at: number): string =>

@@ -1,12 +1,14 @@
 /** Every text of the page, in English and Japanese. */
 import { incidentWords } from "./japanese-incidents.js";
 import { drillWords } from "./japanese-drills.js";
+import { overviewWords } from "./japanese-overview.js";
 import { rehearsalWords } from "./japanese-rehearsals.js";
 import { timelineWords } from "./japanese-timeline.js";
 
 export const japanese = {
   ...incidentWords,
   ...drillWords,
+  ...overviewWords,
   ...rehearsalWords,
   ...timelineWords,
 

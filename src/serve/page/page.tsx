@@ -8,7 +8,7 @@ import { isSignedIn } from "./api.js";
 import { date } from "./format.js";
 import { useLive, type Live } from "./live.js";
 import { Header } from "./parts/header.js";
-import { currentRoute, pathOf } from "./route.js";
+import { currentRoute, linkTo, pathOf } from "./route.js";
 import { Audit } from "./views/audit.js";
 import { Cluster } from "./views/cluster.js";
 import { Fleet, worstFirst } from "./views/fleet.js";
@@ -41,7 +41,16 @@ export function Page({ refusal }: { refusal: Refusal | undefined }) {
 function View({ live }: { live: Live }) {
   const [view, id, tab, item] = currentRoute();
   if (view === "audit") return <Audit />;
+  if (view === undefined && live.fleet?.length === 1) return <OnlyCluster id={live.fleet[0]!.id} />;
   if (live.fleet) return <Fleet rows={live.fleet} />;
   if (live.cluster) return <Cluster key={id} {...{ live, tab, item }} cluster={live.cluster} />;
   return live.cluster === null ? <h1>{t("Not found")}</h1> : <p class="dim">{t("Loading…")}</p>;
+}
+
+/** Replaces the address, so that the browser's Back does not lead here again. */
+function OnlyCluster({ id }: { id: string }) {
+  useEffect(() => {
+    if (currentRoute().length === 0) location.replace(linkTo(id));
+  });
+  return <p class="dim">{t("Loading…")}</p>;
 }

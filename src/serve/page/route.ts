@@ -1,4 +1,4 @@
-/** Addresses within the page: #/clusters/ID/TAB/ITEM, and #/audit. */
+/** Addresses within the page: #/clusters, #/clusters/ID/TAB/ITEM, and #/audit. */
 export const pathOf = (...parts: readonly string[]): string => parts.map(encodeURIComponent).join("/");
 
 export const linkTo = (id: string, ...below: readonly string[]): string => `#/${pathOf("clusters", id, ...below)}`;

@@ -50,6 +50,7 @@ export const FoldedAlerts = ({ alerts }: { alerts: readonly Alert[] }) =>
   );
 
 export function PastAlerts({ cluster: { pastAlerts = [] } }: { cluster: ClusterState }) {
+  if (pastAlerts.length === 0) return null;
   const older = pastAlerts.slice(shownAtFirst);
   return (
     <Card title="Past alerts">

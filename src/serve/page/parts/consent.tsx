@@ -1,11 +1,12 @@
 /** Shows the plan of an action, asks for the cluster's name, and starts exactly that plan. */
 import { createContext } from "preact";
 import { useContext, useEffect, useRef, useState } from "preact/hooks";
-import type { ClusterState, Prepared, RunConsent, RunKind } from "../../web/protocol.js";
+import type { ClusterState, Hindrance, Prepared, RunConsent, RunKind } from "../../web/protocol.js";
 import { call, type Answer } from "../api.js";
+import { ifKnown } from "../format.js";
 import { linkTo, pathOf } from "../route.js";
 import type { ViewProps } from "../views/view.js";
-import { t } from "../words.js";
+import { t, type Word } from "../words.js";
 import { CauseFacts } from "./cause.js";
 import { Plan } from "./plan.js";
 import { failureNotice, Notice } from "./status.js";
@@ -22,14 +23,44 @@ const actionNames = {
 /** Opens the dialog. It belongs to the cluster's frame, so that it outlasts a button that goes away. */
 export const AskConsent = createContext<(action: RunKind) => void>(() => undefined);
 
-/** Only an operator has it. */
+/** Only an operator has it, and only where the action can work. It stays in its place while another run ends. */
 export function ActionButton({ live, action }: Pick<ViewProps, "live"> & { action: RunKind }) {
   const ask = useContext(AskConsent);
-  if (live.user?.role !== "operator") return null;
+  const hindrance = live.cluster?.unavailable?.[action];
+  const isBusy = hindrance === "busy";
+  if (live.user?.role !== "operator" || (hindrance !== undefined && !isBusy)) return null;
   return (
-    <button type="button" disabled={live.lost} onClick={() => ask(action)}>
+    <button type="button" disabled={live.lost || isBusy} onClick={() => ask(action)}>
       {t(actionNames[action])}…
     </button>
+  );
+}
+
+/** The other reasons are no news: the page says elsewhere what needs hosts, and what a person must do. */
+const hindranceWords: Readonly<Partial<Record<Hindrance, Word>>> = {
+  "invalid-file": "the cluster file is invalid",
+  "plan-refused": "the plan is refused",
+  "no-quorum": "no member serves",
+  "voter-down": "a voter does not serve",
+  "no-spare": "no voter can be spared",
+  alarm: "etcd has raised an alarm",
+  corrupt: "etcd has raised an alarm",
+  "no-room": "the disks have too little room",
+  "no-backup": "there is no backup",
+  busy: "another run has not ended",
+};
+
+/** Why buttons are missing. */
+export function WhyNotOffered({ live, actions }: Pick<ViewProps, "live"> & { actions: readonly RunKind[] }) {
+  const reasonOf = (action: RunKind) => ifKnown(live.cluster?.unavailable?.[action], (one) => hindranceWords[one]);
+  const reasons = [...new Set(actions.flatMap((action) => reasonOf(action) ?? []))];
+  if (live.user?.role !== "operator" || reasons.length === 0) return null;
+  const namesFor = (reason: Word) =>
+    actions.filter((one) => reasonOf(one) === reason).map((one) => t(actionNames[one]));
+  return (
+    <p class="dim hindered">
+      {t("Not possible now")}: {reasons.map((reason) => `${namesFor(reason).join(", ")} (${t(reason)})`).join("; ")}
+    </p>
   );
 }
 

@@ -8,7 +8,7 @@ import { bytes, relative } from "../format.js";
 import { pathOf } from "../route.js";
 import type { ViewProps } from "../views/view.js";
 import { language, t } from "../words.js";
-import { Card, Message, Table } from "./layout.js";
+import { Bar, Card, Message, Table } from "./layout.js";
 import { failureNotice } from "./status.js";
 
 type Props = Omit<ViewProps, "item">;
@@ -71,9 +71,7 @@ export function Sizes(props: Props) {
 
 const Share = ({ part, whole }: { part: number; whole: number }) => (
   <span class="share">
-    <svg class="bar" aria-hidden="true">
-      <rect width={`${(100 * part) / (whole || 1)}%`} height="100%" />
-    </svg>
+    <Bar part={part} whole={whole} />
     {share(part, whole)}
   </span>
 );

@@ -8,7 +8,7 @@ export const Header = ({ user }: { user: User | undefined }) => (
       <img src="icon.svg" alt="" width={24} height={24} />
       quorate
     </a>
-    {user && <a href="#/">{t("Clusters")}</a>}
+    {user && <a href="#/clusters">{t("Clusters")}</a>}
     {user?.role === "operator" && <a href="#/audit">{t("Audit trail")}</a>}
     <div class="row end">
       {user && <span class="dim">{user.name === user.role ? t(user.role) : `${user.name} (${t(user.role)})`}</span>}

@@ -33,6 +33,7 @@ interface ChartsProps {
 
 export function Charts({ cluster, history, only }: ChartsProps) {
   const [rangeMs, setRangeMs] = useState(chosenMs);
+  const [showsMore, setShowsMore] = useState(false);
   if (!history?.at.length) return null;
   const to = history.at.at(-1)!;
   const first = history.at.findIndex((at) => at >= to - rangeMs);
@@ -49,7 +50,7 @@ export function Charts({ cluster, history, only }: ChartsProps) {
   const quota: ChartSeries = { name: t("Quota"), values: lowestOf(linesOf("quotaBytes")), look: "limit", colour: 0 };
   const changes = sinceFirst(history.leaderChanges.slice(first));
   return (
-    <Card title="History">
+    <Card title="History" look="history">
       <label class="row dim">
         {t("Time range")}
         <select value={rangeMs} onChange={(event) => setRangeMs((chosenMs = Number(event.currentTarget.value)))}>
@@ -58,23 +59,30 @@ export function Charts({ cluster, history, only }: ChartsProps) {
           ))}
         </select>
         {rangeMs !== ranges[0] && t("Older points are the peaks of five minutes.")}
-        <span class="end">{t("Time zone: {0}", zone())}</span>
+        <span>{t("Time zone: {0}", zone())}</span>
       </label>
-      <Events id={cluster.id} events={events} />
       <div class="grid charts">
-        <Chart title="Log sync (fsync)" note="99th percentile, at most" data={chart("ms", linesOf("fsyncMs"))} />
-        <Chart title="Database commit" note="99th percentile, at most" data={chart("ms", linesOf("commitMs"))} />
-        <Chart title="Round trip to peers" note="99th percentile, at most" data={chart("ms", linesOf("peerMs"))} />
-        <Chart title="Requests" note="per second" data={chart("perSecond", linesOf("requestRate"))} />
-        <Chart title="DB size" note="against the quota" data={chart("bytes", [...linesOf("dbBytes"), quota])} />
         <Chart title="Latency" note="of one linearizable read" data={chart("ms", linesOf("latencyMs"))} />
-        <Chart title="Lag" note="entries to apply" data={chart("count", linesOf("lag"))} />
-        <Chart
-          title="Leader changes"
-          note="in this period"
-          data={chart("count", [{ name: t("Leader changes"), values: changes, look: "line", colour: 0 }])}
-        />
+        <Chart title="Log sync (fsync)" note="99th percentile, at most" data={chart("ms", linesOf("fsyncMs"))} />
+        <Chart title="DB size" note="against the quota" data={chart("bytes", [...linesOf("dbBytes"), quota])} />
       </div>
+      <Events id={cluster.id} events={events} />
+      <details onToggle={(event) => setShowsMore(event.currentTarget.open)}>
+        <summary>{t("More charts")}</summary>
+        {showsMore && (
+          <div class="grid charts">
+            <Chart title="Requests" note="per second" data={chart("perSecond", linesOf("requestRate"))} />
+            <Chart title="Database commit" note="99th percentile, at most" data={chart("ms", linesOf("commitMs"))} />
+            <Chart title="Round trip to peers" note="99th percentile, at most" data={chart("ms", linesOf("peerMs"))} />
+            <Chart title="Lag" note="entries to apply" data={chart("count", linesOf("lag"))} />
+            <Chart
+              title="Leader changes"
+              note="in this period"
+              data={chart("count", [{ name: t("Leader changes"), values: changes, look: "line", colour: 0 }])}
+            />
+          </div>
+        )}
+      </details>
     </Card>
   );
 }

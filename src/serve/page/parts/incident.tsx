@@ -11,12 +11,12 @@ import { CauseFacts, CauseText } from "./cause.js";
 import { ActionButton } from "./consent.js";
 import { LogLines } from "./examination.js";
 import { Card, Facts, Message } from "./layout.js";
-import { clusterHealthOf, Status, toneOf } from "./status.js";
+import { clusterHealthOf, Notice, Status, toneOf } from "./status.js";
 import { Cautions, Remainder, WithoutCause } from "./verdict.js";
 
 type Props = Omit<ViewProps, "item">;
 
-/** An incident that is over stays at the top for so long. */
+/** An incident that is over keeps its card for so long. */
 const recentMs = 3_600_000;
 const mostEntries = 6;
 
@@ -40,10 +40,10 @@ const activityIn = (incident: Incident | undefined): Word =>
 /** They have a journal, but changed nothing. */
 const decisions: readonly IncidentEntry["kind"][] = ["waiting", "not-acting", "would-act"];
 
-/** The present trouble, or else an incident that has just ended. */
+/** The present trouble. */
 export function IncidentCard({ cluster, live }: Props) {
   const trouble = troubleOf(cluster, live);
-  if (trouble === undefined) return <LastIncident cluster={cluster} />;
+  if (trouble === undefined) return null;
   const { incident, cause, lacksCause, diagnosis, summary, next } = trouble;
   const isBusy = isRepairing(cluster);
   const standing = cluster.health === "healthy" ? trouble.state : clusterHealthOf(cluster);
@@ -84,9 +84,20 @@ export function IncidentCard({ cluster, live }: Props) {
   );
 }
 
-function LastIncident({ cluster }: { cluster: ClusterState }) {
-  const last = cluster.incidents?.[0];
-  if (last?.ended === undefined || now() - last.ended > recentMs) return null;
+function recentIncident({ incidents }: ClusterState): Incident | undefined {
+  const last = incidents?.[0];
+  return last?.ended === undefined || now() - last.ended > recentMs ? undefined : last;
+}
+
+/** The task that an incident has left, which must be seen although its card is further down. */
+export function LeftOver({ cluster }: { cluster: ClusterState }) {
+  const left = recentIncident(cluster)?.left;
+  return left === undefined ? null : <Notice is="needs a person" message={left} />;
+}
+
+export function LastIncident({ cluster }: { cluster: ClusterState }) {
+  const last = recentIncident(cluster);
+  if (last === undefined) return null;
   return (
     <Frame title="Last incident" state={endOf(last)} incident={last}>
       <Story cluster={cluster} incident={last} />

@@ -5,9 +5,16 @@ import { t, type Word } from "../words.js";
 
 export const Unknown = () => <span class="dim">{t("unknown")}</span>;
 
-/** @param of replaces {0} in the title */
-export const Card = ({ title, of = "", children }: { title: Word; of?: string; children: ComponentChildren }) => (
-  <section class="card">
+interface CardProps {
+  readonly title: Word;
+  /** Replaces {0} in the title. */
+  readonly of?: string;
+  readonly look?: string;
+  readonly children: ComponentChildren;
+}
+
+export const Card = ({ title, of = "", look = "", children }: CardProps) => (
+  <section class={`card ${look}`}>
     <h2>{t(title, of)}</h2>
     {children}
   </section>
@@ -29,14 +36,17 @@ export const Facts = ({ of, look }: { of: Partial<Record<Word, ComponentChildren
 interface TableProps<T> {
   readonly rows: readonly T[] | undefined;
   readonly columns: Partial<Record<Word, (row: T) => ComponentChildren>>;
+  /** The columns that a phone leaves out. */
+  readonly minor?: readonly Word[];
 }
 
-export function Table<T>({ rows, columns }: TableProps<T>) {
+export function Table<T>({ rows, columns, minor = [] }: TableProps<T>) {
   if (rows === undefined) return <Unknown />;
   if (rows.length === 0) return <p class="dim">{t("none")}</p>;
+  const lookOf = (name: Word): string | undefined => (minor.includes(name) ? "minor" : undefined);
   const cells = (row: T) =>
     entriesOf(columns).map(([name, cell]) => (
-      <td data-label={t(name)}>
+      <td class={lookOf(name)} data-label={t(name)}>
         <span>{cell(row) ?? <Unknown />}</span>
       </td>
     ));
@@ -45,7 +55,9 @@ export function Table<T>({ rows, columns }: TableProps<T>) {
       <thead>
         <tr>
           {entriesOf(columns).map(([name]) => (
-            <th scope="col">{t(name)}</th>
+            <th scope="col" class={lookOf(name)}>
+              {t(name)}
+            </th>
           ))}
         </tr>
       </thead>
@@ -58,10 +70,16 @@ export function Table<T>({ rows, columns }: TableProps<T>) {
   );
 }
 
-export const when = (at: number | undefined) =>
-  at === undefined ? undefined : <time title={date(at)}>{relative(at)}</time>;
+export const Bar = ({ part, whole }: { part: number; whole: number }) => (
+  <svg class="bar" aria-hidden="true">
+    <rect width={`${(100 * part) / (whole || 1)}%`} height="100%" />
+  </svg>
+);
+
+export const when = (at: number | undefined, style?: Intl.RelativeTimeFormatStyle) =>
+  at === undefined ? undefined : <time title={date(at)}>{relative(at, style)}</time>;
 
 /** A message of the server, with `commands` set as code. */
 export const Message = ({ text }: { text: string }) => (
-  <span lang="en">{text.split("`").map((part, index) => (index % 2 === 1 ? <code>{part}</code> : part))}</span>
+  <span lang="en">{text.split(/`([^`]+)`/).map((part, index) => (index % 2 === 1 ? <code>{part}</code> : part))}</span>
 );

@@ -15,7 +15,7 @@ export const Plan = ({ plan }: { plan: PlanView }) => (
     {plan.stages.map(({ title, quorum, steps }, index) => (
       <div>
         <h3 lang="en">
-          {index + 1}. {title}
+          {index + 1}. <Message text={title} />
         </h3>
         <ul class="steps">
           {steps.map((step) => (
@@ -31,12 +31,17 @@ const Step = ({ step, quorum }: { step: StepView; quorum: string }) => (
   <li>
     <p class="row">
       <span lang="en">
-        <code class={tones[step.sign]}>{step.sign}</code> <b>{step.member}</b> {step.title}
+        <code class={tones[step.sign]}>{step.sign}</code> <b>{step.member}</b> <Message text={step.title} />
       </span>
       {step.risk !== "none" && <span class="warn">{t("risk: {0}", t(step.risk))}</span>}
       <span class="dim end">{t("then: {0}", quorum)}</span>
     </p>
-    {step.final && <p class="bad">{t("Cannot be undone: {0}", step.final)}</p>}
+    {step.final && (
+      <p class="bad">
+        {t("Cannot be undone: {0}", "")}
+        <Message text={step.final} />
+      </p>
+    )}
     {step.removes.map((path) => (
       <p class="bad">{t("Removes {0}", path)}</p>
     ))}

@@ -4,7 +4,7 @@ import type { RehearsalState } from "../../web/protocol.js";
 import { duration } from "../format.js";
 import type { ViewProps } from "../views/view.js";
 import { t } from "../words.js";
-import { ActionButton } from "./consent.js";
+import { ActionButton, WhyNotOffered } from "./consent.js";
 import { Card, Facts, Message, when } from "./layout.js";
 import { Notice, problemNotice, Status } from "./status.js";
 
@@ -26,6 +26,7 @@ export function Rehearsals({ cluster: { rehearsals }, live }: Omit<ViewProps, "i
       {canRun && (
         <div class="row">
           <ActionButton live={live} action="rehearse" />
+          <WhyNotOffered live={live} actions={["rehearse"]} />
         </div>
       )}
     </Card>

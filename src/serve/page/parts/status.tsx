@@ -41,6 +41,7 @@ const tones: Readonly<Record<"good" | "warn" | "bad", readonly Word[]>> = {
     "left to a person",
     "not fully tried",
     "little disk space",
+    "near the quota",
   ],
   bad: [
     "down",
@@ -58,6 +59,8 @@ const tones: Readonly<Record<"good" | "warn" | "bad", readonly Word[]>> = {
     "not ready",
     "unusable",
     "would not work",
+    "no quorum",
+    "very slow",
     "disk full",
     "disk read-only",
   ],
@@ -106,7 +109,7 @@ export const failureNotice = (failure: Refusal | undefined) =>
     </div>
   );
 
-const diskWords = { low: "little disk space", full: "disk full", "read-only": "disk read-only" } as const;
+export const diskWords = { low: "little disk space", full: "disk full", "read-only": "disk read-only" } as const;
 
 /** The free space of each disk, with what is wrong with it. */
 export const freeDiskOf = ({ host }: MemberState): ComponentChildren =>

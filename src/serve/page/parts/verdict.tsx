@@ -9,9 +9,15 @@ export function WithoutCause({ lacksCause, next }: { lacksCause: boolean; next: 
   return Object.keys(facts).length === 0 ? null : <Facts look="finding" of={facts} />;
 }
 
+const paragraph = (text: string) => (
+  <p>
+    <Message text={text} />
+  </p>
+);
+
 export function Cautions({ diagnosis }: { diagnosis: Diagnosis | undefined }) {
   const texts = diagnosis?.cautions?.map(({ doNot, why }) => `${doNot}: ${why}`) ?? [];
-  return texts.length === 0 ? null : <Facts look="finding" of={{ "Do not": <Lines of={texts} /> }} />;
+  return texts.length === 0 ? null : <Facts look="finding" of={{ "Do not": texts.map(paragraph) }} />;
 }
 
 export function Remainder({ diagnosis }: { diagnosis: Diagnosis | undefined }) {
@@ -20,7 +26,7 @@ export function Remainder({ diagnosis }: { diagnosis: Diagnosis | undefined }) {
   const notSeen = diagnosis?.notSeen.filter(({ kind }) => kind !== "api") ?? [];
   const facts = {
     ...(unexplained.length > 0 && { Unexplained: <Lines of={unexplained} /> }),
-    ...(notSeen.length > 0 && { "Not read": <Lines of={notSeen.map(sourceText)} /> }),
+    ...(notSeen.length > 0 && { "Not read": notSeen.map(sourceText).map(paragraph) }),
   };
   return Object.keys(facts).length === 0 ? null : <Facts look="finding" of={facts} />;
 }

@@ -1,7 +1,7 @@
 /** The frame of one cluster: its health, the operator's actions and the tabs. */
 import { useState } from "preact/hooks";
 import type { Action, RunKind } from "../../web/protocol.js";
-import { ActionButton, AskConsent, Consent } from "../parts/consent.js";
+import { ActionButton, AskConsent, Consent, WhyNotOffered } from "../parts/consent.js";
 import { PauseSwitch } from "../parts/healing.js";
 import { clusterHealthOf, problemNotice, Status } from "../parts/status.js";
 import { linkTo } from "../route.js";
@@ -23,13 +23,12 @@ const tabs = { Overview, Plan: Drift, Runs, Backups, Drills, Certificates, Advic
 const tabNames = Object.keys(tabs) as (keyof typeof tabs)[];
 
 const actions: readonly Action[] = ["apply", "backup", "defragment", "drill"];
-const needHosts: readonly (Action | keyof typeof tabs)[] = ["apply", "drill", "Plan", "Drills"];
+const needHosts: readonly (keyof typeof tabs)[] = ["Plan", "Drills"];
 
 export function Cluster({ tab, ...props }: ViewProps & { tab: string | undefined }) {
   const { cluster, live, item } = props;
   const [action, setAction] = useState<RunKind>();
-  const isOffered = (one: Action | keyof typeof tabs): boolean =>
-    cluster.withoutHosts === undefined || !needHosts.includes(one);
+  const isOffered = (one: keyof typeof tabs): boolean => cluster.withoutHosts === undefined || !needHosts.includes(one);
   const current = tabNames.filter(isOffered).find((name) => name.toLowerCase() === tab) ?? "Overview";
   const View = item === undefined ? tabs[current] : current === "Runs" ? Run : Member;
   const shownBelow = View === Overview ? incidentRuns(cluster) : [item];
@@ -41,14 +40,15 @@ export function Cluster({ tab, ...props }: ViewProps & { tab: string | undefined
         <span role="status">
           <Status is={live.lost ? "unknown" : clusterHealthOf(cluster)} />
         </span>
-        <div class="row end">
-          {actions.filter(isOffered).map((one) => (
+        <div class="row end actions">
+          {actions.map((one) => (
             <ActionButton live={live} action={one} />
           ))}
+          <WhyNotOffered live={live} actions={actions} />
           <PauseSwitch cluster={cluster} live={live} />
         </div>
       </div>
-      <nav class="row tabs" aria-label={cluster.id}>
+      <nav class="tabs" aria-label={cluster.id}>
         {tabNames.filter(isOffered).map((name) => (
           <a href={linkTo(cluster.id, name.toLowerCase())} aria-current={name === current ? "page" : undefined}>
             {t(name)}

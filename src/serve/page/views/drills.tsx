@@ -1,7 +1,7 @@
 import type { DrillCharts, DrillState } from "../../web/protocol.js";
 import { clock, date, ifKnown } from "../format.js";
 import { Chart } from "../parts/chart.js";
-import { Card, Table } from "../parts/layout.js";
+import { Card, Message, Table } from "../parts/layout.js";
 import { Status } from "../parts/status.js";
 import { linkTo } from "../route.js";
 import { t } from "../words.js";
@@ -15,7 +15,9 @@ export const Drills = ({ cluster: { id, drills } }: ViewProps) => (
         <summary>
           <Status is={drill.verdict} /> {drill.name} <span class="dim">{date(drill.at)}</span>
         </summary>
-        <pre lang="en">{drill.report.join("\n")}</pre>
+        <pre>
+          <Message text={drill.report.join("\n")} />
+        </pre>
         {drill.charts && <Charts {...drill.charts} />}
         <Promises {...drill} />
         <Members {...drill} />
@@ -46,8 +48,8 @@ function Promises({ promises }: DrillState) {
     <Table
       rows={promises}
       columns={{
-        Promised: ({ promised }) => <span lang="en">{promised}</span>,
-        Seen: ({ seen }) => <span lang="en">{seen}</span>,
+        Promised: ({ promised }) => <Message text={promised} />,
+        Seen: ({ seen }) => <Message text={seen} />,
         Result: ({ isKept }) => <Status is={ifKnown(isKept, (is) => (is ? "kept" : "broken")) ?? "not shown"} />,
       }}
     />

@@ -28,6 +28,7 @@ export function Member({ cluster, live, item }: ViewProps) {
               Address: member.url,
               ID: member.memberId,
               Version: member.version,
+              Lag: member.lag,
               Revision: member.revision,
               "Raft term": member.raftTerm,
               "DB size": bytes(member.dbBytes),

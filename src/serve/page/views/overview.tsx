@@ -1,62 +1,56 @@
-import type { Alert, ClusterState, MemberState } from "../../web/protocol.js";
-import { bytes, duration, ifKnown } from "../format.js";
+import type { Alert, ClusterState } from "../../web/protocol.js";
+import { ifKnown } from "../format.js";
 import { Alerts, PastAlerts } from "../parts/alerts.js";
 import { Clients } from "../parts/clients.js";
 import { Sizes } from "../parts/examination.js";
+import { Figures } from "../parts/figures.js";
 import { Freshness } from "../parts/freshness.js";
 import { Healing, Spares } from "../parts/healing.js";
 import { Charts } from "../parts/history.js";
-import { IncidentCard, PastIncidents } from "../parts/incident.js";
-import { Card, Facts, Table, when } from "../parts/layout.js";
-import { driftStatus, freeDiskOf, healthOf, quorumText, readinessOf, roleOf, Status } from "../parts/status.js";
+import { IncidentCard, LastIncident, LeftOver, PastIncidents } from "../parts/incident.js";
+import { Card, Facts, when } from "../parts/layout.js";
+import { Members } from "../parts/members.js";
+import { driftStatus, Status } from "../parts/status.js";
 import { Topology } from "../parts/topology.js";
-import { linkTo } from "../route.js";
 import { troubleOf } from "../trouble.js";
 import { t } from "../words.js";
 import { soonestFirst } from "./certificates.js";
 import type { ViewProps } from "./view.js";
 
-export const Overview = ({ cluster, live }: ViewProps) => (
-  <>
-    {!live.lost && <IncidentCard cluster={cluster} live={live} />}
-    <Alerts alerts={otherAlerts({ cluster, live })} />
-    <div class="grid">
-      <Card title="Topology">
-        <Topology cluster={cluster} />
-      </Card>
-      <Card title="Now">
-        <Facts of={cluster.withoutHosts ? factsWithoutHosts(cluster) : factsOf(cluster)} />
-      </Card>
-      <Healing cluster={cluster} />
-    </div>
-    <Card title="Members">
-      <Table
-        rows={cluster.members}
-        columns={{
-          Name: ({ name }) => <a href={linkTo(cluster.id, "members", name)}>{name}</a>,
-          Health: (member) => <Status is={healthOf(member)} />,
-          Role: (member) => t(roleOf(member)),
-          ...(cluster.members.some(({ apiServer }) => apiServer) && {
-            "API server": (member: MemberState) => <Status is={readinessOf(member)} />,
-          }),
-          Version: ({ version }) => version,
-          Latency: ({ latencyMs }) => ifKnown(latencyMs, duration),
-          Lag: ({ lag }) => lag,
-          "DB size": ({ dbBytes }) => bytes(dbBytes),
-          "In use": ({ dbInUseBytes }) => bytes(dbInUseBytes),
-          ...(cluster.withoutHosts === undefined && { "Free disk space": freeDiskOf }),
-        }}
-      />
-    </Card>
-    <Clients hosts={cluster.clientHosts} />
-    <Spares healing={cluster.healing} />
-    <Charts cluster={cluster} history={live.history} />
-    <Sizes cluster={cluster} live={live} />
-    <PastIncidents cluster={cluster} />
-    <PastAlerts cluster={cluster} />
-    <Freshness cluster={cluster} source="api" />
-  </>
-);
+export function Overview({ cluster, live }: ViewProps) {
+  const trouble = troubleOf(cluster, live);
+  const card = !live.lost && <IncidentCard cluster={cluster} live={live} />;
+  // A risk in a cluster that serves does not displace the figures.
+  const isUrgent = trouble?.incident !== undefined || cluster.health !== "healthy";
+  const isOver = !live.lost && trouble === undefined;
+  return (
+    <>
+      {isUrgent && card}
+      <Figures cluster={cluster} />
+      {!isUrgent && card}
+      {isOver && <LeftOver cluster={cluster} />}
+      <Alerts alerts={otherAlerts({ cluster, live })} />
+      <Members cluster={cluster} />
+      <Charts cluster={cluster} history={live.history} />
+      {isOver && <LastIncident cluster={cluster} />}
+      <Clients hosts={cluster.clientHosts} />
+      <div class="grid">
+        <Card title="Now">
+          <Facts of={cluster.withoutHosts ? factsWithoutHosts(cluster) : factsOf(cluster)} />
+        </Card>
+        <Healing cluster={cluster} />
+        <Card title="Topology">
+          <Topology cluster={cluster} />
+        </Card>
+      </div>
+      <Spares healing={cluster.healing} />
+      <Sizes cluster={cluster} live={live} />
+      <PastIncidents cluster={cluster} />
+      <PastAlerts cluster={cluster} />
+      <Freshness cluster={cluster} source="api" />
+    </>
+  );
+}
 
 /** Those that are shown neither in the card of the incident, nor as the problems of the cluster file. */
 function otherAlerts({ cluster, live }: Omit<ViewProps, "item">): readonly Alert[] {
@@ -71,8 +65,7 @@ function factsWithoutHosts(cluster: ClusterState) {
   return { ...facts, ...(unseen.length > 0 && { "Not seen": unseen.join(", ") }) };
 }
 
-const factsOf = ({ observed, quorum, leader, alarms, hashes, drift, backups, drills, certificates }: ClusterState) => ({
-  Quorum: ifKnown(quorum, quorumText),
+const factsOf = ({ observed, leader, alarms, hashes, drift, drills, certificates }: ClusterState) => ({
   Leader: leader,
   Alarms:
     alarms?.length === 0 ? (
@@ -87,7 +80,6 @@ const factsOf = ({ observed, quorum, leader, alarms, hashes, drift, backups, dri
     </>
   ),
   Drift: ifKnown(drift?.drifted, driftStatus),
-  "Restore-tested backup": when(backups?.latestProven?.at) ?? t("none known"),
   "Last drill": drills[0] ? (
     <>
       <Status is={drills[0].verdict} /> {when(drills[0].at)}

@@ -1,5 +1,5 @@
 import { clock, date, duration, ifKnown } from "../format.js";
-import { Card, Facts } from "../parts/layout.js";
+import { Card, Facts, Message } from "../parts/layout.js";
 import { Plan } from "../parts/plan.js";
 import { failureNotice, Status } from "../parts/status.js";
 import { t } from "../words.js";
@@ -27,7 +27,7 @@ export function Run({ live: { run } }: ViewProps) {
         {run.plan && <progress aria-label={t("Stages done")} value={run.stagesDone} max={run.plan.stages.length} />}
         {run.current.map(({ member, title }) => (
           <p lang="en">
-            <b>{member}</b> {title}…
+            <b>{member}</b> <Message text={title} />…
           </p>
         ))}
         {failureNotice(run.failure)}
@@ -36,7 +36,7 @@ export function Run({ live: { run } }: ViewProps) {
         <pre role="log" lang="en">
           {run.lines.map(({ at, text }) => (
             <span>
-              <span class="dim">{clock(at)}</span> {`${text}\n`}
+              <span class="dim">{clock(at)}</span> <Message text={`${text}\n`} />
             </span>
           ))}
         </pre>

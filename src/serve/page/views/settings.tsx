@@ -46,7 +46,7 @@ export const Settings = ({ cluster, cluster: { schedules, settings, observed, du
           Name: (source) => t(sourceName(cluster, source)),
           Interval: (source) => duration(observed[source].everyMs),
           Time: (source) => when(observed[source].at) ?? t("not observed yet"),
-          Error: (source) => observed[source].error ?? "–",
+          Error: (source) => <Message text={observed[source].error ?? "–"} />,
         }}
       />
     </Card>
