@@ -4,7 +4,12 @@ import type { ClusterState, Unavailable } from "../../src/serve/web/protocol.js"
 import { unobserved } from "./site.js";
 import { memberOf, silentMember, threeMembers } from "./three-members.js";
 
-const usual: Circumstances = { state: threeMembers, repair: { kind: "start" }, hasUnreadVolumes: false, isBusy: false };
+const usual: Circumstances = {
+  state: threeMembers,
+  repair: { kind: "start", members: ["c"] },
+  hasUnreadVolumes: false,
+  isBusy: false,
+};
 
 const refusedPlan = { summary: "", refused: true, quorum: "", stages: [], problems: [] };
 const underAlarm = ["a", "b", "c"].map((name) => memberOf(name, { healthy: false, readOnly: true }));
@@ -59,6 +64,16 @@ it.each<[Partial<Circumstances>, string | undefined]>([
 ])("has a fix only where there can be a repair: %j", (changes, reason) =>
   expect(unavailableIn({ ...usual, ...changes }).fix).toBe(reason),
 );
+
+it.each<[Circumstances["repair"], string | undefined]>([
+  [{ kind: "recover-space", keepsHistory: false }, "voter-down"],
+  [{ kind: "recover-space", keepsHistory: true }, undefined],
+  [{ kind: "shrink", defragments: true, needsDowntime: false }, "voter-down"],
+  [{ kind: "shrink", keep: 100, defragments: false, needsDowntime: false }, undefined],
+])("has no fix that pauses a member while another is down: %j", (repair, reason) => {
+  const state = { ...threeMembers, members: [memberOf("a"), memberOf("b"), silentMember("c")] };
+  expect(unavailableIn({ ...usual, state, repair }).fix).toBe(reason);
+});
 
 it("rules out every action while the cluster file is invalid", () => {
   const fileProblems = [{ code: "E_SPEC", severity: "refuse", message: "bad", next: "mend it" }] as const;

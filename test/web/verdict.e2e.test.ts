@@ -97,7 +97,11 @@ it("shows the cause and the log of a member that was stopped, a gap in its chart
   );
   await eventually(async () => (await update()).history?.members["etcd-0"]?.requestRate?.at(-1)).toBeGreaterThan(0);
   expect((await update()).history?.members["etcd-1"]?.requestRate?.at(-1)).toBeNull();
-  await page.getByRole("button", { name: "Fix" }).waitFor();
+  // A person must first find out who has stopped it, so a fix would be refused.
+  await eventually(async () => (await state()).unavailable?.fix).toBe("no-repair");
+  const fix = await ask(`${url}/api/clusters/trial/fix/plan`, { token: tokenIn(cluster.folder, "operator"), body: {} });
+  expect(JSON.parse(fix.text)).toMatchObject({ plan: { refused: true } });
+  expect(await page.getByRole("button", { name: "Fix" }).count()).toBe(0);
   await expectText(page, "Defragment, Drill (a voter does not serve)");
   await expectUsable(page, "stopped");
   await cluster.must("up", "--yes");

@@ -16,7 +16,7 @@ import { apiOfMembers, observeApi, type ApiState, type Clues, type Diagnosing } 
 import { observeVaults } from "./observe/backups.js";
 import { observeHostsState } from "./observe/hosts.js";
 import { diagnoseObserved } from "./observe/evidence.js";
-import { isAnswering, observeMetrics, withSpeed } from "./observe/metrics.js";
+import { observeMetrics, withSpeed } from "./observe/metrics.js";
 import { drillsOf } from "./observe/drills.js";
 import { observeRehearsals } from "./observe/rehearsals.js";
 import { compareSeenMembers, observeWithoutHosts } from "./observe/without-hosts.js";

@@ -1,12 +1,12 @@
 /** The actions that the last observations rule out. The others are still decided by their plans. Pure. */
-import type { NoRepair, Repair } from "../../../engine/diagnosis/repair.js";
+import type { NoRepair, RepairAction } from "../../../engine/diagnosis/repair.js";
 import { isOutage } from "../outage.js";
 import type { ClusterState, Hindrance, RunKind, Unavailable } from "../state.js";
 
 export interface Circumstances {
   readonly state: ClusterState;
   /** What `doctor --fix` would do; undefined until the present trouble was examined. */
-  readonly repair: Pick<Repair, "kind"> | Pick<NoRepair, "kind" | "reason"> | undefined;
+  readonly repair: RepairAction | Pick<NoRepair, "kind" | "reason"> | undefined;
   /** The members are in containers, whose volumes only the fix itself reads. */
   readonly hasUnreadVolumes: boolean;
   /** This process runs something for the cluster. */
@@ -47,9 +47,16 @@ const hindrances: Readonly<Record<RunKind, readonly Hindrance[]>> = {
   fix: ["not-examined", "no-repair"],
 };
 
+/** A repair that defragments has the same needs. `recover-space` compacts first, and also takes a single member. */
+function ofRepair({ repair }: Circumstances): readonly Hindrance[] {
+  if (repair?.kind === "shrink" && repair.keep === undefined) return hindrances.defragment;
+  return repair?.kind === "recover-space" && !repair.keepsHistory ? ["voter-down"] : [];
+}
+
 export function unavailableIn(now: Circumstances): Unavailable {
   const entries = Object.entries(hindrances).flatMap(([action, own]) => {
-    const reason = (["invalid-file", ...own, "busy"] as const).find((one) => holds[one](now));
+    const further = action === "fix" ? ofRepair(now) : [];
+    const reason = (["invalid-file", ...own, ...further, "busy"] as const).find((one) => holds[one](now));
     return reason === undefined ? [] : [[action, reason] as const];
   });
   return Object.fromEntries(entries);
