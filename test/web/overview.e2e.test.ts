@@ -65,7 +65,7 @@ it("lists several clusters", async () => {
 
 it.each([desktop, phone])("has the figures and members on the first screen after an incident: %j", async (viewport) => {
   const page = await open({ ...threeMembers, incidents: [{ ...incident, ended: Date.now() }] }, viewport);
-  await expectText(page, /3 \/ 3[^]*10 % of 1000\sMiB[^]*8\sGiB[^]*≤ 4\sms[^]*2 hr\. ago/, ".figures");
+  await expectText(page, /3 \/ 3[^]*10 % of 1\sGiB[^]*8\sGiB[^]*≤ 4\sms[^]*2 hr\. ago/, ".figures");
   await expectText(page, "resolved", ".incident");
   expect(await page.locator(".figures > .good").count()).toBe(5);
   expect(await bottomOf(page, ".members")).toBeLessThanOrEqual(viewport.height);

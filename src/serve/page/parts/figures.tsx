@@ -11,6 +11,8 @@ interface Tile {
   /** undefined: unknown. */
   readonly value?: ComponentChildren;
   readonly note?: string | undefined;
+  /** Says that members are missing from the value. */
+  readonly gap?: string | undefined;
   /** What is wrong with the value. */
   readonly fault?: Word | undefined;
   readonly isGood?: boolean;
@@ -27,7 +29,7 @@ export function Figures({ cluster }: { cluster: ClusterState }): JSX.Element {
   ];
   return (
     <dl class="figures">
-      {tiles.map(([title, { value, note, fault, isGood, bar }]) => (
+      {tiles.map(([title, { value, note, gap, fault, isGood, bar }]) => (
         <div class={fault ? toneOf(fault) : isGood ? "good" : "dim"}>
           <dt>{t(title)}</dt>
           <dd class={value === undefined ? "value dim" : "value"}>{value ?? t("unknown")}</dd>
@@ -38,6 +40,7 @@ export function Figures({ cluster }: { cluster: ClusterState }): JSX.Element {
             </dd>
           )}
           {note && <dd class="dim">{note}</dd>}
+          {gap && <dd class="dim">{gap}</dd>}
         </div>
       ))}
     </dl>
@@ -55,8 +58,11 @@ function quorumTile({ quorum, health }: ClusterState): Tile {
 /** Names the member, and says when the figure of another one is missing. */
 function ofMembers({ member, known, level }: Figure, { members }: ClusterState, detail?: string): Tile {
   const isWhole = known === members.length;
-  const parts = [detail, member, !isWhole && t("{0} of {1} members known", known, members.length)];
-  return { note: parts.filter(Boolean).join(" · "), isGood: isWhole && level === "ok" };
+  return {
+    note: detail === undefined ? member : `${detail} · ${member}`,
+    gap: isWhole ? undefined : t("{0} of {1} members known", known, members.length),
+    isGood: isWhole && level === "ok",
+  };
 }
 
 function databaseTile(cluster: ClusterState): Tile {
