@@ -38,12 +38,12 @@ export function settingLines(
 const outdentFirst = (line: string, index: number): string => (index === 0 ? line.slice(2) : line);
 
 /** A flag has the name that it has in the cluster file. */
-function labelOf(name: string): string {
+export function labelOf(name: string): string {
   if (name.startsWith("--")) return name.slice(2);
   return name.startsWith("$") ? `the variable ${name.slice(1)}` : `${name} of the unit`;
 }
 
-function valuesText({ name, from, to }: SettingChange): string {
+export function valuesText({ name, from, to }: SettingChange): string {
   if (from === hidden && to === hidden) return "another value (not shown, since it may be a secret)";
   return `${valueText(name, from)} → ${valueText(name, to)}`;
 }

@@ -80,6 +80,7 @@ it("applies only the plan that was shown and agreed to, and shows the run as it 
   await page.getByRole("button", { name: "Apply" }).press("Enter");
   await page.getByLabel("to confirm").fill("yes");
   expect(await page.getByRole("button", { name: "Start" }).isDisabled()).toBe(true);
+  await expectText(page, /snapshot-count\s+.+ → 20000\s+etcd-0, etcd-1, etcd-2/, "dialog .settings");
   await expectUsable(page, "consent");
   setSnapshotCount(30_000);
   await agree(page);

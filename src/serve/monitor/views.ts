@@ -43,6 +43,15 @@ export interface PlanView {
   readonly quorum: string;
   readonly stages: readonly { readonly title: string; readonly quorum: string; readonly steps: readonly StepView[] }[];
   readonly problems: readonly ProblemView[];
+  /** Absent when no setting changes. */
+  readonly settings?: SettingsView | undefined;
+}
+
+export interface SettingsView {
+  /** `values` has the old and the new one, in the words of `quorate plan`. */
+  readonly changed: readonly { readonly name: string; readonly values: string; readonly members: readonly string[] }[];
+  /** Members whose present settings are not known. */
+  readonly unknown: readonly string[];
 }
 
 export interface StepView {

@@ -61,6 +61,9 @@ export const japanese = {
   "Cluster file": "クラスターファイル",
   Observations: "監視",
   "What quorate up would do now": "quorate up を今実行した場合の変更",
+  "Settings that change": "変更される設定",
+  "Old and new value": "変更前と変更後の値",
+  "The present settings of {0} are unknown.": "{0} の現在の設定は不明です。",
   "Expiries by month": "月ごとの有効期限",
 
   // A cluster without a cluster file

@@ -1,13 +1,14 @@
 /** A plan as the page shows it, with the words of `quorate plan`. */
 import { catalogue } from "../../../base/errors/catalogue.js";
 import { formatQuorum, observedQuorum } from "../../../engine/observe/quorum.js";
-import { isEmpty, refused, type Plan } from "../../../engine/plan/plan.js";
+import { isEmpty, refused, type Plan, type SettingChanges } from "../../../engine/plan/plan.js";
 import { unifiedDiff } from "../../../render/diff.js";
 import { nothingToDo, signOf, summary, editsOf } from "../../../render/plan-text.js";
+import { labelOf, valuesText } from "../../../render/setting-lines.js";
 import { kindOf, type Step } from "../../../engine/steps/kinds.js";
 import { textOn, type Hosts } from "../../../use-cases/change/observe-hosts.js";
 import { withoutLogins } from "../problems.js";
-import type { PlanView, StepView } from "../state.js";
+import type { PlanView, SettingsView, StepView } from "../state.js";
 
 /** @param hosts have the present texts of files; without them, there are no diffs */
 export const planView = (plan: Plan, hosts?: Hosts): PlanView => ({
@@ -20,6 +21,16 @@ export const planView = (plan: Plan, hosts?: Hosts): PlanView => ({
   problems: plan.problems.map(({ code, severity, member, message, next = catalogue[code].next }) => ({
     ...{ code, severity, member, message: withoutLogins(message), next },
   })),
+  settings: plan.settings && settingsView(plan.settings),
+});
+
+const settingsView = ({ changed, unknown }: SettingChanges): SettingsView => ({
+  changed: changed.map((change) => ({
+    name: labelOf(change.name),
+    values: withoutLogins(valuesText(change)),
+    members: change.members,
+  })),
+  unknown,
 });
 
 function stepView(step: Step, hosts: Hosts | undefined): StepView {

@@ -1,7 +1,7 @@
 /** A plan: its stages and steps, with the risk, the quorum and the file diffs of each. */
-import type { PlanView, StepView } from "../../web/protocol.js";
+import type { PlanView, SettingsView, StepView } from "../../web/protocol.js";
 import { t } from "../words.js";
-import { Message } from "./layout.js";
+import { Message, Table } from "./layout.js";
 import { problemNotice } from "./status.js";
 
 const tones: Readonly<Record<string, string>> = { "+": "good", "-": "bad", "!": "bad", "~": "warn", "@": "dim" };
@@ -12,6 +12,7 @@ export const Plan = ({ plan }: { plan: PlanView }) => (
       <Message text={plan.summary} />
     </p>
     {plan.problems.map(problemNotice)}
+    {plan.settings && <ChangedSettings {...plan.settings} />}
     {plan.stages.map(({ title, quorum, steps }, index) => (
       <div>
         <h3 lang="en">
@@ -24,6 +25,23 @@ export const Plan = ({ plan }: { plan: PlanView }) => (
         </ul>
       </div>
     ))}
+  </div>
+);
+
+const ChangedSettings = ({ changed, unknown }: SettingsView) => (
+  <div class="settings">
+    <h3>{t("Settings that change")}</h3>
+    {changed.length > 0 && (
+      <Table
+        rows={changed}
+        columns={{
+          Name: ({ name }) => <b lang="en">{name}</b>,
+          "Old and new value": ({ values }) => <code lang="en">{values}</code>,
+          Members: ({ members }) => members.join(", "),
+        }}
+      />
+    )}
+    {unknown.length > 0 && <p class="warn">{t("The present settings of {0} are unknown.", unknown.join(", "))}</p>}
   </div>
 );
 
