@@ -33,7 +33,7 @@ async function form(size: number): Promise<{ whole: number; forming: number }> {
         .map((line) => Date.parse(line.at));
     const starts = times(/^start etcd/);
     // quorate writes the member marker as soon as the member has answered a linearizable read.
-    const markers = times(/^write the member marker/);
+    const markers = times(/^record that the member has joined/);
     if (starts.length !== size || markers.length !== size)
       throw new Error(`${size} members, ${starts.length} starts, ${markers.length} member markers`);
     return { whole: up.took, forming: Math.max(...markers) - Math.min(...starts) };

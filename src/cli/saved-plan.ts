@@ -14,7 +14,7 @@ export async function demandSavedPlan({ terminal }: Session, path: string, plan:
   if (text.includes(digestOf(plan))) return;
   throw new QuorateError("E_NOT_CONFIRMED", `this is not the plan in ${path}; nothing was changed`, {
     remedies: [
-      byHand`another file, other flags or a new leader give other steps; review the new plan: ${quorate("plan")}`,
+      byHand`the steps change when the cluster file, the flags or the leader change; review the new plan: ${quorate("plan")}`,
     ],
   });
 }

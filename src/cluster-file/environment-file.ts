@@ -96,13 +96,13 @@ function needsShell(file: string, { name, line, text }: Assignment): QuorateErro
   return new QuorateError("E_ENVIRONMENT", `only a shell can evaluate ${name}, and quorate does not run one`, {
     ...place,
     expected: "text, quotes, arrays, $NAME and ${NAME}",
-    next: `write the value of ${name} itself; or, unless it is an array, source the file and run \`quorate init\` there`,
+    next: `write ${name} as a literal value in the file. If ${name} is not an array, you can instead source the file in a shell, and run \`quorate init\` in that shell`,
   });
 }
 
 function isConditional(file: string, { name, line, text }: Assignment, under: ShellWord): QuorateError {
   const message = `whether ${name} is set here depends on the \`${under.text}\` in line ${under.line}, and quorate runs no shell`;
-  const next = `set ${name} at the end of the file; or, unless it is an array, export it and run \`quorate init\` without the file`;
+  const next = `set ${name} at the end of the file, outside of any condition. If ${name} is not an array, you can instead export it and run \`quorate init\` without the file`;
   return new QuorateError("E_ENVIRONMENT", message, { where: file, line, column: 1, found: text, next });
 }
 

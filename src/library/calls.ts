@@ -16,7 +16,10 @@ export class Calls {
     signal: AbortSignal | undefined,
     job: (context: Context, signal: AbortSignal) => Promise<T>,
   ): Promise<T> {
-    if (this.#closed) throw new QuorateError("E_USAGE", `${call}: the cluster is closed`, { next: "open it again" });
+    if (this.#closed)
+      throw new QuorateError("E_USAGE", `${call}: the cluster is closed`, {
+        next: "call `open()` again, and use the cluster that it returns",
+      });
     const stop = new AbortController();
     const ending = signal ? AbortSignal.any([signal, stop.signal]) : stop.signal;
     const result = withAccess(() => job(this.contextFor(call), ending));

@@ -36,7 +36,7 @@ export async function obtainConsent(
     if (answer !== true) throw new QuorateError("E_NOT_CONFIRMED", "`confirm` did not agree; this change was not made");
   } else if (question.needsName && name === undefined)
     throw new QuorateError("E_NOT_CONFIRMED", "the cluster's name was not given; this change was not made", {
-      next: `pass { name: ${JSON.stringify(question.cluster)} }, or \`confirm\``,
+      next: `pass the option { name: ${JSON.stringify(question.cluster)} }, or a \`confirm\` function that agrees`,
     });
 }
 
@@ -44,6 +44,6 @@ export async function obtainConsent(
 export function demandSameName(cluster: string, { name }: NameOptions): void {
   if (name === undefined || name === cluster) return;
   throw new QuorateError("E_NOT_CONFIRMED", `the cluster file describes ${cluster}, not ${name}; nothing was changed`, {
-    next: "open the file of that cluster, or correct `name`",
+    next: "use the cluster file of the cluster that you mean, or correct the name that you gave",
   });
 }

@@ -79,7 +79,7 @@ describe("quorate restore", () => {
 
   test("continues behind the fence when it was begun there, and leaves nothing for advise", async () => {
     expect((await site.killedAt(30, "restore", "--yes", "--fence")).code).toBe(255);
-    expect((await site.must("restore", "--yes")).stdout).toContain("behind the fence");
+    expect((await site.must("restore", "--yes")).stdout).toContain("still closed to clients");
     expect(await site.keys("k/")).toEqual(["k/before"]);
     expect(said(await site.quorate("advise"))).not.toContain("corrupt data");
   });

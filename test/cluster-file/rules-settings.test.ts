@@ -113,14 +113,14 @@ test.each([
     "tls-min-version",
     "3.5.7",
     "etcd 3.5.7 does not support `tls-min-version: true`",
-    "remove it, or use 3.5.8 or later, where it exists",
+    "remove the setting, or use a version of etcd that has it: 3.5.8 or later",
   ],
   [
     "a flag without an equivalent",
     "raft-read-timeout",
     "3.4.45",
     "etcd 3.4.45 does not support `raft-read-timeout: true`",
-    "remove it, or use 3.5, 3.6, 3.7, where it exists",
+    "remove the setting, or use a version of etcd that has it: 3.5, 3.6, 3.7",
   ],
 ])("refuses a flag that the version does not have: %s", (_, name, version, message, next) => {
   const line = version === undefined ? 4 : 5;

@@ -116,7 +116,7 @@ test.each<[string, Overrides["inspect"], string]>([
   [
     "is a folder",
     () => ({ kind: "folder", worldWritable: false }),
-    '/srv/op/pki/ca.pem is a directory | found "pki/ca.pem" | name the file in it',
+    '/srv/op/pki/ca.pem is a directory | found "pki/ca.pem" | write the path of the file, and not of its directory',
   ],
   [
     "is writable by everyone",

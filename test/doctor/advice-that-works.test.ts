@@ -96,7 +96,7 @@ describe("without a quorum, and with successors for the lost hosts in the file",
 describe("after a restore that was killed", () => {
   async function killed(): Promise<FakeWorld> {
     const world = await running(plain);
-    expect((await restore(world, killedIn("exchange the data"))).killed).toBe(true);
+    expect((await restore(world, killedIn("replace the old data with the restored data"))).killed).toBe(true);
     return world;
   }
 

@@ -18,7 +18,7 @@ test.each([
   const log = logOf({ kind: "address-not-local", fields: { address: "10.0.0.1" } });
   const evidence = { at: 0, access, sources: [], members: [{ name: "a", id: "1a", settings, log }] };
   expect(diagnose(evidence).findings[0]?.steps.map(({ text }) => text)).toEqual([
-    expect.stringContaining("give it back"),
+    expect.stringContaining("assign the address to the host again"),
     expect.stringContaining("replace 10.0.0.1 by the new address"),
     "start a",
     expect.stringContaining(`etcdctl member update 1a --peer-urls NEW_URL --endpoints ${endpoint}\``),

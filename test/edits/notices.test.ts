@@ -62,7 +62,9 @@ test("a file that no longer names the supplied CA is not taken for lost records"
   site.world.operator.authority.forget();
   const { problems } = await site.plan(changed(supplied, { tls: undefined }));
   const advice = problems.filter(({ severity }) => severity === "refuse").map(({ next }) => next);
-  expect([...new Set(advice)]).toEqual([expect.stringMatching(/^put back the `tls` that the file had/)]);
+  expect([...new Set(advice)]).toEqual([
+    expect.stringMatching(/^set `tls` in the cluster file back to its previous value/),
+  ]);
 });
 
 test("a renamed local member is recognized at its ports, and nobody is told to stop it", async () => {

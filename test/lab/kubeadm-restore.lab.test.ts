@@ -60,7 +60,7 @@ test(
     await cluster.must("backup");
     await cluster.write("lost");
     const watch = await openWatch(cluster.nodes[0]);
-    for (const stage of ["stop the old members", "start the members", "end the restore"]) {
+    for (const stage of ["stop the old members", "start the members", "finish the restore"]) {
       const running = cluster.start("restore", "--yes", "--json");
       running.stdout?.on("data", (lines: Buffer) => {
         if (
@@ -87,7 +87,8 @@ test(
     await cluster.write("newer");
     const running = cluster.start("restore", "--yes", "--json");
     running.stdout?.on("data", (lines: Buffer) => {
-      if (/"stage-started".*record that clients may return/.test(lines.toString())) running.kill("SIGKILL");
+      if (/"stage-started".*record on each host that the restored data is ready for clients/.test(lines.toString()))
+        running.kill("SIGKILL");
     });
     await new Promise((resolve) => running.on("close", resolve));
     await cluster.must("restore", "--undo", "--yes");

@@ -48,7 +48,7 @@ describe.each(Object.entries(operations))("after an edit and a run of the kind %
 
 it("the undo of a restore that a later run has finished is refused too", async () => {
   const { world } = await afterEdit();
-  const { events } = await restore(world, { ...edited, ...killedIn("exchange the data") });
+  const { events } = await restore(world, { ...edited, ...killedIn("replace the old data with the restored data") });
   world.clock.advance(1_000);
   await restore(world, edited);
   await expect(wayBack(world.session(), events[0]?.run ?? "")).rejects.toMatchObject({ code: "E_NO_WAY_BACK" });

@@ -16,5 +16,5 @@ test("a failed run says why no way back can be planned", async () => {
   const context = worldContext(world.spec, world.session(), { command: "quorate up", text: "name: edited" });
   const { outcome, wayBack } = await up(context, { confirm: async () => true });
   expect(outcome).toBe("failed");
-  expect(wayBack?.next).toMatch(/^first resolve what is in the way \(.+\); no plan of `quorate undo \S+` leads/);
+  expect(wayBack?.next).toMatch(/^first resolve what blocks the undo \(.+\); until then, `quorate undo \S+` cannot/);
 });

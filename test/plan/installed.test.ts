@@ -60,7 +60,7 @@ it("checks the members in every v3 store twice in an upgrade to 3.6", () => {
   });
   const titles = converge(request, facts, []).stages.map(({ title }) => title);
   expect(titles.filter((title) => title.includes("v3 store"))).toEqual([
-    "check the members in every v3 store, which 3.6 relies on",
-    "check the members in every v3 store again, which 3.6 relies on",
+    "check that each database has the right member list for etcd 3.6",
+    "check again that each database has the right member list for etcd 3.6",
   ]);
 });

@@ -68,7 +68,7 @@ const beforeRestore = once(async () => {
 
 const duringRestore = once(async () => {
   const world = await running();
-  await restore(world, { fence: true, ...killedIn("start the members behind") });
+  await restore(world, { fence: true, ...killedIn("start the members, still closed") });
   const session = world.session();
   return withWayBack(await survey(world.spec, session), session);
 });

@@ -12,7 +12,12 @@ import { planOf, survey, type PlanOptions, type Survey } from "../../src/use-cas
 import { CountingWorld, killedIn, restore, restoring, running } from "../fake/restoring.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 
-const stages = ["stop the old", "start the members behind", "write the units", "stop the fenced"] as const;
+const stages = [
+  "stop the old",
+  "start the members, still closed",
+  "write the units",
+  "stop the members that are closed",
+] as const;
 type Base = (typeof stages)[number] | "running" | "new" | "local" | "fewer" | "plaintext" | "to TLS" | "restored";
 const bases = new Map<Base, Survey>();
 
@@ -93,13 +98,13 @@ const cases: Record<string, [Base, ...Change[]]> = {
     "running",
     etcd({ settings: { "experimental-initial-corrupt-check": "true" } }),
   ],
-  "continued behind the fence, with --no-fence": ["start the members behind", choose({ fence: false })],
+  "continued behind the fence, with --no-fence": ["start the members, still closed", choose({ fence: false })],
   "a new host, with 3.4": ["new", (surveyed) => ({ ...surveyed, version: "3.4.37", hops: ["3.4.37"], from: "3.4.37" })],
   "no TLS, no version, and a lost host": ["plaintext", etcd({ version: undefined }), choose({ lost: ["z"] })],
   "TLS is new in the file": ["to TLS"],
   "b and c are no longer named; b has mount points": ["fewer", mounted],
   "the file sets the start check": [
-    "start the members behind",
+    "start the members, still closed",
     etcd({ settings: { "experimental-initial-corrupt-check": "true" } }),
   ],
   "b is wiped, and has just enough room": [
@@ -145,11 +150,11 @@ const cases: Record<string, [Base, ...Change[]]> = {
     foreign,
   ],
   "continued after the exchange, with b disabled": [
-    "start the members behind",
+    "start the members, still closed",
     onB(({ service }) => ({ service: { ...service, enabled: false } })),
   ],
-  "continued after the exchange, with b wiped": ["start the members behind", wiped],
-  "continued after the check, with another version": ["stop the fenced", record({ version: "3.5.1" })],
+  "continued after the exchange, with b wiped": ["start the members, still closed", wiped],
+  "continued after the check, with another version": ["stop the members that are closed", record({ version: "3.5.1" })],
   "continued with another version, while no old member serves": [
     "stop the old",
     silent,
@@ -161,9 +166,9 @@ const cases: Record<string, [Base, ...Change[]]> = {
     record({ revision: "0", version: "3.5.1" }),
   ],
   "continued after the check, with b down": ["write the units", away("E_SSH_TIMEOUT")],
-  "continued with the new units, with b wiped": ["stop the fenced", stopped, wiped],
+  "continued with the new units, with b wiped": ["stop the members that are closed", stopped, wiped],
   "up, when only b has ended the restore": [
-    "stop the fenced",
+    "stop the members that are closed",
     texts((_, text) => text.replace('"checked"', '"done"')),
     ...up,
   ],

@@ -214,7 +214,7 @@ describe("restore --continue", () => {
 
   test("goes on without a host that stays away, and finishes on it when it returns", async () => {
     const world = await running();
-    await run(world, restoring(), (title) => void (title === "end the restore" && world.machine("c").powerOff()));
+    await run(world, restoring(), (title) => void (title === "finish the restore" && world.machine("c").powerOff()));
     const survives = write(world, "a");
     await pass(world, repairMs);
     const without = await run(world, continuing);

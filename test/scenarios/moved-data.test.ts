@@ -238,7 +238,7 @@ describe("an edit of the file while a restore has only its end left", () => {
     ["a new setting", sampleSpec({ settings: { "heartbeat-interval": "50" } })],
   ])("stops no member in the restore, and is left to `up`: %s", async (_, spec) => {
     const world = await running();
-    await restore(world, killedIn("end the restore"));
+    await restore(world, killedIn("finish the restore"));
     const ended = await restore(world, { spec });
     const kinds = new Set(ended.plan?.stages.flatMap(({ steps }) => steps.map(({ kind }) => kind)));
     expect([ended.report?.outcome, kinds], said(ended)).toEqual([

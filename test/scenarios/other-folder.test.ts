@@ -58,7 +58,7 @@ describe("another folder for existing data", () => {
     const { plan, report } = await attempt(world, { spec });
     expect([report, plan?.problems.map(({ code }) => code)]).toEqual([undefined, Array(3).fill("E_DATA_ELSEWHERE")]);
     expect(plan?.problems[0]?.message).toContain(folders);
-    expect(plan?.problems[0]?.next).toContain("a copy that was made before is out of date");
+    expect(plan?.problems[0]?.next).toContain("an earlier copy of the member's data would be out of date");
   });
 
   it("is refused when a changed symbolic link leads to a copy", async () => {

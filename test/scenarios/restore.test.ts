@@ -63,7 +63,7 @@ describe("a restore", () => {
       world.etcd.settle();
       await world.clock.sleep(10_000);
       expect((await attempt(world)).plan?.stages, `up at ${at}`).toEqual([]);
-      const isChecked = killed.events.some((event) => "title" in event && event.title.includes("clients may return"));
+      const isChecked = killed.events.some((event) => "title" in event && event.title.includes("is ready for clients"));
       const mayBeOpen = (id: string): boolean => (id === old ? !isChecked : isChecked || !fence);
       expect(
         openMembers(world).filter((id) => !mayBeOpen(id)),
@@ -140,7 +140,7 @@ describe("a restore", () => {
 
   it("begins again only on request, when another backup is named or its data is gone", async () => {
     const world = await running();
-    await restore(world, killedIn("record that clients"));
+    await restore(world, killedIn("record on each host that the restored data"));
     expect(codes(await restore(world, { asked: "another" }))).toEqual(["E_UNFINISHED"]);
     world.machine("b").supervisor.stop();
     world.machine("b").loseData();

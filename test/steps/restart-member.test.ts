@@ -30,6 +30,8 @@ it("the title of remove-files names what is removed", () => {
   const remove = { kind: "remove-files", member: "a", data: [], releases: [] } as const;
   const title = (step: Pick<Extract<Step, { kind: "remove-files" }>, "unit" | "paths">): string =>
     kinds["remove-files"].title({ ...remove, ...step });
-  expect(title({ unit: "etcd", paths: ["/a", "/b"] })).toBe("remove the member: 2 paths, unit and data included");
-  expect(title({ unit: undefined, paths: ["/a"] })).toBe("remove the member: 1 path, data included");
+  expect(title({ unit: "etcd", paths: ["/a", "/b"] })).toBe(
+    "delete the member's files, including its unit and data (2 paths)",
+  );
+  expect(title({ unit: undefined, paths: ["/a"] })).toBe("delete the member's files, including its data (1 path)");
 });

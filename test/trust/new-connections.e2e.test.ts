@@ -110,7 +110,7 @@ test("a certificate whose fault no rule knows reaches one member, and is taken b
   site.write(supplying(odd, ", peers: own"));
   const { code, text } = await quorate("up", "--yes");
   expect([code, text]).toEqual([1, expect.stringContaining("E_TRUST_UNPROVEN")]);
-  expect(text).toContain("take the edit out of the cluster file");
+  expect(text).toContain("undo your edit of the cluster file");
   expect({ pids: await site.pids(), certificates: await certificates() }).toEqual(before);
   await expectHealthy();
 });
@@ -152,7 +152,7 @@ test("another name for the peers takes the two runs that its refusal advises", a
   await succeed("up");
   site.write(`{ ca: ${pairOf(ca)}, peer-name: renamed }`);
   expect((await site.plan()).problems).toMatchObject([
-    { next: expect.stringContaining("`tls.peers` to `any` for one run") },
+    { next: expect.stringContaining("`tls.peers` to `any`, and run") },
   ]);
   site.write(`{ ca: ${pairOf(ca)}, peer-name: renamed, peers: "any" }`);
   await succeed("up");

@@ -49,7 +49,7 @@ test.each([{ goal: "stopped" as const }, { spec: sampleSpec() }])(
     const spec = withSettings({ "tls-min-version": "TLS1.3" });
     const { plan } = await attempt(world, { spec });
     expect(plan?.problems).toMatchObject([
-      { code: "E_CUT_OFF", next: expect.stringMatching(/without cipher-suites.*; or run `quorate stop/) },
+      { code: "E_CUT_OFF", next: expect.stringMatching(/remove cipher-suites.*; or run `quorate stop/) },
     ]);
     await attempt(world, between);
     expect((await attempt(world, { spec })).report?.outcome).toBe("done");

@@ -47,7 +47,7 @@ describe("with records from before a rotation of the CA", () => {
 
   test("another operator's unfinished restore is not continued", async () => {
     const { world, colleague } = await rotated();
-    await restore(world, killedIn("exchange the data"));
+    await restore(world, killedIn("replace the old data with the restored data"));
     expect(problemsOf(await restore(world, { operator: colleague }))).toEqual(refusals);
   });
 });
@@ -68,13 +68,15 @@ describe("a restore from a machine without records", () => {
     expect(ended.plan?.problems[0]?.message).toMatch(/^this changes the CA: a, b and c /);
   });
 
-  test.each(["stop the old members", "install certificates", "exchange the data", "start the members"])(
-    "continues after a kill in: %s",
-    async (title) => {
-      const world = await running();
-      const operator = fakeOperator("clean");
-      expect((await restore(world, { operator, ...killedIn(title) })).killed).toBe(true);
-      expect((await restore(world, { operator })).report?.outcome).toBe("done");
-    },
-  );
+  test.each([
+    "stop the old members",
+    "install certificates",
+    "replace the old data with the restored data",
+    "start the members",
+  ])("continues after a kill in: %s", async (title) => {
+    const world = await running();
+    const operator = fakeOperator("clean");
+    expect((await restore(world, { operator, ...killedIn(title) })).killed).toBe(true);
+    expect((await restore(world, { operator })).report?.outcome).toBe("done");
+  });
 });

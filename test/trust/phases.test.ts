@@ -37,7 +37,7 @@ describe("a change of the CA", () => {
     const parts = [
       "verify that every listener accepts",
       "sign with",
-      "new certificates for",
+      "install new certificates for",
       "verify the new",
       "prepare",
       "verify that all members are connected",

@@ -88,7 +88,7 @@ function ofStop(member: string, effect: StopEffect, isFinal: boolean): Consequen
         answer: "warn",
         member: undefined,
         message: "the preStop hook of Bitnami's chart removes a member that is stopped",
-        next: "quorate keeps it from that, by a directory in place of member_removal.log until the member starts again",
+        next: "nothing is needed: quorate blocks the hook until the member starts again, by putting a directory in place of member_removal.log",
       };
     case "rollout": {
       const undo = `kubectl -n ${adviceWord(effect.namespace)} rollout undo statefulset/${adviceWord(effect.set)}`;
@@ -96,7 +96,7 @@ function ofStop(member: string, effect: StopEffect, isFinal: boolean): Consequen
         answer: "ask",
         member: undefined,
         message: `a rollout of the StatefulSet ${effect.set} waits, and replaces pods as soon as they are ready`,
-        next: `if that interrupts this run, the same command continues it; if the new template is the fault, run \`${undo}\` first`,
+        next: `if the rollout interrupts this run, run the same command again to continue; if the new pod template has caused the failure, run \`${undo}\` first`,
       };
     }
     case "removal":
@@ -139,7 +139,7 @@ function ofLapse(
   if (effect.kind !== "probe" && effect.kind !== "watchdog") return undefined;
   if (effect.seconds > lapse.seconds) return undefined;
   const during = `during a ${lapse.kind} of up to ${lapse.seconds} s`;
-  const next = `let it tolerate more than ${lapse.seconds} s of failures, or choose another fault`;
+  const next = `configure that check to tolerate more than ${lapse.seconds} s without an answer, or choose another drill`;
   if (effect.kind === "watchdog") {
     // The undo of a freeze or a cut starts nothing.
     const check = effect.by === "systemd" ? "systemd's watchdog (WatchdogSec)" : "Podman's health check";
@@ -163,7 +163,7 @@ function removal(member: string, cause: "stop" | "kill"): Consequence {
     answer: "refuse",
     member,
     message: `the container of ${member} was started with --rm, so a ${cause} would delete it`,
-    next: "run it again without --rm, on the same volumes, and then the same command",
+    next: "create the container again without --rm, on the same volumes; then run the same command again",
   };
 }
 
@@ -172,7 +172,7 @@ function renaming(member: string): Consequence {
     answer: "warn",
     member,
     message: `the pod of ${member} may get its image by digest, since kubelet's back-off after its restarts would delay the start by up to five minutes`,
-    next: "it is the same image, and has its own name again when the pod is replaced",
+    next: "nothing is needed: the digest names the same image, and the pod shows the image's usual name again once it is replaced",
   };
 }
 
@@ -181,7 +181,7 @@ function holdingBack(member: string, seconds: number): Consequence {
     answer: "warn",
     member,
     message: `this may take up to ${seconds} s longer than expected, since kubelet delays the start of ${member} after its restarts`,
-    next: "let it run: quorate waits for that start",
+    next: "do not interrupt the run: quorate waits until kubelet starts the member",
   };
 }
 

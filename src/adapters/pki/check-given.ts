@@ -65,7 +65,7 @@ export interface CheckedCa {
   readonly problems: readonly QuorateError[];
 }
 
-const replaceCa = byHand`name a valid CA in the cluster file, and run ${quorate("up")}; for \`tls.ca\`, quorate can also create one with ${quorate("certs", "rotate-ca", "--replace-supplied")}; if this machine's clock is wrong, correct it`;
+const replaceCa = byHand`name a valid CA in the cluster file, and run ${quorate("up")}; if the invalid CA is \`tls.ca\`, you can instead let quorate create a new CA with ${quorate("certs", "rotate-ca", "--replace-supplied")}; if this machine's clock is wrong, correct it`;
 
 /** Check a CA file and, if a key is passed, that the key belongs to it. */
 export async function checkCa(file: string, now: number, key?: { file: string; key: KeyObject }): Promise<CheckedCa> {

@@ -40,7 +40,8 @@ function conflictsOf(path: string, there: Buffer | undefined, content: Buffer): 
   if (there === undefined || there.equals(content)) return [];
   const text = decodePem(there);
   if (isCertificate(path) && countKeys(text) > 0) {
-    const next = "choose another directory; if this is the CA's key and the file was handed out, change the CA";
+    const next =
+      "choose another directory; if the file holds the CA's private key and others have received a copy, replace the CA";
     return [new QuorateError("E_TLS_EXISTS", `${path}: already exists and holds a private key`, { where: path, next })];
   }
   if (writtenAnew(path, text) === content.toString()) return [];

@@ -83,7 +83,7 @@ async function placeRecords(
   if (isThere && !replace)
     throw new QuorateError("E_STATE_EXISTS", `there are records of ${bundle.cluster} in ${stateDir} already`, {
       where: stateDir,
-      next: "compare them first; with --replace they are moved aside, and nothing is deleted",
+      next: "check whether the records in that directory are newer than the state file; to import the file anyway, add --replace, which moves the existing records aside and deletes nothing",
     });
   await mkdir(dirname(stateDir), { recursive: true, mode: 0o700 });
   const fresh = temporaryName(stateDir);

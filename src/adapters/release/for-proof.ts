@@ -119,7 +119,7 @@ function notFound(lines: readonly string[], reasons: readonly string[]): never {
   const wanted = `etcd ${lines.join(" or ")}`;
   const why = reasons[0] === undefined ? "" : ` (${reasons[0].replaceAll("\n", "; ")})`;
   throw new QuorateError("E_RELEASE_NOT_FOUND", `no ${wanted} is on PATH, and none could be fetched${why}`, {
-    next: `put a directory with ${wanted} and its etcdutl (before 3.6, or its etcdctl) on PATH, and run the same command again`,
+    next: `put a directory with ${wanted} and its etcdutl on PATH (before 3.6, etcdctl is enough in place of etcdutl), and run the same command again`,
   });
 }
 

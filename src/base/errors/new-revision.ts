@@ -9,7 +9,7 @@ export function withNewRevision(compaction: Remedy): Remedy[] {
   const save = withBlank(quorate("export", "keys", "--prefix", "KEY", "--out", file));
   return [
     byHand`choose a key that clients can do without for a while, and save it with ${save}`,
-    byHand`make a revision that is safe to compact at with ${withBlank(etcdctl("del", "KEY"))}`,
+    byHand`delete that key with ${withBlank(etcdctl("del", "KEY"))}, which creates a revision at which compaction is safe`,
     compaction,
     onlyIf("no client has written the key again", byHand`put it back with ${quorate("import", "keys", file)}`),
   ];

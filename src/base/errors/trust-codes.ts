@@ -18,7 +18,7 @@ export const trustCodes = define({
   },
   E_CA_KEY_ABSENT: {
     title: "a certificate must be signed but the CA's key is not available",
-    next: "put the CA's key in place for this run, or provide signed certificates",
+    next: "copy the CA's private key to this machine for this run (ca-key.pem in .quorate/NAME/pki, or the file in `tls.ca.key`), or provide signed certificates",
   },
   E_CA_PASSPHRASE: {
     title: "the CA's key is encrypted and could not be opened",
@@ -44,7 +44,7 @@ export const trustCodes = define({
   },
   E_TLS_SWITCH: {
     title: "the cluster cannot be switched to or from TLS in its current state",
-    next: "correct `tls` in the file",
+    next: "set `tls` in the cluster file back to its previous value",
   },
   E_CA_GIVEN: {
     title: "the CA was supplied by you, so quorate replaces it only on request",
@@ -88,15 +88,15 @@ export const trustCodes = define({
   },
   E_CLIENT_CUT_OFF: {
     title: "a known client is left without an endpoint or access",
-    next: "export its settings again, or give its user access",
+    next: "export the client's endpoints and certificates again with `quorate export`, or give the client's etcd user access",
   },
   E_CLIENT_OUTDATED: {
     title: "a known client is out of date",
-    next: "export its settings again, and copy them to its hosts",
+    next: "export the client's endpoints and certificates again with `quorate export`, and copy the files to the client's hosts",
   },
   E_CLIENT_UNFIT: {
     title: "quorate must not change a listed client as it is",
-    next: "correct its host, or take it out of `clients`",
+    next: "correct the reported problem on the client's host, or remove that host from `clients` in the cluster file",
   },
   E_CLIENT_UNSEEN: { title: "a listed client could not be checked", next: "bring its host back" },
   E_CLIENT_WAITS: {
@@ -129,7 +129,7 @@ export const trustCodes = define({
   },
   E_CERT_DUE: {
     title: "a certificate expires soon and quorate cannot renew it",
-    next: "have its issuer renew it, or put the CA's key in place",
+    next: "ask the certificate's issuer to renew it, or copy the CA's private key to this machine so that quorate can renew it",
   },
   E_CERT_EXPIRED: { title: "a certificate has expired", next: "have it renewed, or correct this machine's clock" },
   E_CERT_NOT_YET_VALID: {

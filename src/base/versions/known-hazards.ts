@@ -56,7 +56,7 @@ export const knownHazards: readonly Hazard[] = [
     triggers: [],
     severity: "refuse",
     text: "etcd moves by one minor version at a time; a member that skips one does not understand the others",
-    next: "let quorate plan the upgrade path, and make the versions on it available",
+    next: "upgrade with quorate, which goes through each minor version in turn, and make a release of each of these versions available",
     source: "etcd.io/docs, upgrades; server/etcdserver/version",
   },
   {
@@ -65,7 +65,7 @@ export const knownHazards: readonly Hazard[] = [
     shape: "too-mixed",
     severity: "refuse",
     text: "members that are more than one minor version apart do not belong in one cluster",
-    next: "bring the oldest members up first, by hand, one minor version at a time",
+    next: "first upgrade the oldest members by hand, one minor version at a time",
     source: "etcd.io/docs, op-guide/versioning",
   },
   {
@@ -152,7 +152,9 @@ export const knownHazards: readonly Hazard[] = [
     shape: "mixed",
     severity: "warn",
     text: "an upgrade or downgrade is unfinished; until it is finished, the cluster has only the features of its oldest member",
-    ...advised(byHand`finish it with ${quorate("up")}, or put the members that moved back to the older version`),
+    ...advised(
+      byHand`finish the change of version with ${quorate("up")}, or return the upgraded members to the older version`,
+    ),
     source: "etcd.io/docs, op-guide/versioning",
   },
   {

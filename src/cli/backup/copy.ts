@@ -19,7 +19,7 @@ export async function run(
 ): Promise<number> {
   if (backup?.includes("/") === true)
     throw new QuorateError("E_USAGE", `${backup} is a location, and the argument names a backup`, {
-      next: "name the target with --to, and any other source with --vault",
+      next: "name the backup location to copy to with --to; to copy from another location than the usual one, name it with --vault",
     });
   const { layout } = session;
   const result = await copyBackups(contextOf(session, options), { ...followJob(session), backup, to: options.to });

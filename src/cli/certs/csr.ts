@@ -16,8 +16,8 @@ export async function run(
   const shown = (path: string): string => join(out, basename(path));
   const next =
     "Have each request signed with its names and usages. Save the certificate, followed by any intermediates, " +
-    `as NAME.crt beside it, and the root CA as ${shown(requested.ca)}. Then put these lines into the cluster file. ` +
-    "A cluster that runs on another CA gets there in three runs: see docs/guides/company-ca.md.";
+    `as NAME.crt beside its request, and the root CA as ${shown(requested.ca)}. Then put these lines into the cluster file. ` +
+    "A cluster that now uses another CA needs three runs to change to this one: see docs/guides/company-ca.md.";
   session.answer(requested);
   session.note(
     ...requested.requests.map(({ csr, isNewKey }) => `${shown(csr)} (${isNewKey ? "new" : "existing"} key)`),

@@ -68,7 +68,7 @@ function connectorOf(
   const flag = flagTarget(session.access)?.flag;
   if (flag !== undefined && named.length > 0)
     throw new QuorateError("E_USAGE", `${flag} and ${named[0]} exclude each other: each names what to observe`, {
-      next: `to observe both, write a file with \`quorate init -f FILE\` and ${flag}, and name it too`,
+      next: `to observe both, run \`quorate init -f FILE\` with ${flag}, and then name that file in place of ${flag}`,
     });
   const { connect, find, fileWins = false } = accessOf(session);
   const hasFiles = named.length > 0 || isConfigured || existsSync(resolve(session.terminal.cwd, session.file));

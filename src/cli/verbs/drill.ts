@@ -53,7 +53,7 @@ export const verb: Verb = {
 async function runDrills(session: Session, named: string | undefined, flags: DrillFlags): Promise<number> {
   if (flags.all === true && (named ?? flags.member ?? flags.oneWay) !== undefined)
     throw new QuorateError("E_USAGE", "--all chooses the faults and their members itself", {
-      next: "leave out --all, or the fault, --member and --one-way",
+      next: "to run all drills, leave out the fault's name, --member and --one-way; to run one drill, leave out --all",
     });
   const context = contextOf(session, flags);
   const spec = await context.readSpec();

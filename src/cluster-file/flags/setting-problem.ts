@@ -64,6 +64,6 @@ export function unsupportedSetting(
   return {
     ...base,
     message: `etcd ${version} does not support \`${written}\``,
-    next: instead ?? `remove it, or use ${where}, where it exists`,
+    next: instead ?? `remove the setting, or use a version of etcd that has it: ${where}`,
   };
 }

@@ -29,7 +29,15 @@ export function listedClients(candidate: Candidate): Problem[] {
   const { length = 0 } = candidate.spec.clients ?? {};
   if (length > mostHosts) {
     const message = `\`clients\` has ${length} hosts, and quorate takes at most ${mostHosts}`;
-    return [{ code: "E_SPEC", path: ["clients"], atKey: true, message, next: "give flannel an export instead" }];
+    return [
+      {
+        code: "E_SPEC",
+        path: ["clients"],
+        atKey: true,
+        message,
+        next: "remove flannel's hosts from `clients`, and copy the files from `quorate export flannel` to them yourself",
+      },
+    ];
   }
   return listedKinds.flatMap((kind) => {
     const first = candidate.spec.clients?.find((client) => client.kind === kind);

@@ -67,7 +67,11 @@ function judge(
       next: `let the user ${context.user} read it`,
     };
   if (state.kind === "folder" && !folderToo)
-    return { ...base, message: `${absolute} is a directory`, next: "name the file in it" };
+    return {
+      ...base,
+      message: `${absolute} is a directory`,
+      next: "write the path of the file, and not of its directory",
+    };
   if (state.worldWritable)
     return {
       ...base,

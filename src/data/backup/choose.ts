@@ -143,7 +143,7 @@ function demandOneHistory(catalogue: Pick<Catalogue, "backups" | "refused">, new
   throw new QuorateError("E_BACKUP_BREAK", rivals[0].message, {
     found: summariesOf([newest, ...rivals.map(({ backup }) => backup)]),
     remedies: [
-      byHand`name the backup that has the right data (${howToName}); if the cluster has it now, run ${accept}`,
+      byHand`name the backup that has the right data (${howToName}); if the running cluster has the right data, run ${accept}`,
     ],
   });
 }

@@ -67,7 +67,9 @@ function demandComparable({ version, compactRevision }: Claims, servedBy: string
   if (version === undefined || servedBy === version) return;
   if (compactRevision === "0" && lineOf(servedBy) === lineOf(version)) return;
   const why = `etcd ${servedBy} finds another HashKV than the source's ${version}, and may hash the same data differently`;
-  throw new QuorateError("E_SCRATCH_ETCD", why, { next: `prove the backup on a machine that can get etcd ${version}` });
+  throw new QuorateError("E_SCRATCH_ETCD", why, {
+    next: `repeat the test restore on a machine that can get etcd ${version}`,
+  });
 }
 
 /**

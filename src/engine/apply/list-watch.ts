@@ -71,7 +71,7 @@ export class ListWatch {
     const message = `${member} is listed as a voter, although this run has not promoted it: after a \`member update\` by its start script, etcd ${version} lists a learner so, and gives it no vote`;
     return new QuorateError("E_LIST_CHANGED", message, {
       where: member,
-      next: `run \`etcdctl member remove ${adviceWord(id)}\`, empty its volume, and let its script add it; etcd 3.5.31 and 3.6.12 do not have this fault`,
+      next: `run \`etcdctl member remove ${adviceWord(id)}\`, empty the member's volume, and let its start script add the member again; etcd 3.5.31 and 3.6.12 do not have this fault`,
     });
   }
 }

@@ -73,7 +73,7 @@ export async function takeLock(hosts: readonly Host[], holder: LockHolder, optio
 const withNoHostLocked = ({ code, message, details }: QuorateError): QuorateError =>
   new QuorateError(code, `no host can be written, and a run needs the lock of at least one; ${message}`, {
     where: details.where,
-    next: "on one of the hosts, free some space or mount the disk for writing, and run the same command again",
+    next: "on one of the hosts, free some space or remount the disk read-write, and run the same command again",
   });
 
 /** @param at milliseconds since 1970 */

@@ -93,7 +93,7 @@ function signsOfSlowness({ name, api }: MemberEvidence): string[] {
   return [`${name}: ${slow} of ${times.length} reads took over ${slowReadMs / 1000} s`];
 }
 
-const readLogs = byHand`read the members' logs around the last events, whose times --since 1h shows`;
+const readLogs = byHand`read the members' logs around the times of the last events; to see these times, run doctor with --since 1h`;
 
 /** It asks for no source that was given. */
 export function stepToKnowMore({ access, members, verdict, sources }: ClusterEvidence): Remedy[] {

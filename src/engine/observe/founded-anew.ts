@@ -147,8 +147,8 @@ export function replacedData(
 /** Without a cluster file there is no `up`, so the data is accepted by restoring a backup of it. */
 export function replacedDataStep(spec: Spec, name: string): Instructions {
   const accept = hasClusterFile(spec)
-    ? byHand`or, if this data is right, ${quorate("up", "--replace-data", name)}`
-    : byHand`or, if this data is right, ${quorate("backup", "--accept-break")}, and restore that backup`;
+    ? byHand`or, if this data is right, keep it with ${quorate("up", "--replace-data", name)}, which accepts it in place of the earlier data`
+    : byHand`or, if this data is right, back it up with ${quorate("backup", "--accept-break")}, and restore that backup so that quorate accepts the data`;
   return adviceFor(spec, byHand`run ${quorate("restore")}`, joined("; ", accept));
 }
 

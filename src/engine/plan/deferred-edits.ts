@@ -38,13 +38,13 @@ const madeBy: Readonly<Record<Renewable, readonly Step["kind"][]>> = {
 const token: DeferredEdit = {
   field: "etcd.token",
   but: "etcd uses it only when a cluster is created",
-  remedy: byHand`write the earlier token again, or keep this one for a new cluster`,
+  remedy: byHand`set \`etcd.token\` back to its previous value; keep the new value only if you plan to create the cluster again`,
 };
 
 const auth: DeferredEdit = {
   field: "auth",
   but: "without it, authentication, users and roles stay as they are",
-  remedy: byHand`to change them, write \`auth\` with \`enabled: false\` or \`exclusive: true\``,
+  remedy: byHand`to turn authentication off, write \`enabled: false\` under \`auth\`; to remove the users and roles that the file does not name, write \`exclusive: true\` there`,
 };
 
 const ofIssued = (field: string): TlsEdit => ({

@@ -40,7 +40,7 @@ export function leftAloneProblems(context: HazardContext, lack: Problem): Proble
 function leftAloneProblem({ spec, facts, request, goal }: HazardContext, lack: Problem): Problem {
   const { member: name = "", code } = lack;
   if (goal === "member-stopped") {
-    const next = "the records on the other hosts are enough";
+    const next = "nothing is needed: the other hosts record that the member is stopped on purpose";
     return { code, member: name, message: `${lack.message}, so that host gets no record`, severity: "warn", next };
   }
   if (facts.members[name]?.membership === "desired" || goal === "absent")
@@ -49,8 +49,8 @@ function leftAloneProblem({ spec, facts, request, goal }: HazardContext, lack: P
   // After a restore, these files are those of another cluster, which no later plan touches.
   const remedy =
     request.remove.includes(name) || goal === "restored"
-      ? byHand`remove them by hand when the host can be written again`
-      : byHand`run ${quorate("up")} when the host can be written again; if it never will be, ${quorate("up", "--remove", name)} forgets it`;
+      ? byHand`remove these files by hand when the host's disk is writable again`
+      : byHand`run ${quorate("up")} when the host's disk is writable again; if it never will be, ${quorate("up", "--remove", name)} makes quorate forget the host`;
   return { code, member: name, message, severity: "warn", limits: true, ...adviceFor(spec, remedy) };
 }
 

@@ -53,7 +53,7 @@ export function unmetGoals(request: PlanRequest, after: Facts, begun: boolean, b
       if (listed !== "unstarted") return problem("E_NOT_LEFT", name, message, toQuorum);
       const advice = adviceFor(
         request.spec,
-        byHand`start it first: name a member with the peer URL ${listedPeerUrl} in the file, and run ${quorate("up")}`,
+        byHand`add a member with the peer URL ${listedPeerUrl} to the cluster file, and run ${quorate("up")} to start it; it can be removed after that`,
       );
       return problem("E_NOT_LEFT", name, `${message}; it was added, and has never started`, advice);
     }),

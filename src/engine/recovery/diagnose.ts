@@ -94,7 +94,12 @@ function behindFence({ facts: { recovery } }: Situation, world: World): Diagnosi
   if (recovery === undefined || recovery.phase === "done" || !isFenced(recovery) || world.checkFence !== undefined)
     return undefined;
   const message = "its members may be behind the fence";
-  const objection = { code: "E_FENCE", member: undefined, message, next: "open the world with `behindFence`" } as const;
+  const objection = {
+    code: "E_FENCE",
+    member: undefined,
+    message,
+    next: "pass a `World` that was opened with the option `behindFence`, which reaches members that are closed to clients",
+  } as const;
   return { ...unclear(`The recovery from ${recovery.survivor} is unfinished.`, objection), needsFence: true };
 }
 

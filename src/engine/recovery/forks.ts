@@ -28,9 +28,9 @@ export function askAboutFork({ spec, facts, observation }: Situation, { alone, o
     const name = side[0]?.name ?? "";
     const toKeep = `to keep the data of ${namesOf(side).join(", ")}`;
     if (identityOnDisk(observation, name).clusterId === facts.formed)
-      return byHand`${toKeep}, ${quorate("recover", "--from", name)}`;
+      return byHand`${toKeep}, run ${quorate("recover", "--from", name)}`;
     const data = spec.members.find((member) => member.name === name)?.paths.data ?? "";
-    return byHand`${toKeep}, copy ${data} from ${name}, and ${withBlank(quorate("restore", "--snapshot", "COPY"))}`;
+    return byHand`${toKeep}, copy ${data} from ${name} to this machine, and run ${withBlank(quorate("restore", "--snapshot", "COPY"))}`;
   };
   const lone = namesOf(alone).join(", ");
   const rest = namesOf(others).join(", ");

@@ -51,7 +51,7 @@ export const doubtsAboutUnwritable = (situation: Situation, names: readonly stri
       message: `${name} has sound data, and cannot start on its read-only disk`,
       ...adviceFor(
         situation.spec,
-        byHand`on the host of ${name}, check its disk and mount it for writing`,
+        byHand`on the host of ${name}, check its disk and remount it read-write`,
         again,
         onlyIf("the disk is lost", {
           kind: "recover",

@@ -22,7 +22,7 @@ export const bumpRevision: StepKind<BumpRevision> = {
   risk: "data",
   actsOn: "cluster",
   timeoutMs: 30_000,
-  title: ({ to }) => `move on to revision ${to}, and compact`,
+  title: ({ to }) => `raise the revision to ${to}, and compact the history`,
   final: () => "earlier revisions; the copy has them",
   effect: (_step, now) => withFindings(now, { bumped: true }),
   run: ({ member, to }, context) =>

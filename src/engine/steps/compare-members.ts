@@ -23,7 +23,7 @@ export const compareMembers: StepKind<CompareMembers> = {
   risk: "none",
   actsOn: "cluster",
   timeoutMs: 60_000,
-  title: ({ members }) => `compare the members in each of ${members.length} v3 stores with the member list`,
+  title: ({ members }) => `compare the member list in each of ${members.length} databases with the cluster's`,
   effect: ({ line, again }, now) => withFindings(now, { [again === true ? "comparedAgainFor" : "comparedFor"]: line }),
   async run({ line, members }, { world, urlOf }) {
     for (const name of members) {

@@ -30,7 +30,7 @@ export const copyData: StepKind<CopyData> = {
   changes: () => [],
   timeoutMs: 30_000,
   title: ({ copies, startIsTrial }) =>
-    `make the new data in ${copies.map(({ to }) => to).join(" and ")}${startIsTrial ? "" : ", and try it"}`,
+    `create the new data in ${copies.map(({ to }) => to).join(" and ")}${startIsTrial ? "" : ", and test it with etcd"}`,
   effect: ({ member, note }, now) => withMember(now, member, { staged: note.text }),
   async run(step, context) {
     try {
@@ -77,7 +77,7 @@ function stageSurvivor(step: CopyData, data: NewData, context: StepContext): Pro
 function withAlternative(member: string, error: unknown): unknown {
   if (!(error instanceof QuorateError) || error.code !== "E_SCRATCH_ETCD") return error;
   const remedies = [
-    byHand`no member was stopped or changed. If TMPDIR has room for twice the database, choose another member than ${adviceWord(member)} with --from, or run ${quorate("restore")}`,
+    byHand`no member was stopped or changed. Check that TMPDIR has room for twice the database. If it has, choose another member than ${adviceWord(member)} with --from, or run ${quorate("restore")}`,
   ];
   return new QuorateError(error.code, error.message, { where: member, remedies });
 }

@@ -30,7 +30,9 @@ export const markMember: StepKind<MarkMember> = {
   guardedBy: ["client"],
   timeoutMs: 60_000,
   title: ({ adopted, asItIs }) =>
-    (adopted ?? asItIs) === undefined ? "write the member marker" : "write the member marker: adopted as it is",
+    (adopted ?? asItIs) === undefined
+      ? "record that the member has joined"
+      : "record that the member is adopted, without any change to it",
   guard(step, now) {
     const mayBeDown = step.asItIs === true || step.adopted?.process === anyProcess;
     if (now.members[step.member]?.serving === "yes" || mayBeDown) return undefined;

@@ -25,7 +25,7 @@ export const noteRecovery: StepKind<NoteRecovery> = {
   actsOn: "host",
   changes: () => [],
   timeoutMs: 20_000,
-  title: ({ record }) => `note that ${record.isWithdrawn ? "the recovery is withdrawn" : reached[record.phase]}`,
+  title: ({ record }) => `record that ${record.isWithdrawn ? "the recovery is cancelled" : reached[record.phase]}`,
   effect({ member, record }, now) {
     const isNews = now.recovery === undefined || progressOf(record) > progressOf(now.recovery);
     return withMember(isNews ? { ...now, recovery: record } : now, member, { recoveryNoted: progressOf(record) });

@@ -33,7 +33,7 @@ export const noteRestore: StepKind<NoteRestore> = {
   changes: ({ disable }) => (disable === undefined ? [] : ["process"]),
   timeoutMs: 30_000,
   title: ({ record, disable }) =>
-    `note that the restore is ${record.undone === true ? "being undone" : phaseText(record.phase)}${disable === undefined ? "" : ", and disable the unit"}`,
+    `record that the restore is ${record.undone === true ? "being undone" : phaseText(record.phase)}${disable === undefined ? "" : ", and disable the unit"}`,
   effect: (step, now) =>
     withMember(withPhase(now, step.member, step.record), step.member, {
       ...(step.disable !== undefined && { enabled: "no" }),

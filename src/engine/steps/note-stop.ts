@@ -25,7 +25,7 @@ export const noteStop: StepKind<NoteStop> = {
   actsOn: "host",
   changes: () => [],
   timeoutMs: 20_000,
-  title: ({ stopped }) => `note that ${stopped} is stopped on purpose`,
+  title: ({ stopped }) => `record that ${stopped} is stopped on purpose`,
   effect({ member, stopped }, now) {
     const stopsNoted = [...new Set([...(now.members[member]?.stopsNoted ?? []), stopped])].sort();
     return withMember(withFindings(now, { stopNoted: true }), member, { stopsNoted });

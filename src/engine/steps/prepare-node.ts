@@ -16,7 +16,7 @@ export const prepareNode: StepKind<PrepareNode> = {
   // The run reads the node before it writes, so no later command may be sent in between.
   actsOn: "operator",
   timeoutMs: 60_000,
-  title: ({ backup }) => `put the CAs of backup ${backup} in place, and let kubeadm make the node`,
+  title: ({ backup }) => `install the CAs of backup ${backup}, and set up the node with kubeadm`,
   effect({ member }, now) {
     const { controlPlane = "stopped", apiServer = "no" } = now.members[member] ?? {};
     return withMember(now, member, { unit: digestOf(""), enabled: "yes", unregistered: true, controlPlane, apiServer });

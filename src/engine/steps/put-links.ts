@@ -24,9 +24,11 @@ export const putLinks: StepKind<PutLinks> = {
   removes: ({ changes }) => changes.filter(({ to }) => to === undefined).map(({ path }) => path),
   title({ changes }) {
     const linked = changes.filter(({ to }) => to !== undefined).map(({ path }) => path);
-    const removal = linked.length < changes.length ? ["remove the links that the file no longer names"] : [];
+    const removal = linked.length < changes.length ? ["remove the symlinks that `paths.links` no longer names"] : [];
     return [
-      ...(linked.length > 0 ? [`set ${linked.length === 1 ? "the link" : "the links"} ${linked.join(", ")}`] : []),
+      ...(linked.length > 0
+        ? [`set ${linked.length === 1 ? "the symlink" : "the symlinks"} ${linked.join(", ")}`]
+        : []),
       ...removal,
     ].join("; ");
   },

@@ -33,7 +33,7 @@ export const removeFiles: StepKind<RemoveFiles> = {
   timeoutMs: 60_000,
   title(step) {
     const { length } = removed(step);
-    return `remove the member: ${length} path${length === 1 ? "" : "s"}, ${step.unit === undefined ? "" : "unit and "}data included`;
+    return `delete the member's files, including its ${step.unit === undefined ? "" : "unit and "}data (${length} path${length === 1 ? "" : "s"})`;
   },
   final: () => "everything named here",
   guard(step, now) {

@@ -45,7 +45,7 @@ export const retireMember: StepKind<RetireMember> = {
     if (hasOnlyUnit === true) return "remove the unit, which is all that is left of the member";
     const keys =
       lacksKeys === "not-installed" ? "; TLS keys that quorate did not install stay there, and stay valid" : "";
-    const kept = keepsUnit === undefined ? "" : " but keep it for the listed clients";
+    const kept = keepsUnit === undefined ? "" : " but keep its file for clients that require it";
     return `clear the host: stop and disable the unit${kept}, move the data to ${moves[0]?.to ?? "nowhere"}${keys}`;
   },
   final: ({ trust, lacksKeys }) =>

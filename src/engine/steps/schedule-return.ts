@@ -46,7 +46,7 @@ export const scheduleReturn: StepKind<ScheduleReturn> = {
   actsOn: "host",
   guardedBy: ["cluster"],
   timeoutMs: 30_000,
-  title: () => `let its host put it back after ${returnSeconds} s without quorate, until healing has removed it`,
+  title: () => `until its removal, bring the member back if quorate is gone for ${returnSeconds} s`,
   guard: guardFault,
   effect: ({ member }, now) => withFindings(now, { drilled: member }),
   fault,

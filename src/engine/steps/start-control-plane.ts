@@ -18,7 +18,7 @@ export const startControlPlane: StepKind<StartControlPlane> = {
   timeoutMs: 420_000,
   title: ({ awaitsApiServer }) =>
     awaitsApiServer
-      ? "start what does not run of the control plane, until the API server is ready"
+      ? "start the stopped control plane pods, and wait for the API server"
       : "start the API server, the controller manager and the scheduler",
   effect({ member, awaitsApiServer }, now) {
     const started = withMember(now, member, { controlPlane: "started" });

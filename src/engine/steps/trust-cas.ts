@@ -38,7 +38,7 @@ function titleOf({ cas, from }: TrustCas): string {
   const dropped = from.filter((ca) => !cas.includes(ca));
   return dropped.length > 0 && includesAll(from, cas)
     ? `stop trusting ${formatCas(dropped)} (keep ${formatCas(cas)})`
-    : `trust ${formatCas(cas)} (now ${formatCas(from)})`;
+    : `trust ${formatCas(cas)} (until now: ${formatCas(from)})`;
 }
 
 const formatCas = (cas: readonly string[]): string =>

@@ -37,7 +37,7 @@ export const tryHost: StepKind<TryHost> = {
   risk: "none",
   actsOn: "host",
   timeoutMs: 30_000,
-  title: ({ peers }) => `try the new unit in a throw-away etcd${peers.length > 0 ? ", and the way to its peers" : ""}`,
+  title: ({ peers }) => `try the new unit in a throw-away etcd${peers.length > 0 ? ", and connect to its peers" : ""}`,
   effect: ({ member }, now) => withFindings(now, { tried: [...new Set([...(now.found?.tried ?? []), member])].sort() }),
   async run(step, context) {
     const host = context.world.host(step.member);

@@ -21,7 +21,7 @@ export interface WriteKeys extends StepBase<"write-keys">, KeySummary {}
 function titleOf({ created, overwritten, deleted }: KeySummary): string {
   const amounts = { create: created, overwrite: overwritten, delete: deleted };
   const changes = Object.entries(amounts).filter(([, amount]) => amount > 0);
-  return namesText(changes.map(([verb, amount]) => `${verb} ${count(amount, "key")}`)) || "change no key";
+  return namesText(changes.map(([verb, amount]) => `${verb} ${count(amount, "key")}`)) || "leave all keys as they are";
 }
 
 export const writeKeys: RequestKind<WriteKeys> = {

@@ -32,7 +32,7 @@ export const unreadFinding = ({ member, paths }: { member: string; paths: readon
   members: [member],
   what: `its certificates and keys: ${namesText(paths)} could not be read`,
   remedies: [
-    byHand`see that these files exist, since etcd reads them at its start, and that this user may read them; of a pod, only the files of Secrets and ConfigMaps can be checked`,
+    byHand`check that these files exist and that your user may read them, since etcd needs them at its start; in a pod, quorate can check only files from Secrets and ConfigMaps`,
   ],
 });
 

@@ -108,7 +108,7 @@ function saveAndDelete(content: V2Content, { url, flags }: SeenUpgrade["v2Access
   const paths = [...ofKeys, ...ofAuth];
   remedies.push(say`delete them with ${remove(paths.slice(0, mostDeletions))}`);
   if (paths.length > mostDeletions)
-    remedies.push(byHand`repeat that with the next ones, which ${quorate("upgrade", "--check")} then names`);
+    remedies.push(byHand`run ${quorate("upgrade", "--check")} again, and delete the further v2 entries that it lists`);
   return remedies;
 }
 

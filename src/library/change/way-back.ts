@@ -26,7 +26,7 @@ export async function wayBackAfter(context: Context, { survey }: ChangeResult): 
 async function planned(context: Context, run: string): Promise<Remedy> {
   const usual = await undo(context, { run, dryRun: true });
   const isUnchanged = isEmpty(usual.plan) && !usual.problems.some(isObstacle);
-  if (isUnchanged) return byHand`take the edit out of the cluster file; the members are as before it`;
+  if (isUnchanged) return byHand`undo your edit of the cluster file; the members have their previous settings`;
   if (leadsBack(usual)) return byHand`run ${quorate("undo", run)}`;
   const withDowntime = await undo(context, { run, dryRun: true, acceptDowntime: true });
   if (leadsBack(withDowntime)) return byHand`run ${quorate("undo", run, "--accept-downtime")}`;
@@ -36,7 +36,7 @@ async function planned(context: Context, run: string): Promise<Remedy> {
 
 function blocked(run: string, [first]: readonly { readonly message: string }[]): Remedy {
   const why = first === undefined ? "" : ` (${first.message})`;
-  return byHand`first resolve what is in the way${why}; no plan of ${quorate("undo", run)} leads all the way back now`;
+  return byHand`first resolve what blocks the undo${why}; until then, ${quorate("undo", run)} cannot undo the whole change`;
 }
 
 const leadsBack = ({ outcome, problems }: ChangeResult): boolean => outcome === "planned" && !problems.some(isObstacle);

@@ -59,7 +59,7 @@ export function withKeysBeforeDeletion<T>(
         "E_NAMESPACE",
         "the Namespace is encrypted, so the beginning of its deletion is not seen",
         {
-          next: "choose a revision before it: give the saved history to --snapshot, with --revision",
+          next: "choose a revision before the deletion with --revision, and give --snapshot the file in which quorate has saved the history",
         },
       );
     onEvent?.({ type: "deletions-found", deletions, chosen: undone, unread: found.unread });

@@ -47,7 +47,7 @@ export async function readKeysReached<T>(
     if (backup !== undefined) throw new QuorateError("E_USAGE", "name either a backup or the running cluster");
     if (time !== undefined)
       throw new QuorateError("E_USAGE", "a running cluster has revisions, but no times", {
-        next: "add `--from latest` to read the archive",
+        next: "add `--from latest` to read the backups and their archive of changes, which has times",
       });
     await demandClient(connection, world);
     const at = revision === "latest" ? undefined : revision || undefined;

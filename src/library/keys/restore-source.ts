@@ -102,7 +102,7 @@ function demandFitForDeletion(options: Options): void {
   demandOneSource(options);
   if ((options.revision ?? options.time) !== undefined || options.living === true)
     throw new QuorateError("E_USAGE", "--before-deletion finds the point in time itself", {
-      next: "leave out --revision, --time and `live`; --deletion chooses among several deletions",
+      next: "leave out --revision and --time, and do not name `live` as the source; to choose among several deletions, use --deletion",
     });
   if (options.deleteExtra === true)
     throw new QuorateError("E_USAGE", "--before-deletion writes only the deleted keys, and deletes none", {

@@ -62,7 +62,7 @@ export async function restore(
     });
   if (("beforeDeletion" in options && options.beforeDeletion === true) || ("deletions" in options && options.deletions))
     throw new QuorateError("E_USAGE", "`restore` replaces all keys, so it undoes no deletion", {
-      next: "use `restoreKeys` or `restoreNamespace`",
+      next: "to undo a deletion, call the method `restoreKeys` or `restoreNamespace`",
     });
   const { anew, isRehearsal, backup, snapshot, revision, time } = options;
   if (

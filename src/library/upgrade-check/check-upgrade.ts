@@ -140,7 +140,7 @@ function demandOfCluster(directories: readonly MemberPlace[], { listed }: AskedC
     "E_USAGE",
     `${stranger.name} has the data of ${stranger.id}, which is no member of this cluster`,
     {
-      next: "name the directory of a member, or check this one alone",
+      next: "name the data directory of one of this cluster's members, or check this directory without naming a cluster",
     },
   );
 }

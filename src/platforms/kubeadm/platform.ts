@@ -49,7 +49,7 @@ function translate(remedy: Remedy, site: Site): readonly Remedy[] | undefined {
     // `kubeadm certs renew` would keep the names of the old certificate.
     case "add-certificate-address":
       return [
-        byHand`on that node, move the certificate and its key away, and run ${line("kubeadm", "init", "phase", "certs", "etcd-peer", "--config", { blank: "FILE" })} (or etcd-server), with the address under \`etcd.local.peerCertSANs\` (or serverCertSANs)`,
+        byHand`add the address under \`etcd.local.peerCertSANs\` in kubeadm's configuration file; on that node, move the certificate and its key away, and run ${line("kubeadm", "init", "phase", "certs", "etcd-peer", "--config", { blank: "FILE" })}; for the server certificate, use serverCertSANs and etcd-server instead`,
       ];
     // kubelet restarts a pod whose manifest has changed.
     case "restart":

@@ -12,8 +12,8 @@ export const ways: Readonly<Record<Topic, ByHand>> = {
   "shared CA": byHand`kubeadm has one CA for both, so issue its certificates to nobody outside the control plane`,
   "unstarted member": byHand`unless its node is just joining, run ${withBlank(quorate("up", "--remove", "MEMBER"))}, and ${withBlank(kubeadm("join"))} again`,
   CA: byHand`kubeadm has no command that replaces a CA or revokes a certificate; see https://kubernetes.io/docs/tasks/tls/manual-rotation-of-ca-certificates/`,
-  "certificate files": byHand`they are on each node, and ${kubeadm("certs", "check-expiration")} lists them there; ${quorate("export", "etcdctl")} names quorate's copy of a login`,
-  clients: byHand`kubeadm has set up the API servers, and ${kubeadm("certs", "renew", "apiserver-etcd-client")} renews their certificate; for etcdctl, run ${quorate("export", "etcdctl")}; give other programs a cluster of their own, since any client can read all Secrets`,
+  "certificate files": byHand`the certificates are on each node, and ${kubeadm("certs", "check-expiration")} lists them there; ${quorate("export", "etcdctl")} prints the paths of the client certificate on this machine`,
+  clients: byHand`for the API servers, which kubeadm has set up, renew the certificate with ${kubeadm("certs", "renew", "apiserver-etcd-client")}; for etcdctl, run ${quorate("export", "etcdctl")}; for other programs, create a separate cluster, since any client of this one can read all Secrets`,
   // Joining needs a token, and a reset is only for a node that leaves.
   nodes: byHand`add a node with ${withBlank(kubeadm("join", "--control-plane"))}, and remove one with ${withBlank(kubeadm("reset"))}; then correct \`members\` in the cluster file`,
 };

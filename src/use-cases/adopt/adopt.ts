@@ -127,7 +127,7 @@ export function acceptance(spec: Spec, surveyed: Survey): Plan {
   const open = steps.filter((step) => !isNoted(step, usual.before));
   const after = open.reduce((facts, step) => effectOf(step, facts), usual.before);
   const stage = {
-    title: "write a member marker on every host",
+    title: "record on every host that its member is adopted",
     steps: open,
     quorum: formatQuorum(quorum(after)),
   };

@@ -127,7 +127,8 @@ function folderProblem(member: InspectedMember): Problem[] {
   const others = inFolder?.filter((name) => !etcdsOwn.test(name)) ?? [];
   if (others.length === 0) return [];
   const message = `the directory of its data or its log also contains ${others.join(", ")}`;
-  const next = "move that elsewhere, or etcd's files to a directory of their own, one member at a time";
+  const next =
+    "move these other files elsewhere, or move etcd's files to a directory of their own, one member at a time";
   return [{ code: "E_ADOPT_LAYOUT", member: nameOf(member), message, severity: "refuse", next }];
 }
 

@@ -51,7 +51,7 @@ export async function inspectCluster(request: InspectionRequest): Promise<Servin
       return { ...member, status, alarms, listing: { ...listing, clusterId: status.clusterId } };
     throw new QuorateError("E_NOT_SERVING", `${nameOf(member)} does not serve: ${silence}`, {
       where: target.host,
-      next: "start it, or read the cluster as it is with `inspectAnyCluster`",
+      next: "start the member, or call the function `inspectAnyCluster`, which also accepts members that do not serve",
     });
   });
 }
@@ -137,7 +137,7 @@ function withVersions(members: readonly AskedMember[]): Omit<InspectedMember, "l
   if (usual === undefined)
     throw new QuorateError("E_ADOPT_LAYOUT", "no member answers, and no binary of etcd reports its version", {
       found: members.map((member) => `${nameOf(member)}: ${member.binary ?? "no binary"}`).join(", "),
-      next: "put the etcd that the cluster ran back on one host, so that the user of its unit can run it",
+      next: "on one host, reinstall the version of etcd that the cluster last ran, and make it executable for the unit's user",
     });
   return members.map((member) => {
     const version = (counts(member) ? member.version : undefined) ?? usual;

@@ -143,7 +143,7 @@ export function demandSchedule(connection: Connection): Schedule {
   if (schedule !== undefined) return schedule;
   if (file === undefined)
     throw new QuorateError("E_USAGE", "without a file, nothing says how often a backup is due", {
-      next: `leave out --if-due; or ${howToWriteFile(connection)}, add \`backup: { every: 1h, to: [LOCATION] }\` to it, and use it in place of these flags`,
+      next: `to back up now, leave out --if-due. A schedule needs a file: ${howToWriteFile(connection)}, add \`backup: { every: 1h, to: [LOCATION] }\` to it, and use that file in place of these flags`,
     });
   throw new QuorateError("E_USAGE", "the cluster file does not say how often a backup is due", {
     where: file,

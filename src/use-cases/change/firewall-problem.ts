@@ -48,7 +48,12 @@ function remediesFor(spec: Spec, blocked: readonly BlockedDial[], openings: read
   const remedies = alike.map(howToOpen);
   if (spec.tls === undefined && openings.some(({ firewall }) => firewall !== undefined))
     remedies.push(byHand`this cluster has no TLS, so limit these rules to the addresses of its members and clients`);
-  remedies.push(onlyIf("a cloud's security group or another firewall is in between", byHand`allow the same there`));
+  remedies.push(
+    onlyIf(
+      "a cloud's security group or another firewall is in between",
+      byHand`allow the same ports in that firewall too`,
+    ),
+  );
   if (blocked.every(({ from }) => from === undefined))
     remedies.push(
       onlyIf("this machine may use only SSH", byHand`set \`ssh.ports: tunnel\` in the cluster file instead`),

@@ -19,13 +19,13 @@ const issue = withBlank(quorate("certs", "issue", "NAME"));
 const restore: LastingEffect = {
   kind: "restore",
   text: "the restored data stays",
-  remedy: byHand`for other data, run ${restoreEarlier}; the data from before lies on each host in a directory named *.aside-restore-*`,
+  remedy: byHand`to go back to earlier data, run ${restoreEarlier}; each host keeps the data from before the restore in a directory named *.aside-restore-*`,
 };
 
 const recovery: LastingEffect = {
   kind: "recovery",
   text: "the recovered data stays, and the members that it has removed cannot return",
-  remedy: byHand`for other data, run ${restoreEarlier}`,
+  remedy: byHand`to go back to earlier data, run ${restoreEarlier}`,
 };
 
 const ca: LastingEffect = {

@@ -87,7 +87,7 @@ function withoutVersion(spec: Spec, { hosts }: Observation): QuorateError {
       "E_ADOPT_LAYOUT",
       "no member serves, and no program or image's tag names a version of etcd",
       {
-        next: "put the etcd that the cluster ran back, or name its whole version in the image's tag; then run the same command again",
+        next: "go back to the image of etcd that the cluster last ran, or use an image tag with the full version; then run the same command again",
       },
     );
   return new QuorateError("E_STATIC_POD", "no member serves, and no manifest names a version of etcd", {

@@ -36,6 +36,8 @@ export function withVersion(text: string, version: string): string {
   return document.toString({ lineWidth: 0 });
 }
 
+const nothingToDecide = "nothing needs to be decided now: you can also go back after the last member has restarted";
+
 export interface UpgradePath {
   /** The versions on the path, the target last. */
   readonly hops: readonly string[];
@@ -79,7 +81,7 @@ export async function findUpgradePath(
       ...hop.hazards
         .filter(({ needsAuth }) => needsAuth !== true || mayHaveAuth)
         .map(({ id, text, next, source }) => warning("E_VERSION_RISKY", `${way}: ${text} (${id}; ${source})`, next)),
-      warning("E_WAY_BACK", `${way}: ${hop.window}`),
+      warning("E_WAY_BACK", `${way}: ${hop.window}`, hop.kind === "patch" ? nothingToDecide : undefined),
     ];
   });
   return { hops: found.hops.length === 0 ? [to] : found.hops, blocked: undefined, pathWarnings };

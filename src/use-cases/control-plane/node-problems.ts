@@ -58,7 +58,8 @@ export function versionProblems({ part, backup }: SavedControlPlane, version: st
   const saved = startIn(part.manifests["etcd"] ?? "").version ?? version;
   if (lineOf(saved) === lineOf(version)) return [];
   const message = `new nodes would run etcd ${saved}, as in backup ${backup}, and the others have ${version}`;
-  const next = "keep only the nodes with a manifest in the cluster file, restore, and run `kubeadm join` on the others";
+  const next =
+    "remove the nodes that have no etcd manifest from the cluster file, restore, and run `kubeadm join` on the removed nodes";
   return [refuse("E_NEW_NODE", undefined, message, next)];
 }
 

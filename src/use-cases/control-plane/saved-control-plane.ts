@@ -18,7 +18,7 @@ export interface SavedControlPlane {
 
 export const withoutFilesAdvice: readonly Remedy[] = [
   byHand`put back a manifest that was moved`,
-  byHand`If a member serves, run ${withBlank(quorate("up", "--remove", "MEMBER"))} and \`kubeadm join --control-plane\` for each lost node; or keep only the nodes with a manifest in the cluster file, restore, and join the others`,
+  byHand`If a member serves, run ${withBlank(quorate("up", "--remove", "MEMBER"))} and \`kubeadm join --control-plane\` for each lost node. You can also remove the nodes that have no etcd manifest from the cluster file, restore, and then join these nodes again`,
   byHand`If no node is left, copy your own /etc/kubernetes/pki and encryption configuration to one host, run \`kubeadm init\` there, \`quorate adopt HOST\`, and restore again`,
   byHand`\`backup.control-plane: true\` saves these files from then on`,
 ].map((sentence) => joined(". ", sentence));

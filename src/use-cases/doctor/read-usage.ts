@@ -32,7 +32,11 @@ export async function readUsage(
   const serving = servingMembers(evidence).filter(({ api }) => !api.isLearner);
   if (serving.length === 0) return { sources: [] };
   const report = (state: SourceReport["state"], why: string): SourceReport[] => [
-    { kind: "usage", state, why: `${why}; ${quorateText(invocationIn(evidence.access), "du")} reads all` },
+    {
+      kind: "usage",
+      state,
+      why: `${why}; run ${quorateText(invocationIn(evidence.access), "du")} to see what fills the database`,
+    },
   ];
   const [reader] = serving.filter((member) => !isStruggling(member)).sort((a, b) => burdenOf(a) - burdenOf(b));
   if (reader === undefined) return { sources: report("skipped", "the members are overloaded") };

@@ -81,7 +81,9 @@ export class Course {
     const step = plan.stages.flatMap(({ steps }) => steps).find((one) => one.kind === "schedule-return");
     if (step === undefined) return;
     if (healing === undefined)
-      throw new QuorateError("E_USAGE", `${drill.fault} needs healing's jobs`, { next: "call `drill` of `open()`" });
+      throw new QuorateError("E_USAGE", `${drill.fault} needs the repairs of self-healing`, {
+        next: "call the method `drill` of the cluster that `open()` returns",
+      });
     const loss = { member, memberId: this.victim.id, moves: step.moves };
     this.#loss = { loss, way: new WayBack(world.host(member), step, clock), healing };
   }

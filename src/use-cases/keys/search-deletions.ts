@@ -145,7 +145,7 @@ const notContinued = (source: string, reason: Reason): string =>
 
 const notOfPast = (source: string, reason: Reason): QuorateError =>
   new QuorateError("E_USAGE", notContinued(source, reason), {
-    next: "leave it out; to restore its keys, use `keys restore`, or for a namespace leave out --before-deletion",
+    next: "do not name that backup or snapshot in this command. To restore keys from it, use `keys restore`. To restore a namespace from it, leave out --before-deletion",
   });
 
 /** Revisions of another cluster, such as the one before a restore, say nothing about this one. */

@@ -148,7 +148,7 @@ async function tryLogin(member: Member, { login }: Spec, fetched: FetchedSnapsho
   await member.auth.change(change, statusDeadlineMs).catch((error: unknown) => {
     if (etcdErrorName(asEtcdError(error)) !== "AuthFailed") throw error;
     const next =
-      "change the password in the cluster to the one of that time, or log in as another user with the role root";
+      "change the user's password in the cluster to the one that it had when the backup was taken, or log in as another user with the role root";
     throw unfit(fetched, `the user ${name} has another password in it`, next);
   });
 }

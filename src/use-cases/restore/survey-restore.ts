@@ -130,7 +130,9 @@ function toContinue(
     });
   if (isSame) return record;
   return new QuorateError("E_UNFINISHED", `the restore of ${record.source} is unfinished`, {
-    remedies: [byHand`${quorate("restore")} continues it; to give it up for this one, add --anew`],
+    remedies: [
+      byHand`to continue the unfinished restore, run ${quorate("restore")}; to abandon it and begin the restore that you asked for, add --anew`,
+    ],
   });
 }
 

@@ -4,7 +4,7 @@
  */
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
-import { byHand, quorate } from "../../base/errors/advice.js";
+import { adviceWord, byHand, quorate } from "../../base/errors/advice.js";
 import type { Formed } from "../../adapters/records/ledger.js";
 import { ifThere } from "../../base/files/if-there.js";
 import { QuorateError } from "../../base/errors/errors.js";
@@ -84,7 +84,7 @@ async function demandNoRecords(spec: Spec): Promise<void> {
   throw new QuorateError("E_STATE_EXISTS", `there are records of ${spec.name} in ${spec.stateDir}`, {
     where: spec.stateDir,
     remedies: [
-      byHand`${quorate("state", "rebuild")} is for a machine that has none; move the directory away to rebuild them`,
+      byHand`${quorate("state", "rebuild")} is for a machine without records of the cluster; to rebuild the records anyway, first move ${adviceWord(spec.stateDir)} away`,
     ],
   });
 }

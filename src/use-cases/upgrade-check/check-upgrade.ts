@@ -144,7 +144,10 @@ function lackOfCopy(error: unknown): Lack {
   if (error instanceof QuorateError) return lackOf(error);
   const isOfFiles = error instanceof RangeError || error instanceof SyntaxError;
   if (!isOfFiles && !(error instanceof Error && "syscall" in error)) throw error;
-  return { why: error.message, remedies: [byHand`see that its files are whole, and that this user may read them`] };
+  return {
+    why: error.message,
+    remedies: [byHand`check that its files are complete, and that this user may read them`],
+  };
 }
 
 function contentOf({ database, log, raft, last }: MemberCopy): Pick<SeenMember, "database" | "log" | "raftMembers"> {

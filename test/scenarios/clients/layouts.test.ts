@@ -289,7 +289,7 @@ describe("the last ready API server", () => {
     const world = await running(pods);
     await restore(world, {
       onEvent(event) {
-        if (event.type !== "stage-started" || event.title !== "exchange the data") return;
+        if (event.type !== "stage-started" || event.title !== "replace the old data with the restored data") return;
         world.on("cp1").isReachable = false;
         world.configMap = "etcd:\n  external:\n    endpoints: [https://10.0.0.1:2379]\n";
       },

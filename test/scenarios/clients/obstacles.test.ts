@@ -314,7 +314,7 @@ describe("a restore", () => {
     let states: string[] = [];
     const { report } = await restore(world, {
       onEvent(event) {
-        if (event.type !== "stage-started" || event.title !== "exchange the data") return;
+        if (event.type !== "stage-started" || event.title !== "replace the old data with the restored data") return;
         states = world.clients.map(({ state }) => state);
         world.configMap = "etcd:\n  external:\n    endpoints: [https://10.0.0.1:2379]\n";
       },
@@ -332,7 +332,7 @@ describe("a restore", () => {
     for (const { endpoints } of world.clients) expect(endpoints).toEqual(urlsOf("def"));
   });
 
-  const stages = ["stop the old members", "start the members", "bring the API servers back", "end the restore"];
+  const stages = ["stop the old members", "start the members", "bring the API servers back", "finish the restore"];
   const ways = stages.flatMap((stage) => [restore, undo].map((finish) => ({ stage, verb: finish.name, finish })));
 
   test.each(ways)("that is killed in $stage leaves no API server stopped after $verb", async ({ stage, finish }) => {

@@ -27,7 +27,7 @@ const commands: Readonly<Record<string, Command>> = {
   restore: { run: restore },
   "restore of lost data": { prepare: (world) => world.loseData("a", "b", "c"), run: restore },
   undo: {
-    prepare: (world) => restore(world, killedIn("end the restore")),
+    prepare: (world) => restore(world, killedIn("finish the restore")),
     run: undo,
     tooLate: "E_RESTORE_UNDO",
     expectEnd: (world, what) => world.wait().then(() => expectWhole(world, what)),

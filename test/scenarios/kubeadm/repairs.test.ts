@@ -53,7 +53,7 @@ describe("a restore", () => {
 
   it("keeps `destroy` from giving back nodes that it has stopped", async () => {
     const world = await adoptedNodes();
-    await restore(world, killedIn("record that clients"));
+    await restore(world, killedIn("record on each host that the restored data"));
     const run = await attempt(world, { goal: "absent" });
     expect([run.report, codesOf(run)]).toEqual([undefined, ["E_UNFINISHED"]]);
   });
@@ -61,7 +61,7 @@ describe("a restore", () => {
   it("is undone with API servers that keep nothing of the restored data", async () => {
     const world = await adoptedNodes();
     const clusterId = clusterIdIn(world);
-    await restore(world, killedIn("end the restore"));
+    await restore(world, killedIn("finish the restore"));
     expectDone(await undo(world));
     expect(clusterIdIn(world)).toBe(clusterId);
     await expectWhole(world);

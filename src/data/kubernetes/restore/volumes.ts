@@ -25,7 +25,9 @@ export async function checkVolumes(items: readonly Item[], present: readonly Ite
     const anew = `for a new, empty volume, run \`${deletion}\` and create the claim again`;
     const stored = volume === undefined ? await source.get(key) : undefined;
     const print = stored && (await printCommand(source, stored, "-o", "yaml"));
-    const again = print && byHand`if the storage still exists, give ${print} to \`kubectl apply -f -\`; or, ${anew}`;
+    const again =
+      print &&
+      byHand`if the storage still exists, pipe the output of ${print} into \`kubectl apply -f -\`; or, ${anew}`;
     item.notes.push(loss);
     item.shortfall = {
       message: `the claim ${item.name} is Lost, and its pods cannot start: ${loss}`,

@@ -25,12 +25,12 @@ const hasCopiedLogin = (evidence: ClusterEvidence): boolean => platformOf(eviden
 const noClientCertificate = judgeBySight({
   id: "no-client-certificate",
   cause: "this machine has no records of the cluster",
-  remedy: "bring them here with `quorate state import`",
+  remedy: "import the cluster's state file with `quorate state import`",
   sight(evidence) {
     const unasked = givenMembers(evidence).filter(({ api }) => api?.state === "unseen" && api.kind === "not-asked");
     if (unasked.length === 0 || evidence.access.kind !== "cluster-file") return [];
     const remedy = unasked.some(({ data }) => data?.content === "member")
-      ? byHand`bring the operator's records here with ${importRecords}`
+      ? byHand`get a state file from the machine that manages the cluster, and import it with ${importRecords}`
       : onlyIf("the cluster does not exist yet", byHand`create it with ${quorate("up")}`);
     const what = "this machine has no client certificate for the cluster";
     return [{ members: namesIn(unasked), what, evidence: [], remedies: [remedy], onlyQuorate: true }];
@@ -96,10 +96,13 @@ function toBeAccepted(evidence: ClusterEvidence): Remedy[] {
   if (hasCopiedLogin(evidence))
     return [
       byHand`see the issuers with ${quorate("certs")}`,
-      onlyIf("the nodes have a new CA", byHand`${quorate("certs", "renew")} copies their credentials again`),
+      onlyIf(
+        "the nodes have a new CA",
+        byHand`run ${quorate("certs", "renew")}, which also copies the nodes' client certificate to this machine again`,
+      ),
     ];
   return [
-    onlyIf("the CA was rotated from another machine", byHand`bring its records here with ${importRecords}`),
+    onlyIf("the CA was rotated from another machine", byHand`import the cluster's state file with ${importRecords}`),
     joined("; ", byHand`${quorate("certs")} shows the issuers`),
   ];
 }
@@ -143,7 +146,7 @@ export function describeRefusal(
   if (refusal === "permission-denied" && user !== undefined && (login.user !== undefined || !hasClusterFile))
     return {
       what: `the user ${user} lacks a permission in ${etcd}`,
-      next: "log in as a user with the role root, which snapshots, hashes and maintenance need, or with one that may use these keys; --user names it, and without a cluster file so do --cert and --key",
+      next: "log in as a user who may use these keys; snapshots, hashes and maintenance need the role root. Name the user with --user; without a cluster file, you can also give the user's certificate with --cert and --key",
     };
   if (login.isToken === true)
     return { what: `${etcd} refuses the token`, next: "give a token of this cluster that has not expired" };

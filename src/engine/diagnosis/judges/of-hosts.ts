@@ -92,7 +92,7 @@ function failureOf(evidence: ClusterEvidence, member: MemberEvidence): Sighting[
 const processFailed = judgeBySight({
   id: "process-failed",
   cause: "etcd has exited, and its last log lines say why",
-  remedy: "depends on these lines",
+  remedy: "read the log lines that doctor quotes, and correct what they report",
   isGeneral: true,
   sight: (evidence) => silentMembers(evidence).flatMap((member) => failureOf(evidence, member)),
 });

@@ -51,7 +51,10 @@ const scaledDown: Judge = {
         evidence: [`${namespace}/${name} has replicas: ${replicas}`],
         remedies: [
           byHand`run ${kubectl}`,
-          onlyIf("fewer members are wanted", byHand`remove each from etcd before its pod, while all serve`),
+          onlyIf(
+            "fewer members are wanted",
+            byHand`wait until all members serve; then remove each unwanted member from etcd before you remove its pod`,
+          ),
         ],
       },
     ];

@@ -9,8 +9,8 @@ const common = { isCertain: true, degrades: true } as const;
 const dataReplaced = judgeBySight({
   ...common,
   id: "data-replaced",
-  cause: "the only member serves other data than when its marker was written, as after a start on an empty disk",
-  remedy: "`quorate restore`, or accept it with `quorate up --replace-data NAME`",
+  cause: "the only member serves other data than quorate recorded for it, as after a start on an empty disk",
+  remedy: "run `quorate restore`; to keep the present data instead, run `quorate up --replace-data NAME`",
   leadsTo: ["started-empty"],
   sight: (evidence) =>
     evidence.members.flatMap(({ name, compared }) => {

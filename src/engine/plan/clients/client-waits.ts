@@ -62,7 +62,7 @@ function adviceForStage(stranding: Stranding, scene: ClientScene, now: Facts): C
   const through = own.balancers.length > 0 ? own.balancers.join(", ") : "its own settings";
   const members = endpointsForClients(scene, now, "everything").join(", ");
   return {
-    remedy: byHand`see that ${through} can lead it to ${members}; then run ${quorate("up", "--balancer-updated")}`,
+    remedy: byHand`make sure that the client can reach ${members} through ${through}; then run ${quorate("up", "--balancer-updated")}`,
   };
 }
 
@@ -128,7 +128,7 @@ function remedyOfUnit(scene: ClientScene, { client, own }: ClientWithFacts): Rem
   if (usesOnlyBalancers(own)) return undefined;
   const flags = Object.values(flagNamesOf(client.kind)).map((flag) => `--${flag}`);
   const restart = `systemctl restart --job-mode=ignore-requirements ${adviceWord(client.unit ?? "")}`;
-  return byHand`see that ${namesText(flags)} come only from ${client.paths.settings}; then run \`${restart}\` on its host, and run ${up}`;
+  return byHand`make sure that ${namesText(flags)} are set only in ${client.paths.settings}; then run \`${restart}\` on its host, and run ${up}`;
 }
 
 function remedyForClient(scene: ClientScene, listed: ClientWithFacts, now: Facts): Remedy {
@@ -141,10 +141,10 @@ function remedyForClient(scene: ClientScene, listed: ClientWithFacts, now: Facts
   if (isPaused(own) || safeUpdate({ ...scene, choices: {} }, listed, now) !== undefined) return byHand`run ${up}`;
   const overrides = foreignOverrides(scene, own);
   if (overrides.length > 0)
-    return byHand`its certificate flags also serve ${overrides.join(", ")}, which may not accept quorate's files; give it CAs and a certificate that suit both clusters, and run ${up}`;
+    return byHand`the client uses the same certificate for the other etcd at ${overrides.join(", ")}, which may not accept quorate's files; give the client CAs and a certificate that work with both etcd clusters, and run ${up}`;
   if (scene.spec.tls !== undefined && !scene.canIssue(now))
     return byHand`have the CA's owner issue a certificate for clientAuth with the CN ${client.user}, put it on the host as ${client.paths.cert} and ${client.paths.key}, and run ${up}`;
-  return byHand`bring the members back, or take back the edit of the cluster file that shuts it out; then run ${up}`;
+  return byHand`bring the members back, or undo the edit of the cluster file that cuts this client off; then run ${up}`;
 }
 
 /** The former members that a plan keeps for the sake of a client: on the list, and on their hosts. */

@@ -120,7 +120,7 @@ function configMapProblems(scene: ClientScene, now: Facts, scope: UpdateScope): 
   if (external !== undefined && "why" in external) {
     const message = `the ConfigMap ${name} is left as it is: ${external.why}`;
     const next =
-      "before `kubeadm upgrade` or `kubeadm join`, write `etcd.external` from the delivered kubeadm.yaml there";
+      "before `kubeadm upgrade` or `kubeadm join`, copy `etcd.external` into that ConfigMap from the kubeadm.yaml that quorate has put on the node";
     return [{ ...warning("E_CLIENT_UNSEEN", name, message), next }];
   }
   if (updateConfigMap(scope)(scene, now) === undefined) return [];

@@ -19,7 +19,7 @@ export function remedyFor(context: TlsContext, { connection, kind }: Cut): Remed
   const isPending = context.goal !== "running" && connection.members.every((name) => serves(context, name));
   if (isPending && !isForced(context) && works(up)) return byHand`run ${quorate("up")} first`;
   if (kind === "passing" && works(withAnyPeer(up)))
-    return byHand`set \`tls.peers\` to \`any\` for one run of ${quorate("up")}, then take it out, and run that again; in between, the peer ports accept every certificate of the CA`;
+    return byHand`set \`tls.peers\` to \`any\`, and run ${quorate("up")}; then remove \`tls.peers\`, and apply the file a second time; between the two runs, the peer ports accept every certificate of the CA`;
   if (!keepsMembers(context) || !works(whenStopped(up)))
     return kind === "passing" ? inSeparateRuns(connection) : correction(context, connection);
   const together = byHand`run ${quorate("stop")}, and then ${quorate("up")}; the cluster does not serve in between`;
@@ -63,7 +63,7 @@ function inSeparateRuns({ obstacles: [obstacle] }: NewConnection): ReturnType<ty
     case "version":
     case "suite":
     case "key-type":
-      return byHand`first run ${quorate("up")} without cipher-suites, tls-min-version and tls-max-version, and then with their new values`;
+      return byHand`remove cipher-suites, tls-min-version and tls-max-version from the cluster file, and run ${quorate("up")}; then add them with their new values, and apply the file a second time`;
     case "address":
       return byHand`change the address in a run of its own, with certificates that have both the old and the new one`;
     default:

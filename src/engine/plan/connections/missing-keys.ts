@@ -28,7 +28,7 @@ function caKeyOf(step: Step, context: TlsContext): Problem | undefined {
   }
   const next =
     step.kind === "put-list"
-      ? "put the CA's key in place, or set `tls.revocation` to false, which makes revoked certificates valid again"
+      ? "copy the CA's private key to this machine, or set `tls.revocation` to false, which makes revoked certificates valid again"
       : undefined;
   return refuse("E_CA_KEY_ABSENT", step.member, `${needs}, and the CA's key is not on this machine`, next);
 }

@@ -51,7 +51,7 @@ const keepsSoundQuorum: HazardCheck = ({ spec, facts, observation, request: { on
   });
   if (troubles.length === 0 || quorum(facts).spare > troubles.length) return [];
   const message = `${troubles.join(", and ")}, so ${name} must stay up`;
-  const advice = adviceFor(spec, byHand`mend that disk or replace its host, as ${quorate("doctor")} advises`, again);
+  const advice = adviceFor(spec, byHand`repair that disk or replace its host, as ${quorate("doctor")} advises`, again);
   return [refuse("E_NO_SPARE", name, message, advice)];
 };
 

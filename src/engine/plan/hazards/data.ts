@@ -168,6 +168,6 @@ export const changeHazards: HazardCheck = (context) =>
     const next =
       now.data === "ours" && now.marker !== "yes"
         ? `if it is this cluster's member, ${markerAdvice(context, member)}`
-        : `if it is to end, run \`${supervisorOf(context.spec).advice.stop(member)}\` on its host, and the same command again`;
+        : `if you want to stop that etcd, run \`${supervisorOf(context.spec).advice.stop(member)}\` on its host, and the same command again`;
     return [refuse("E_FOREIGN_ETCD", member.name, message, next)];
   });

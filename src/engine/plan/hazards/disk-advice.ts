@@ -6,7 +6,7 @@ import { platformKeeps } from "../../../platforms/of-cluster.js";
 
 /** @param disk such as "the disk at /var" */
 export const remount = (member: string, disk: string): Remedy =>
-  byHand`on the host of ${member}, check ${disk} and mount it for writing`;
+  byHand`on the host of ${member}, check ${disk} and remount it read-write`;
 
 export function orAnotherHost(spec: Spec, member: MemberSpec): Remedy[] {
   const isReplaceable = spec.members.includes(member) && member.host.kind === "ssh" && !platformKeeps(spec, "settings");
@@ -19,6 +19,9 @@ export function orAnotherSurvivor(): Remedy[] {
   const ofCopy = withBlank(quorate("restore", "--snapshot", "FILE", "--skip-hash-check"));
   return [
     joined("; ", byHand`or continue from another member with ${another}`),
-    joined("; ", byHand`or copy its data directory to this machine, replace its host, and name that copy in ${ofCopy}`),
+    joined(
+      "; ",
+      byHand`or copy its data directory to this machine, replace its host, and then restore from that copy with ${ofCopy}`,
+    ),
   ];
 }

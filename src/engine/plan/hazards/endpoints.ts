@@ -52,7 +52,7 @@ export function unknownsOf(
   const unread = defragmented.filter((name) => !Object.hasOwn(disks, name));
   if (unread.length > 0) {
     const which = unread.length === defragmented.length ? "the members' disks" : `the disk of ${namesText(unread)}`;
-    const next = "see that each member's disk has room for a second copy of the data in use";
+    const next = "make sure that each member's disk has room for a second copy of the data in use";
     problems.push(notSeen(undefined, `the free space on ${which} is unknown`, next));
   }
   const withoutQuota = Object.entries(observation.etcd).flatMap(([name, endpoint]) =>

@@ -21,6 +21,6 @@ export function firstLogHazards({ spec, observation }: HazardContext, { stages }
     return [refuse("E_START_SCRIPT", joiner, why, "let the script look for the directory `member` instead")];
   }
   const message = `${joiner} could not join: ${flag} does not show it the way to the leader, and a snapshot would lack the keys of the v2 API`;
-  const next = `set ${flag} to each member's listed peer URL, restart one at a time, and run the same command again; with a member down, each restart interrupts the quorum`;
+  const next = `set ${flag} to each member's listed peer URL, restart the members one at a time, and run the same command again; expect a short outage at each restart while another member is down`;
   return [refuse("E_ADOPT_LAYOUT", joiner, message, next)];
 }

@@ -69,7 +69,8 @@ function unfitTarget({ spec }: HazardContext, copy: Copy, all: readonly Copy[]):
   const nested = left.find((path) => isWithin(real(path), real(target)) || isWithin(real(target), real(path)));
   if (nested !== undefined) {
     const message = `${intent}, and that overlaps with the present directory ${nested}`;
-    const next = "name a directory outside of the present one; to end up at this path, move there in a second run";
+    const next =
+      "name a directory outside of the present one; if you need exactly this path, move the data to that other directory first, and to this path in a second run";
     return refuse("E_DATA_ELSEWHERE", name, message, next);
   }
   const kind = host.stats[target]?.kind ?? "dir";
@@ -85,7 +86,7 @@ function unfitTarget({ spec }: HazardContext, copy: Copy, all: readonly Copy[]):
   const found = foreignNames(copy);
   if (found.length === 0) return undefined;
   const message = `${intent}, which is not empty: it has ${found.slice(0, 5).join(", ")}`;
-  const remedy = byHand`check what it is: a copy that was made before is out of date. Move it away, or name another directory, and run the same command again`;
+  const remedy = byHand`check what the directory holds: an earlier copy of the member's data would be out of date. Move the content away, or name another directory, and run the same command again`;
   return refuse("E_DATA_ELSEWHERE", name, message, adviceFor(spec, remedy));
 }
 

@@ -122,7 +122,7 @@ function podRefusal(place: Place, manifest: string, user: DataUser | undefined):
   const rival = place.host.service.enabled
     ? `, and run \`${supervisorOf(place.context.spec).advice.keepStopped(place.member)}\` there, since that unit competes with the pod`
     : "";
-  const next = `leave this member to the tool that wrote the pod, such as kubeadm${rival}. If the pod is to end, ${endPod(manifest)}`;
+  const next = `leave this member to the tool that wrote the pod, such as kubeadm${rival}. If you want to stop the pod, ${endPod(manifest)}`;
   return foreign(place, message, next);
 }
 
@@ -134,7 +134,11 @@ function portRefusal(place: Place): Problem | undefined {
   const pod = podOnPorts(member, host);
   if (pod === undefined) return undefined;
   const message = `the static pod ${pod.manifest} on the host of ${member.name} runs another etcd at ${pod.url}`;
-  return foreign(place, message, `give ${member.name} other ports. If the pod is to end, ${endPod(pod.manifest)}`);
+  return foreign(
+    place,
+    message,
+    `give ${member.name} other ports. If you want to stop the pod, ${endPod(pod.manifest)}`,
+  );
 }
 
 function processRefusal(place: Place, { pid, controlGroup }: DataUser): Problem {
@@ -162,7 +166,7 @@ function processRefusal(place: Place, { pid, controlGroup }: DataUser): Problem 
 function unitRefusal(place: Place, runs: boolean): Problem {
   const { context, goal, member, host } = place;
   const { name, unit, paths } = member;
-  const message = `unit ${unit} ${runs ? "runs" : "exists"} on the host of ${name}; quorate did not write it, and ${paths.state} has no member marker for it`;
+  const message = `unit ${unit} ${runs ? "runs" : "exists"} on the host of ${name}; quorate did not write it, and ${paths.state} has no record that it is a member of this cluster`;
   if (hasClustersData(context, host)) {
     if (isManaged(context))
       return foreign(place, message, `if it is this cluster's member, ${markerAdvice(place.context, place.member)}`);

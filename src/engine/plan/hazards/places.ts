@@ -28,7 +28,7 @@ export const unitHazards: HazardCheck = ({ spec, observation }) =>
     const message = `the unit of ${name} is to be ${paths.unit}, and is ${recordedUnit}`;
     const advice = adviceFor(
       spec,
-      byHand`put \`service.unit\` or \`paths.unit\` back as it was; or run ${quorate("stop")} with the file of before, disable and remove the unit on each host, and run ${quorate("up")}`,
+      byHand`put \`service.unit\` or \`paths.unit\` back as it was; or run ${quorate("stop")} with the previous cluster file, disable and remove the old unit on each host, and run ${quorate("up")} with the new file`,
     );
     return [{ code: "E_UNIT_ELSEWHERE", member: name, message, severity: "refuse", ...advice }];
   });
@@ -127,7 +127,7 @@ export function elsewhere(context: HazardContext, member: MemberSpec, now: Membe
   if (outdated !== undefined) {
     const message = `${outdated} on ${name} has old data that an earlier move has left, and ${name} must not start on it`;
     const next =
-      "put `paths.data` and `paths.wal` back as they were, and mount their disks; to move back, empty that directory first";
+      "put `paths.data` and `paths.wal` back as they were, and mount their disks; if you want to move the data into the directory with the old data, empty that directory first";
     return [refuse("E_DATA_ELSEWHERE", name, message, next)];
   }
   // What lies where the file says may be a copy of the data that the process uses.
@@ -154,8 +154,8 @@ export function elsewhere(context: HazardContext, member: MemberSpec, now: Membe
     context.spec,
     withFile(
       isGone
-        ? byHand`the data of ${name} was not found whole in either place: mount its disk, or finish moving it, and run the same command again; if it is gone for good, run ${quorate(request.goal === "recovered" ? "recover" : "up", "--replace-data", name)}`
-        : byHand`put the field or its link back as it was; or run ${quorate("stop")}, move the directory on each host (a copy that was made before is out of date), and run ${quorate("up")}`,
+        ? byHand`neither directory has the complete data of ${name}: mount the data's disk, or finish moving the data, and run the same command again; if the data is gone for good, run ${quorate(request.goal === "recovered" ? "recover" : "up", "--replace-data", name)}`
+        : byHand`undo the change of that path in the cluster file, or of the symbolic link on the host; or run ${quorate("stop")}, move the directory on each host (a copy from before the stop is out of date), and run ${quorate("up")}`,
     ),
     withoutFile(byHand`start ${name} with the directory that has its data`),
   );

@@ -46,7 +46,7 @@ export const pendingHazards: HazardCheck = ({ spec, facts, observation }) =>
     const message = `${name} runs etcd ${version}, and ${path} has been replaced since: its next start may run another version`;
     const advice = adviceFor(
       spec,
-      byHand`\`${adviceWord(path)} --version\` on its host shows which; to use that one, write it as \`version\` under \`etcd\` in the file and run ${quorate("up")}; to stay, install ${version} there again`,
+      byHand`run \`${adviceWord(path)} --version\` on its host to see the installed version; to use that version, write it as \`version\` under \`etcd\` in the file and run ${quorate("up")}; to stay on ${version}, install it there again`,
     );
     return [{ code: "E_VERSION_REPLACED", member: name, message, severity: "warn", ...advice }];
   });

@@ -56,7 +56,8 @@ export const oldClusterHazards: HazardCheck = (context) => {
       ),
     ];
   });
-  const next = "before that host returns, disable its etcd: it would answer clients with the old data";
+  const next =
+    "keep that host off the network until you have disabled its etcd, for example from its console: that etcd would answer clients with the old data";
   const gone = lost.map((name) =>
     refuse("E_OLD_MEMBER", name, `the host of ${name} cannot be reached, and keeps the old cluster's data`, next),
   );

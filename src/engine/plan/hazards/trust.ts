@@ -24,7 +24,8 @@ export const tlsOffHazards: HazardCheck = (context) => {
   if (spec.tls !== undefined || wasFound(spec) || !peerSchemes(context).includes("https")) return [];
   const message =
     "the members reach each other with TLS, and the file says `tls: off`: one that is started without TLS cannot join the others";
-  const next = "put back the `tls` that the file had; quorate cannot change a cluster with data from TLS to plaintext";
+  const next =
+    "set `tls` in the cluster file back to its previous value; quorate cannot change a cluster with data from TLS to plaintext";
   return [refuse("E_TLS_SWITCH", undefined, message, next)];
 };
 
@@ -64,14 +65,14 @@ const peerSchemes = ({ spec, facts, observation }: HazardContext): string[] =>
 
 const changePeerCa = byHand`put \`tls.peer-ca\` back as it was; members cannot change that CA while they run, so for another one, run ${quorate("stop")}, and then ${quorate("up")}`;
 
-const nameCaAgain = byHand`put back the \`tls\` that the file had; if it never named a CA, restore the directory pki of the records`;
+const nameCaAgain = byHand`set \`tls\` in the cluster file back to its previous value; if the file never named a CA, restore the directory .quorate/NAME/pki from a copy`;
 
 /** For records that exist, and that lack the CA of the hosts. */
 export function newestRecords(spec: Spec): Remedy {
   // The records of a local cluster have the members' data too, so they must stay where they are.
   if (isLocalCluster(spec))
     return byHand`put the newest copy of ${adviceWord(`${spec.stateDir}/pki`)} back; if there is none, rename that directory, and run ${quorate("stop")} and then ${quorate("up")}, which makes a new CA`;
-  return byHand`get an export of the newest records from the operator who changed the CA, and run ${withBlank(quorate("state", "import", "FILE", "--replace"))}; if nobody has them, rename ${adviceWord(spec.stateDir)}, and run ${quorate("state", "rebuild")}`;
+  return byHand`ask the person who changed the CA to export a new state file, and run ${withBlank(quorate("state", "import", "FILE", "--replace"))}; if nobody has the newest records, rename ${adviceWord(spec.stateDir)}, and run ${quorate("state", "rebuild")}`;
 }
 
 /** Whether the cluster file names another CA for peers than the member has. */
@@ -95,7 +96,7 @@ export const trustHazards: HazardCheck = ({ spec, observation, facts, recordedCl
       const message = `${member.name} runs with certificates of another CA: ${certificates.reasons.join("; ")}`;
       const advice = adviceFor(
         spec,
-        byHand`that CA has expired: to change to the cluster file's, run ${quorate("stop")}, and then ${quorate("up")}`,
+        byHand`that CA has expired: to change to the CA that the cluster file names, run ${quorate("stop")}, and then ${quorate("up")}`,
       );
       const problem: Problem = { code: "E_TRUST_REPLACED", member: member.name, message, severity: "refuse" };
       if (isPeerCaChanged({ spec, observation }, member)) return [{ ...problem, ...adviceFor(spec, changePeerCa) }];
@@ -140,7 +141,7 @@ export const clientHazards: HazardCheck = ({ spec, request, observation, facts }
 function recordsWithCrl(spec: Spec): Remedy {
   if (isLocalCluster(spec)) return byHand`put the newest copy of ${adviceWord(`${spec.stateDir}/pki`)} back`;
   const importing = withBlank(quorate("state", "import", "FILE", "--replace"));
-  return byHand`get an export of the newest records from the operator who revoked a certificate, and run ${importing}`;
+  return byHand`ask the person who revoked a certificate to export a new state file, and run ${importing}`;
 }
 
 /** An unknown CRL may list revoked certificates that are not in these records. */

@@ -77,10 +77,10 @@ export const setGivenUpAside: Rule = (request, now) => {
   const stops = members
     .filter((member) => factsAbout(now, member).process !== "stopped")
     .map(({ name, unit }): Step => ({ kind: "stop-member", member: name, unit }));
-  if (stops.length > 0) return { title: "stop the members whose data is given up", steps: stops };
+  if (stops.length > 0) return { title: "stop the members whose data will no longer be used", steps: stops };
   const ending = `aside-${request.suffix}`;
   return {
-    title: "move foreign data aside",
+    title: "move aside the data that does not belong to these members",
     steps: members
       .filter((member) => factsAbout(now, member).data === "foreign")
       .map((member) => ({ kind: "move-aside", member: member.name, moves: keptOnDisk(member, now, ending) })),
@@ -89,7 +89,7 @@ export const setGivenUpAside: Rule = (request, now) => {
 
 /** A member that has founded a cluster takes writes that will be lost, and answers requests for the leader. */
 export const stopOnForeignData: Rule = ({ spec }, now) => ({
-  title: "stop the members that run without the cluster's data",
+  title: "stop the members that run on data that is not this cluster's",
   steps: spec.members
     .filter((member) => {
       const { data, process, serving } = factsAbout(now, member);
@@ -114,5 +114,5 @@ export const giveNodesBack: Rule = ({ spec }, now) => {
       starts: starts(member),
     };
   });
-  return { title: "give the nodes back to kubeadm", steps };
+  return { title: "remove quorate's files from the nodes, and leave etcd to kubeadm", steps };
 };

@@ -4,7 +4,7 @@ import type { Rule } from "../request.js";
 
 /** The member is stopped, or its engine would start it at any time. The next case reads its data first. */
 export const ownDeniedData: Rule = ({ spec, diagnosis }, now) => ({
-  title: "let etcd open its data",
+  title: "make etcd's user the owner of the data",
   steps: spec.members.flatMap((member): Step[] => {
     const user = diagnosis?.users?.[member.name];
     const { dataDenied, process } = factsAbout(now, member);

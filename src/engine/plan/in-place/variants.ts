@@ -83,6 +83,6 @@ const unseenData =
       const isEmpty = host?.data.kind === "absent" || host?.data.kind === "empty";
       if (!isEmpty || observation.etcd[name]?.state !== "serving") return [];
       const message = `${name} serves, and its ${paths.data} has no data`;
-      const next = byHand`if its files were deleted, run ${quorate("backup")} and ${restart}; otherwise set ETCD_DATA_DIR to the directory that it uses`;
+      const next = byHand`if the member's data files were deleted, run ${quorate("backup")} and ${restart}; otherwise set ETCD_DATA_DIR to the directory that the member really uses`;
       return [refuse("E_DATA_ELSEWHERE", name, message, adviceFor(spec, next))];
     });

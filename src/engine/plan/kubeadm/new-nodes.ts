@@ -18,7 +18,7 @@ export const prepareNodes: Rule = (request, now) => {
   if (backup === undefined) return undefined;
   const bare = request.spec.members.filter((one) => isNewNode(request, one) && factsAbout(now, one).unit === "absent");
   return {
-    title: "make the new nodes, with their pods stopped",
+    title: "set up the new hosts as nodes, with their pods stopped",
     steps: bare.map(({ name }): Step => ({ kind: "prepare-node", member: name, backup })),
   };
 };

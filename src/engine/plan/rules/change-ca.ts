@@ -31,7 +31,7 @@ export const adoptCa: Rule = (request, now) => {
   const step = { kind: "adopt-ca", member: firstOf(request.spec), cas } as const;
   const ca = request.spec.tls?.ca;
   return ca?.kind === "given" && ca.key === undefined
-    ? { title: "record the new CA", steps: [{ ...step, lacksKey: true }] }
+    ? { title: "save the new CA in quorate's records on this machine", steps: [{ ...step, lacksKey: true }] }
     : { title: "sign with the new CA from now on", steps: [step] };
 };
 

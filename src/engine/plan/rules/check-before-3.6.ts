@@ -26,7 +26,7 @@ function comparison(request: PlanRequest, now: Facts, again?: true): ReturnType<
   if (runningVersions(now).some((version) => lineOf(version) === line)) return undefined;
   const members = request.spec.members.map(({ name }) => name);
   return {
-    title: `check the members in every v3 store${again === true ? " again" : ""}, which ${line} relies on`,
+    title: `check${again === true ? " again" : ""} that each database has the right member list for etcd ${line}`,
     steps: [{ kind: "compare-members", member: firstOf(request.spec), line, again, members }],
   };
 }

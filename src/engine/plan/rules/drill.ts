@@ -34,7 +34,7 @@ export const inflictFault: Rule = (request, now) => {
   const role = roleFor(fault);
   if (isLoss(fault)) {
     const steps = [{ kind: "schedule-return", member, role, unit, moves: movesOf(request, now, victim) }] as const;
-    return { title: `after a tested backup and a rehearsal, prepare the way back for ${member}`, steps };
+    return { title: `after a tested backup and a rehearsal, set a timer to bring ${member} back`, steps };
   }
   if (fault === "freeze-leader") {
     const steps = [{ kind: "freeze-member", member, role, seconds: secondsOf(fault, spec) }] as const;
@@ -60,10 +60,13 @@ export const loseMember: Rule = (request, now) => {
   // A failure gives no time to close the clients' watches either.
   const stop = { kind: "stop-member", member, unit, graceSeconds: 1 } as const;
   if (request.fault === "lose-host")
-    return { title: `stop ${member} under load; healing then replaces it with a spare, for good`, steps: [stop] };
+    return {
+      title: `stop ${member} under load; self-healing then replaces it permanently with a spare`,
+      steps: [stop],
+    };
   const move = { kind: "move-aside", member, moves: movesOf(request, now, victim) } as const;
   return {
-    title: `take the data of ${member} away under load; healing then removes the member, and adds it again`,
+    title: `move the data of ${member} aside under load; self-healing then rebuilds ${member}`,
     steps: [stop, move],
   };
 };

@@ -32,7 +32,10 @@ function removeOther({ upkeep }: PlanRequest, now: Facts): ReturnType<Rule> {
   const name = upkeep?.removedFirst?.find(isInTheWay);
   if (name === undefined) return undefined;
   const step = { kind: "remove-member" as const, member: name, peerUrl: factsAbout(now, { name }).listedPeerUrl };
-  return { title: `remove ${name}, which is down, until ${upkeep?.rebuild} is rebuilt`, steps: [step] };
+  return {
+    title: `remove ${name}, which is down, from the member list until ${upkeep?.rebuild} is rebuilt`,
+    steps: [step],
+  };
 }
 
 /** The removed member is stopped, and its data is renamed. */

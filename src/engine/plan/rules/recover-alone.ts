@@ -45,7 +45,7 @@ export const prepareAll: Rule = (request, now) => {
 
 /** A release or a certificate that cannot be had must end the run while the survivor is as it was. */
 export const prepareFiles: RecoveryRule = (request, now) => ({
-  title: "prepare the hosts, while no member is changed",
+  title: "prepare the hosts without changing any member",
   steps: prepareAll(request, now)?.steps.filter(({ kind }) => kind !== "install-unit") ?? [],
 });
 
@@ -119,7 +119,7 @@ export const startAlone: RecoveryRule = (request, now, record, survivor) =>
     request,
     withMember(now, survivor.name, { data: "ours" }),
     [survivor],
-    `start ${survivor.name} ${isFenced(record) ? "behind the fence" : "for clients"}`,
+    `start ${survivor.name} ${isFenced(record) ? "with clients kept out" : "for clients"}`,
   );
 
 export const checkAlone: RecoveryRule = (_request, now, record, { name: member, peer }) => {
@@ -132,5 +132,8 @@ export const checkAlone: RecoveryRule = (_request, now, record, { name: member, 
       steps: [{ kind: "check-survivor", member, peerUrl: peer.url, others, revision, hash }],
     };
   if (!isFenced(record) || bumpTo === "0" || now.found.bumped === true) return undefined;
-  return { title: "skip revisions that clients may have seen", steps: [{ kind: "bump-revision", member, to: bumpTo }] };
+  return {
+    title: "raise the revision above any that clients may have seen",
+    steps: [{ kind: "bump-revision", member, to: bumpTo }],
+  };
 };

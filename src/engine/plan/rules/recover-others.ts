@@ -52,7 +52,10 @@ export const stopOnMisplacedData: Rule = (request, now) => {
   if (request.diagnosis?.case !== "stopped") return undefined;
   const misplaced = request.spec.members.filter((member) => factsAbout(now, member).dataOf !== undefined);
   const running = misplaced.filter((member) => factsAbout(now, member).process !== "stopped");
-  return { title: "stop the members that run on another member's data", steps: disabling(request, now, running) };
+  return {
+    title: "stop each member that uses the data directory of another member",
+    steps: disabling(request, now, running),
+  };
 };
 
 /** With the units that they have, so that a fenced member stays fenced. */
@@ -79,5 +82,5 @@ export const withdraw: Rule = ({ spec, diagnosis }, now) => {
   if (record === undefined || now.recovery?.phase !== "begun" || now.recovery.serial !== record.serial)
     return undefined;
   const steps = reachable(spec.members, now).map((member) => noting(spec, member, record));
-  return { title: "withdraw the recovery", steps };
+  return { title: "cancel the unfinished recovery", steps };
 };

@@ -50,7 +50,7 @@ export const removeFormerMembers: Rule = (request, now) => {
 
 /** The supervisor would keep starting a removed member whose host cannot be cleaned up. */
 export const stopLeftAlone: Rule = ({ spec }, now) => ({
-  title: "stop the removed members whose hosts cannot be written",
+  title: "stop the removed members whose disks are not writable",
   steps: stopsOfLeftAlone(
     spec,
     spec.former.filter(({ name }) => now.members[name]?.listed === "absent"),

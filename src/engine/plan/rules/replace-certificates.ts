@@ -37,7 +37,10 @@ export function inTurn({ spec }: PlanRequest, now: Facts, stage: ProposedStage):
   const others = stage.steps.filter((step) => !live.some((one) => one === step));
   const [next] = live;
   if (next === undefined || others.length > 0) return { ...stage, steps: others };
-  return { title: `new certificates for ${next.member}, then a handshake`, steps: [{ ...next, isLive: true }] };
+  return {
+    title: `install new certificates for ${next.member}, and check them over TLS`,
+    steps: [{ ...next, isLive: true }],
+  };
 }
 
 const usesInstalledSet = ({ trust, adopted }: MemberFacts): boolean => trust !== "none" && adopted === undefined;

@@ -104,5 +104,5 @@ export const exchangeEverywhere: Rule = (request, now) => {
       remove: [bootstrapPath(member), keptUnitPath(member), join(paths.state, "recovery.json")],
     };
   });
-  return { title: `exchange the data${fence ? ", and fence the members" : ""}`, steps };
+  return { title: `replace the old data with the restored data${fence ? ", and keep clients out" : ""}`, steps };
 };

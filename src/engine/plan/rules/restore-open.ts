@@ -54,14 +54,14 @@ export function runAs(
   const stops = behind
     .filter(({ facts }) => facts.process !== "stopped")
     .map(({ member: { name, unit } }): Step => ({ kind: "stop-member", member: name, unit, graceSeconds: 1 }));
-  if (stops.length > 0) return { title: "stop the fenced members", steps: stops };
+  if (stops.length > 0) return { title: "stop the members that are closed to clients", steps: stops };
   const { settings } = (unitOf === forStartTogether ? withoutStartCheck(spec) : spec).etcd;
   return { title, steps: settings[startCheck] === "false" ? starts : starts.slice(0, 1) };
 }
 
 export const startFenced: Rule = (request, now) =>
   restorationOf(request).fence
-    ? runAs(behindFence(request.spec), request, now, request.spec.members, "start the members behind the fence")
+    ? runAs(behindFence(request.spec), request, now, request.spec.members, "start the members, still closed to clients")
     : undefined;
 
 export const checkFenced: Rule = (request) => (restorationOf(request).fence ? checkOf(request) : undefined);
@@ -83,7 +83,7 @@ function checkOf(request: PlanRequest): ReturnType<Rule> {
 }
 
 export const noteChecked: Rule = (request, now) => ({
-  title: "record that clients may return",
+  title: "record on each host that the restored data is ready for clients",
   steps: membersAt(request, now, "replaced").map((member) => ({
     ...{ kind: "note-restore", member: member.name, ...recordFile(request, member, "checked"), remove: [] },
   })),
@@ -107,7 +107,7 @@ export const openToClients: Rule = (request, now) => {
 };
 
 export const endRestore: Rule = (request, now) => ({
-  title: "end the restore",
+  title: "finish the restore",
   steps: membersAt(request, now, "checked").flatMap((member): Step[] => {
     const facts = factsAbout(now, member);
     const { unit, owner } = desiredOf(request.spec, member, request.version, facts.arch);

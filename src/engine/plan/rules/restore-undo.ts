@@ -14,7 +14,7 @@ const pending = (request: PlanRequest, now: Facts): (Undoing & { readonly member
   });
 
 export const noteUndoing: Rule = (request, now) => ({
-  title: "begin: from here on, the restore cannot be continued",
+  title: "begin to undo the restore; from here on, it can only be undone",
   steps: pending(request, now).flatMap(({ member }) => {
     const { phase = "begun", undone } = factsAbout(now, member).restore ?? {};
     if (undone === true) return [];

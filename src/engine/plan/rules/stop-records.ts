@@ -27,7 +27,7 @@ export const noteStopFirst: Rule = ({ spec, only: [stopped] = [] }, now) => {
     hosts: hosts.map(({ name }) => name),
     mayRestart: serving !== "yes" && process !== "stopped",
   }));
-  return { title: `record the stop of ${stopped}, so that healing leaves it alone`, steps };
+  return { title: `mark ${stopped} as stopped on purpose; self-healing will not start it`, steps };
 };
 
 /** The record of a member that is still down stays, such as while its host is off. */
@@ -41,5 +41,5 @@ export const forgetEndedStops: Rule = ({ spec }, now) => {
     if (stopped.length === 0) return [];
     return [{ kind: "forget-stops", member: member.name, path: stopsPath(member), ...stateOwnerOf(spec), stopped }];
   });
-  return { title: "record that the stop has ended", steps };
+  return { title: "record that the members are no longer stopped on purpose", steps };
 };

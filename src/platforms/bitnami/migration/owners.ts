@@ -27,7 +27,7 @@ export function controllerObstacles(set: SetManifest): Obstacle[] {
     .filter(([, pattern]) => marks.some((mark) => pattern.test(mark)))
     .map(([controller]) => ({
       message: `${controller} manages the StatefulSet, and would put its definition back`,
-      next: `suspend that in ${controller}, and say so with \`${annotate}\`; --out writes the manifests for Git`,
+      next: `suspend the syncing of this StatefulSet in ${controller}, and then tell quorate so with \`${annotate}\`; --out writes the manifests for Git`,
     }));
   return [...owners, ...syncing];
 }

@@ -85,7 +85,7 @@ function checkStart({ set, content, ofFile }: TranslationRequest, old: TemplateC
   if ([...(old.command ?? []), ...(old.args ?? [])].some((word) => !usualStart.includes(word)))
     remarks.obstacles.push({
       message: "the container has a command or arguments of its own, so its settings are unknown",
-      next: "give the settings as variables, and remove the chart's values command and args",
+      next: "give the settings as environment variables, and remove `command` and `args` from the chart's values",
     });
   const path = configurationPath(content);
   const volume = volumeAt(path, set, old);
@@ -96,7 +96,7 @@ function checkStart({ set, content, ofFile }: TranslationRequest, old: TemplateC
   if (ofFile === undefined ? mayExist : volume?.configMap === undefined)
     remarks.obstacles.push({
       message: `etcd may read its settings from ${path}, which is not a file of a ConfigMap`,
-      next: "give the settings as variables, or by the chart's value configuration",
+      next: "give the settings as environment variables, or under `configuration` in the chart's values",
     });
   else if (ofFile !== undefined) remarks.notes.push(`The settings of ${path} become variables. It is no longer read.`);
 }

@@ -125,7 +125,7 @@ export function movePassword(
   if (variables.isReferredTo(password))
     obstacles.push({
       message: `another variable refers to ${password}, which etcd would write to its log`,
-      next: "let that variable read the Secret itself",
+      next: "take that variable's value directly from the Secret, with `valueFrom.secretKeyRef`",
     });
   if (key === undefined)
     obstacles.push({

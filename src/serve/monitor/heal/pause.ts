@@ -14,7 +14,7 @@ export async function setPause(connection: Connection, pause: HealingPause | und
   const records = recordsOf(connection);
   if (records === undefined)
     throw new QuorateError("E_USAGE", "only a cluster with a file can heal itself, so there is nothing to pause", {
-      next: `${howToWriteFile(connection)}, and add \`heal\` to it`,
+      next: `if you want self-healing, it needs a file: ${howToWriteFile(connection)}, and add \`heal\` to that file`,
     });
   await writePause(records, pause);
   return records;

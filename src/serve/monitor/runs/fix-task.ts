@@ -63,7 +63,7 @@ export function fixTask(watched: Watched, acceptsLoss: boolean): Task {
       function confirm({ needsName }: Question): true {
         if (!needsName || acceptsLoss) return true;
         throw new QuorateError("E_NOT_CONFIRMED", "this repair may lose writes; nothing was changed", {
-          next: "accept the loss that the plan names",
+          next: "read in the plan which writes may be lost, and confirm that loss when you start the repair again",
         });
       }
       await runRepair({ ...context, decide }, repair, { ...asPage, signal, onEvent, confirm, copyFrom: evidence });

@@ -85,7 +85,7 @@ export class FaultShell {
       throw new QuorateError("E_DRILL_PLACE", `no privileged helper can start beside ${this.#name}`, {
         where: this.#name,
         found: error.details.found ?? error.message,
-        next: "allow privileged containers with the host's processes there, or choose transfer-leadership",
+        next: "allow privileged containers that share the host's PID namespace there, or choose transfer-leadership",
       });
     }
   }

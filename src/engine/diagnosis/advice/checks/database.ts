@@ -48,7 +48,7 @@ export const database: Check = (cluster) => [
       byHand`${quorate("hash-check")} names the one that differs`,
       withFile(byHand`${withBlank(quorate("rebuild", "MEMBER"))}`),
       withoutFile(
-        byHand`remove it, move its data aside, since only that has the writes in which it differs, and add it again`,
+        byHand`remove that member, move its data aside, and add the member again; keep the old data, which may have writes that no other member has`,
       ),
     ],
     source: "etcd.io/docs, op-guide/data_corruption",
@@ -84,7 +84,10 @@ export const database: Check = (cluster) => [
       severity: size * 100n > quota * 95n ? "critical" : "warn",
       what: `its database has ${(size * 100n) / quota} % of its quota of ${megabytes(quota)}`,
       why: "at the quota the whole cluster refuses writes",
-      do: [unlessAlarmed(cluster, byHand`${quorate("compact")} and ${defrag(cluster)}`), joined(", ", raiseQuota)],
+      do: [
+        unlessAlarmed(cluster, byHand`run ${quorate("compact")} and then ${defrag(cluster)}`),
+        joined(", ", raiseQuota),
+      ],
       source: alerts,
     };
   }),
@@ -99,7 +102,12 @@ export const database: Check = (cluster) => [
       severity: "warn",
       what: `${(free * 100n) / status.dbSize} % of its database file of ${megabytes(status.dbSize)} is free`,
       why: "free pages count towards the quota, and are read and copied with every snapshot",
-      do: [unlessAlarmed(cluster, byHand`${defrag(cluster)}: the members in turn, the leader last`)],
+      do: [
+        unlessAlarmed(
+          cluster,
+          byHand`run ${defrag(cluster)}, which defragments one member at a time, and the leader last`,
+        ),
+      ],
       source: alerts,
     };
   }),

@@ -19,7 +19,9 @@ export const quorumAndMembers: Check = (cluster) => [
     severity: "warn",
     what: "could not be asked for its status",
     why: "there is no client certificate here yet, so most of what could be wrong is unknown",
-    do: [byHand`create the cluster with ${quorate("up")}, or bring the operator's records here`],
+    do: [
+      byHand`create the cluster with ${quorate("up")}; if it exists already, import its state file from the machine that created it`,
+    ],
     source: "quorate",
   }),
   ...absent(cluster),

@@ -114,7 +114,9 @@ export const upkeep: Check = (cluster) => [
       severity: "warn",
       what: "runs with other settings than its files ask for",
       why: "its next start changes how it behaves",
-      do: [byHand`see ${quorate("plan")}, and choose the time with ${quorate("up")}`],
+      do: [
+        byHand`review the change with ${quorate("plan")}, and run ${quorate("up")} at a time when a restart suits you`,
+      ],
       source: "quorate",
     },
   ),

@@ -60,7 +60,7 @@ const meanings: Readonly<Record<ClientErrorKind, Meaning>> = {
   "change-refused": { what: "etcd refuses to change its members: one is down, has never started, or is a learner" },
   "no-such-member": {
     what: "the client names a member ID that the cluster does not have: that member was removed, and its ID was kept",
-    remedy: byHand`compare it with ${etcdctl("member", "list")}; set the data of a removed member aside, and add it again`,
+    remedy: byHand`look for that ID in the output of ${etcdctl("member", "list")}; if a member was removed, move its data aside, and add the member again`,
   },
   "dials-any-address": {
     what: "etcd advertises 0.0.0.0, or the endpoint is that address, so the client dials its own host",

@@ -22,7 +22,7 @@ export const clientCutOff: Judge = {
   id: "client-cut-off",
   texts: ["E_CLIENT_CUT_OFF"],
   cause: "a client that the cluster file lists cannot connect to etcd from its host, or is still stopped for a restore",
-  remedy: "`quorate up`, or the edit that doctor prints",
+  remedy: "run `quorate up`; if doctor prints an edit for the client's host, make that edit",
   judge: (evidence) =>
     problemsIn(evidence)
       .filter(isCutOff)
@@ -37,7 +37,7 @@ export const clientOutdated: Judge = {
   id: "client-outdated",
   texts: ["E_CLIENT_OUTDATED", "E_CLIENT_UNFIT"],
   cause: "a client that the cluster file lists has earlier settings or files, or quorate cannot update it",
-  remedy: "`quorate up`, or the edit that doctor prints",
+  remedy: "run `quorate up`; if doctor prints an edit for the client's host, make that edit",
   judge: (evidence) =>
     problemsIn(evidence)
       .filter((problem) => !isCutOff(problem))

@@ -41,7 +41,10 @@ export const addressNotLocal: Ending = {
         ...(isNamed
           ? [onlyIf("its URL has a name, such as localhost", byHand`make that name resolve to an address of the host`)]
           : []),
-        onlyIf("the host can have that address again", byHand`give it back: see ${command("ip", "address")} there`),
+        onlyIf(
+          "the host can have that address again",
+          byHand`assign the address to the host again; ${command("ip", "address")} there shows its present addresses`,
+        ),
         ...(others === "quorum" ? [onlyIf(forGood, update)] : []),
         ...(others === "unknown" ? [onlyIf(`${forGood} and the others have a quorum`, update)] : []),
         ...change.map((remedy) => onlyIf(forGood, remedy)),

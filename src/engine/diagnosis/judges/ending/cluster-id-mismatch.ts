@@ -84,7 +84,7 @@ function leftBehind({ name }: MemberEvidence): Omit<Found, "evidence"> {
     what: `${name} has bootstrapped an empty cluster, and another cluster still lists its address`,
     remedies: [
       byHand`keep clients away from ${name}`,
-      byHand`run ${everyHost}, with --ssh for this host and for each of the other cluster`,
+      byHand`run ${everyHost}, with --ssh for this host and for each host of the other cluster`,
     ],
     explains: [{ id: "started-empty" }],
   };

@@ -6,7 +6,7 @@ export const damagedLog: Ending = {
   id: "damaged-log",
   texts: ["walpb: crc mismatch", "cannot use none as id"],
   cause: "the write-ahead log, or the Raft snapshot that it continues, is damaged",
-  remedy: "rebuild the member; without a quorum of the others, restore its database",
+  remedy: "rebuild the member; if the others have no quorum, restore the cluster from this member's database",
   liesIn: "damage",
   inFiles: ({ data }) => {
     const { part, detail } = data?.files?.damage ?? {};

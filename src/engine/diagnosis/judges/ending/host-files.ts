@@ -164,7 +164,10 @@ export const dataDirectoryUnfit: Ending = {
     const faults: Readonly<Record<string, readonly [string, Remedy]>> = {
       "desired file permission": ["has another mode than 700, which this version demands", chmod],
       "not a directory": ["is a file, or lies below one", byHand`correct its data-dir, or what is mounted there`],
-      "invalid datadir": ["has the files of a member and of a v2 proxy", byHand`move its subdirectory proxy aside`],
+      "invalid datadir": [
+        "has the files of a member and of a v2 proxy",
+        byHand`move the subdirectory named "proxy" out of the data directory`,
+      ],
     };
     const [fault, remedy] = faults[event?.fields["why"] ?? ""] ?? [
       "has other files in it",

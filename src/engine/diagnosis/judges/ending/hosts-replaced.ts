@@ -16,7 +16,8 @@ export const hostsReplaced: Judge = {
   id: "hosts-replaced",
   texts: [],
   cause: "the members have no keys, and this machine has a backup of members with the same names",
-  remedy: "if they replace that cluster's hosts, restore that backup by its name",
+  remedy:
+    "if these hosts replace those of the cluster in the backup, restore that backup, and give its name in the command",
   judge(evidence) {
     const { namesakeBackup: backup, verdict } = evidence;
     if (backup === undefined) return [];

@@ -75,7 +75,7 @@ export const joinFailed: Ending = {
       what: `${name} ${clause}`,
       signs: dial === undefined ? [] : [`log of ${name}: ${dial.fields["error"]}`],
       remedies: [
-        byHand`see that initial-cluster names another member, which runs and can be reached at its peer URL`,
+        byHand`make sure that initial-cluster names another member, which runs and can be reached at its peer URL`,
         {
           kind: "set-flags",
           members: [name],
@@ -161,7 +161,7 @@ export const leaseLost: Ending = {
     what: `${member.name} has exited, since etcd did not renew a lease in time: a slow disk or CPU, or no quorum`,
     certainty: "possible",
     test: "look at the minute before it: slow fdatasync shows a disk, and failed dials a lost quorum",
-    remedies: [byHand`give etcd a fast disk of its own, and see that most servers run`, start],
+    remedies: [byHand`give etcd a fast disk of its own, and make sure that most servers run`, start],
     restoreIsUseless: true,
   }),
 };
@@ -189,7 +189,7 @@ export const bitnamiUnanswered: Ending = {
     const isInChart = platformOf(evidence).id === "bitnami-chart";
     const asked = isInChart ? "the other members" : "the cluster; with a file member_id, they ask this member itself";
     const mend = isInChart
-      ? byHand`make the other members serve, and see that it reaches them`
+      ? byHand`make the other members serve, and make sure that this member reaches them`
       : byHand`remove the file member_id from the data directory of ${member.name}; if there is none, make the other members serve`;
     return {
       clause: "Bitnami's scripts give up before they start etcd",

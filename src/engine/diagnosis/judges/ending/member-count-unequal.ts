@@ -14,7 +14,10 @@ export const memberCountUnequal: Ending = {
     const correction: Remedy[] =
       setting === undefined
         ? [byHand`add it to the cluster unless it is listed, and give it every listed member in --initial-cluster`]
-        : [byHand`remove from the cluster any listed member that is gone for good, and leave it out below`, setting];
+        : [
+            byHand`remove from the cluster any listed member that is gone for good, and leave that member out of the setting in the next step`,
+            setting,
+          ];
     return {
       clause: "its initial-cluster is not the cluster's member list",
       what: `the initial-cluster of ${ended.member.name} is not the cluster's member list`,

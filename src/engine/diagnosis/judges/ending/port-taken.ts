@@ -90,7 +90,7 @@ function ofFreePort({ evidence, member, start }: Ended, address: string, port: s
     certainty: "likely",
     isOfPresent: true,
     signs: [`host of ${member.name}: nothing listens at port ${port} now`],
-    remedies: startAgain(start, byHand`see whether a connection has the port with ${showSockets(port)}`),
+    remedies: startAgain(start, byHand`see whether a connection uses the port, by running ${showSockets(port)}`),
     prevent: preventionFor(port),
   };
 }
@@ -121,7 +121,7 @@ function ofLineAlone({ member, start }: Ended, address: string, port: string): R
       what: `${name} cannot listen at ${address}: another process does, or an outgoing connection has that port`,
       certainty,
       remedies: [
-        byHand`see what has the port with ${showSockets(port)}; a closed connection frees it within a minute`,
+        byHand`see what uses the port, by running ${showSockets(port)}; a closed connection frees it within a minute`,
         ...last,
       ],
       prevent: preventionFor(port),
@@ -139,7 +139,7 @@ const anotherListens = (name: string, address: string): Pick<Reason, "clause" | 
 
 const stopping = (holder: string | undefined, port: string): Remedy =>
   holder === undefined
-    ? byHand`see whether the process that ${showListener(port)} names is needed; stop it or change a port`
+    ? byHand`see which process uses the port, by running ${showListener(port)}; stop that process if it is not needed, or change a port`
     : byHand`see whether ${holder} is needed; stop it or change a port`;
 
 const preventionFor = (port: string): string | undefined =>

@@ -18,7 +18,7 @@ function waysBack(evidence: ClusterEvidence): Remedy[] {
   const isTriaged = hasRepairs(evidence.access) && triageOf(evidence).kind !== "nothing";
   const repair: Remedy[] = isTriaged ? advisedRepair(evidence) : [{ kind: "restore" }];
   return [
-    onlyIf("the old volumes still exist", byHand`stop the clients and etcd, and start it on them`),
+    onlyIf("the old volumes still exist", byHand`stop the clients and etcd, and start etcd on the old volumes`),
     ...repair.map((remedy) => (remedy.if === undefined ? otherwise(remedy) : remedy)),
   ];
 }
@@ -40,7 +40,7 @@ export const startedEmpty: Judge = {
     // Only one of the members that have begun together leads.
     const areAllAnew = evidence.members.every((member) => restartedEmpty(member) !== undefined);
     const members = (areAllAnew ? evidence.members : anew.map(({ member }) => member)).map(({ name }) => name);
-    const byHandOnly = byHand`unless that was meant: stop the clients and etcd, and start it on the old volume, or restore a backup`;
+    const byHandOnly = byHand`unless that was meant: stop the clients and etcd, and start etcd on the old volume, or restore a backup`;
     return [
       {
         ...spanOf(anew.map(({ event }) => event)),

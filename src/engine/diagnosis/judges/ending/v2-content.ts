@@ -16,7 +16,7 @@ export const v2Content: Ending = {
   id: "v2-content",
   texts: ["illegal v2store content", "detected disallowed v2 WAL"],
   cause: "the data has keys or requests of the v2 API, on which etcd 3.6 does not start",
-  remedy: "go back to 3.5, copy and export them, and remove them there",
+  remedy: "go back to etcd 3.5, copy the data directory, export the v2 keys, and delete them while 3.5 runs",
   liesIn: "data",
   inFiles: ({ data, version, log }) => {
     // Older versions have nothing against them, and a log would show that etcd refuses them.
@@ -38,7 +38,7 @@ export const v2Content: Ending = {
       byHand`export the v2 keys, which no snapshot has, with ${exportV2Keys}`,
       byHand`move the clients to v3, and delete the v2 keys and users: ${listV2Keys} lists the keys`,
       byHand`write a few v3 keys, so that it takes a new snapshot`,
-      byHand`stop it, and upgrade if ${checkOf(member)} finds nothing`,
+      byHand`stop the member, run ${checkOf(member)}, and upgrade only if that finds no v2 content`,
     ],
     loses: "all v2 keys and users; the export lacks the users, and keys that begin with _, so keep the copy",
     restoreIsUseless: true,

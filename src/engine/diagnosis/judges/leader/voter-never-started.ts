@@ -94,6 +94,6 @@ function startStep({ listed }: ClusterEvidence, { id, url }: Peer): Remedy {
 
 function startOrRemove(evidence: ClusterEvidence, peer: Peer): Remedy[] {
   if (evidence.access.kind === "cluster-file")
-    return [byHand`see ${quorate("plan")}, which starts it or says how to remove it`];
+    return [byHand`see ${quorate("plan")}, which shows how to start the member or how to remove it`];
   return [startStep(evidence, peer), onlyIf("it is not wanted", { kind: "remove-member", member: peer.name })];
 }

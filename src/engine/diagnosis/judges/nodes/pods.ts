@@ -128,7 +128,7 @@ const kubeletStopped = judgeBySight({
 function keepStopped({ unit }: OnNode): Remedy {
   const directory = `${posix.dirname(unit)}.stopped`;
   const create = command("mkdir", "-p", directory);
-  return byHand`without its data, etcd could found an empty cluster, so first run ${create} and ${command("mv", unit, directory)}`;
+  return byHand`without its data, etcd could bootstrap an empty cluster, so first run ${create} and ${command("mv", unit, directory)}`;
 }
 
 const secondManifest = judgeBySight({

@@ -148,9 +148,9 @@ export const schemeMismatch: Judge = {
         remedies: [
           onlyIf(
             "there is no quorum",
-            byHand`give --listen-peer-urls and --initial-advertise-peer-urls the scheme of the member list again, and restart the members`,
+            byHand`set --listen-peer-urls and --initial-advertise-peer-urls back to the scheme (http or https) that the member list has, and restart the members`,
           ),
-          byHand`use the scheme of the listeners in the clients' endpoints, and in the peer URLs of the member list, which only etcdctl member update changes, one member at a time`,
+          byHand`use the scheme (http or https) at which the members listen in the clients' endpoints and in the member list; change the listed peer URLs with etcdctl member update, one member at a time`,
         ],
       }),
     ),

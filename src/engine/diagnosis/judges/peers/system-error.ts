@@ -29,7 +29,7 @@ export const systemError: Judge = {
   id: "system-error",
   texts: ["connection refused", "no such host", "permission denied", "x509:"],
   cause: "a message that doctor does not know has an error of the system or of TLS in it",
-  remedy: "depends on that error",
+  remedy: "correct the system or TLS error that doctor quotes",
   isLastResort: true,
   judge: (evidence) =>
     evidence.members.flatMap((member) => {

@@ -75,7 +75,7 @@ export const memberListsDiffer = judgeOf({
   id: "member-lists-differ",
   texts: ["failed to find remote peer in cluster", "failed to find member", "streaming request ignored (ID mismatch"],
   cause: "a peer calls with, or for, a member ID that this member does not know",
-  remedy: "rebuild the member whose data is not of the listed ID",
+  remedy: "rebuild the member whose own ID differs from its ID in the member list",
   leastSeconds: 10,
   isAboutPeer: true,
   explain: ({ name }) => ({

@@ -10,7 +10,7 @@ export const dataPredatesSettings: Judge = {
   id: "data-predates-settings",
   texts: ["8e9e05c52164694d", "http://localhost:2380"],
   cause: "etcd ran before its settings listed the members, as Debian's package does, so each is a cluster of one",
-  remedy: "save a snapshot of the member with the keys, and restore it on all",
+  remedy: "find the member that has your keys, save a snapshot of it, and restore that snapshot on all members",
   judge(evidence) {
     if (!hasNeverFormed(evidence)) return [];
     const { members } = evidence;
@@ -62,7 +62,7 @@ function joining(members: readonly MemberEvidence[]): Remedy[] {
   const save = withBlank(command("etcdctl", "snapshot", "save", "FILE"));
   const source = used.length === 1 ? kept.name : "the member whose keys are to stay";
   return [
-    byHand`stop the clients, and save the keys of ${source} with ${save}, at its endpoint alone`,
+    byHand`stop the clients, and save the keys of ${source} with ${save}, using only that member's endpoint`,
     byHand`run ${restore}, which makes one cluster with these keys, and keeps the old directories`,
   ];
 }

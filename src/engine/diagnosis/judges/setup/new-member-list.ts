@@ -30,7 +30,7 @@ export function withNewMemberList(evidence: ClusterEvidence, cluster: string | u
       ? [byHand`run ${showRevision} on each host: the newest data has the highest revision`]
       : []),
     say`on the host of ${survivor?.name ?? "the member with the newest data"}, run ${line("quorate", "restore", ...source, ...target)}`,
-    byHand`set each member's data aside, put its directory from restored in that place, and give it the old data's owner`,
+    byHand`for each member, move its data directory aside, copy its new directory from the directory "restored" to that path, and give the copy the same owner as the old data`,
     { kind: "start", members: [] },
   ];
 }

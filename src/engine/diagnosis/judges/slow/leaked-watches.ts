@@ -9,7 +9,7 @@ export const leakedWatches: Judge = {
   id: "leaked-watches",
   texts: [watchers],
   cause: "a member has over 10,000 watches, and their number rises",
-  remedy: "restart or repair the client that cancels none",
+  remedy: "restart or repair the client that opens watches and never cancels them",
   judge: (evidence) =>
     evidence.members.flatMap(({ name, metrics }) => {
       const count = latestValue(metrics, watchers) ?? 0;

@@ -13,7 +13,7 @@ export const processPaused: Judge = {
   id: "process-paused",
   texts: ["prober detected unhealthy status", "i/o timeout", "context deadline exceeded"],
   cause: "its port accepts connections, but it answers nothing and logs nothing: it is stopped by a signal, or frozen",
-  remedy: "let it continue; take no snapshots of its virtual machine or container",
+  remedy: "resume the paused process; take no snapshots of its virtual machine or container",
   judge: (evidence) =>
     evidence.members.flatMap((member) => {
       const signs = onHost(member) ?? inLogs(evidence, member) ?? atEndpoint(evidence, member) ?? inHeartbeats(member);
@@ -34,7 +34,7 @@ export const processPaused: Judge = {
 
 function resuming(name: string): Remedy {
   const resume = withBlank(command("kill", "-CONT", "PID"));
-  return byHand`let ${name} continue: run ${resume} on its host, or resume its container or virtual machine`;
+  return byHand`resume ${name}: run ${resume} on its host, or resume its container or virtual machine`;
 }
 
 type Signs = Pick<Finding, "what" | "certainty" | "evidence"> & Partial<Found>;

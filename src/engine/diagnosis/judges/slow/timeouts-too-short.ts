@@ -15,7 +15,7 @@ export const timeoutsTooShort: Judge = {
   id: "timeouts-too-short",
   texts: ["is starting a new election", "etcdserver: leader changed", "etcdserver: no leader"],
   cause: "members start election after election, and the round trip is near their election timeout",
-  remedy: "a heartbeat of one round trip, and an election timeout of ten",
+  remedy: "set the heartbeat interval to the round-trip time, and the election timeout to ten times that",
   judge(evidence) {
     const found = evidence.members.flatMap((member) => findingAt(evidence, member) ?? []);
     // A member that campaigns alone is cut off.

@@ -28,7 +28,7 @@ export const liveData: Judge = {
         evidence: [liveSign(evidence, content), ...largestPrefix(evidence)],
         remedies: content.isAlarmed ? [...either, ...shrink(evidence, content)] : either,
         loses: `the keys that you delete, which the export then has${history}`,
-        prevent: "give keys that are needed only for a time a lease",
+        prevent: "attach a lease to temporary keys, so that they expire",
       },
     ];
   },

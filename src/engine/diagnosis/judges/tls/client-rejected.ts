@@ -99,7 +99,7 @@ export const tcpProbe: Judge = {
         certainty: "likely",
         what: `${source} probes a port of ${member.name} without TLS, which is harmless`,
         evidence: [`${count} connections, on average every ${(gapMs / 1000).toFixed(1)} s`],
-        remedies: [byHand`nothing; a probe of /health with TLS leaves no such lines`],
+        remedies: [byHand`nothing is needed; to get rid of these log lines, let the probe request /health over TLS`],
         since,
         until,
       };

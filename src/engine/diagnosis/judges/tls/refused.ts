@@ -69,7 +69,11 @@ export const unknownAuthority: Judge = {
         ...aboutRefusals(evidence, members, links),
         certainty: odd === undefined ? "likely" : "certain",
         what: odd === undefined ? `${namesText(members)} do not trust the same CA for peers` : faultOf(odd, links),
-        remedies: [byHand`${next}`, byHand`check them there with ${verification(odd)}, and restart etcd`, seeThemAll],
+        remedies: [
+          byHand`${next}`,
+          byHand`check the certificates on the host with ${verification(odd)}, and restart etcd`,
+          seeThemAll,
+        ],
       },
     ];
   },
