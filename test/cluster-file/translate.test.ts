@@ -52,9 +52,9 @@ describe("translation of settings", () => {
     ["3.6.16", { proxy: "readonly" }, "run `etcd grpc-proxy`"],
     ["3.5.30", { "log-package-levels": "etcdserver=DEBUG" }, "write `log-level`"],
     ["3.5.30", { "max-learners": "2" }, "one learner at a time"],
-    ["3.5.13", { "snapshot-catchup-entries": "100" }, "use 3.5.14 or later"],
+    ["3.5.13", { "snapshot-catchup-entries": "100" }, "that has it: 3.5.14 or later"],
     ["3.5.31", { "v2-deprecation": "write-only-skip-check" }, "take etcd 3.5.32 or later"],
-    ["3.4.23", { "feature-gates": "CompactHashCheck=true" }, "use 3.5, 3.6"],
+    ["3.4.23", { "feature-gates": "CompactHashCheck=true" }, "that has it: 3.5, 3.6"],
     ["3.6.16", { "feature-gates": "PriorityRequest=true" }, "remove PriorityRequest"],
     ["3.6.16", { "snapshot-cuont": "5" }, "did you mean `snapshot-count`?"],
   ])("for %s, refuses %j and suggests a fix", (version, requested, next) => {

@@ -59,7 +59,7 @@ it("checks the members in every v3 store twice in an upgrade to 3.6", () => {
     ...{ of: { all: { version: "3.5.30" } }, request: { version: "3.6.16", hops: ["3.6.16"], from: "3.5.30" } },
   });
   const titles = converge(request, facts, []).stages.map(({ title }) => title);
-  expect(titles.filter((title) => title.includes("v3 store"))).toEqual([
+  expect(titles.filter((title) => title.includes("right member list"))).toEqual([
     "check that each database has the right member list for etcd 3.6",
     "check again that each database has the right member list for etcd 3.6",
   ]);

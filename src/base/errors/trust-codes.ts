@@ -88,11 +88,11 @@ export const trustCodes = define({
   },
   E_CLIENT_CUT_OFF: {
     title: "a known client is left without an endpoint or access",
-    next: "export the client's endpoints and certificates again with `quorate export`, or give the client's etcd user access",
+    next: "export the client's endpoints and certificates again, as docs/guides/clients.md describes, or give the client's etcd user access",
   },
   E_CLIENT_OUTDATED: {
     title: "a known client is out of date",
-    next: "export the client's endpoints and certificates again with `quorate export`, and copy the files to the client's hosts",
+    next: "export the client's endpoints and certificates again, as docs/guides/clients.md describes, and copy the files to the client's hosts",
   },
   E_CLIENT_UNFIT: {
     title: "quorate must not change a listed client as it is",

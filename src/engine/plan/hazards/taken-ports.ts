@@ -63,7 +63,7 @@ function takenByMember(
   const numbers = `${ports.length === 1 ? "port" : "ports"} ${ports.toSorted((one, other) => one - other).join(" and ")}`;
   const message = `${name} needs ${numbers}, where the member ${holder.name} still listens`;
   const next = spec.former.includes(holder)
-    ? `give ${name} ports that no member uses. ${name} then joins as a new member and copies the data, and ${holder.name} is removed. A later run can change the ports of ${name}`
+    ? `to rename ${holder.name}, give ${name} ports that no member uses. ${name} then joins as a new member and copies the data, and ${holder.name} is removed. A later run can change the ports of ${name}`
     : `give ${name} ports that no member uses; once ${holder.name} no longer uses its present ports, a later run can give them to ${name}`;
   return refuse("E_PORT_TAKEN", name, message, next);
 }
