@@ -40,7 +40,7 @@ describe("a step", () => {
   it("has a title that begins with a verb", () => {
     law(anyCase, ({ step }) => {
       expect(kindOf(step).title(step)).toMatch(
-        /^(add|allow|cancel|change|check|clear|compact|compare|create|defragment|disable|disarm|drop|enable|forget|freeze|install|kill|let|look|make|mark|move|note|promote|put|remove|renew|restart|save|set|sign|start|stop|take|tell|transfer|trust|try|update|verify|write) /,
+        /^(add|allow|cancel|change|check|clear|compact|compare|create|defragment|delete|disable|disarm|drop|enable|forget|freeze|install|kill|leave|let|look|make|mark|move|promote|put|raise|record|remove|renew|restart|save|set|sign|start|stop|take|tell|transfer|trust|try|update|verify|write) /,
       );
     });
   });

@@ -14,7 +14,7 @@ export const forgetStops: StepKind<ForgetStops> = {
   actsOn: "host",
   changes: () => [],
   timeoutMs: 20_000,
-  title: ({ stopped }) => `no longer mark ${stopped.join(", ")} as stopped on purpose`,
+  title: ({ stopped }) => `record that ${stopped.join(", ")} may be started again`,
   effect({ member, stopped }, now) {
     const left = now.members[member]?.stopsNoted?.filter((name) => !stopped.includes(name)) ?? [];
     return withMember(now, member, { stopsNoted: left.length === 0 ? undefined : left });

@@ -46,7 +46,7 @@ export const scheduleReturn: StepKind<ScheduleReturn> = {
   actsOn: "host",
   guardedBy: ["cluster"],
   timeoutMs: 30_000,
-  title: () => `until its removal, bring the member back if quorate is gone for ${returnSeconds} s`,
+  title: () => `let the host bring the member back if quorate is gone for ${returnSeconds} s before removing it`,
   guard: guardFault,
   effect: ({ member }, now) => withFindings(now, { drilled: member }),
   fault,
