@@ -29,7 +29,7 @@ export interface ClusterOptions extends Pick<
 
 export interface WorldNeeds extends Pick<
   OpenOptions,
-  "observing" | "connectSeconds" | "renew" | "behindFence" | "newPasswords" | "rereadLogin"
+  "observing" | "connectSeconds" | "renew" | "behindFence" | "newPasswords" | "rereadLogin" | "readsQuota"
 > {
   /** Replaces the spec of the cluster file. */
   readonly spec?: Spec | undefined;

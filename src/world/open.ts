@@ -43,6 +43,8 @@ export interface OpenOptions {
   readonly sudoPassword?: (member: string) => Promise<Secret>;
   /** Reach fenced members too, as a restore and a recovery must. */
   readonly behindFence?: boolean;
+  /** Read the quota from the metrics of a member whose status lacks it, since the cluster file may not be applied. */
+  readonly readsQuota?: boolean;
   /** Called only when the CA key is encrypted or is to be encrypted. */
   readonly passphrase?: AskPassphrase;
   /** Called when the cluster file says that a user's password is to be prompted for. */
@@ -250,7 +252,8 @@ async function clusterApi(
   const fence = options.behindFence === true ? openFenceTunnels(spec.members) : undefined;
   const behind = fence && openCluster({ ...asClient, through: fence.through });
   const reached = behind === undefined ? open : fencedOrOpen(open, behind);
-  const cluster = platformKeeps(spec, "settings") ? withReportedQuota(reached, milliseconds) : reached;
+  const readsQuota = options.readsQuota === true || platformKeeps(spec, "settings");
+  const cluster = readsQuota ? withReportedQuota(reached, milliseconds) : reached;
   await tunnels?.begin(options.connectSeconds === undefined ? tunnelTimeoutMs : options.connectSeconds * 1000);
   return {
     ...through,

@@ -1,8 +1,9 @@
 /** What no trial can show: hours without a compaction, and more keys than doctor reads. */
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
 import { spaceJudges } from "../../src/engine/diagnosis/judges/space/judges.js";
 import type { StatusEvidence, UsageEvidence } from "../../src/engine/diagnosis/evidence/api-evidence.js";
+import type { ClusterEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
 
 const at = Date.parse("2026-03-01T12:00:00Z");
 const hoursAgo = (hours: number): number => at / 1000 - hours * 3600;
@@ -55,4 +56,26 @@ test.each([
   expect(named({ etcd_debugging_mvcc_compact_revision: -1, etcd_debugging_mvcc_keys_total: keys }, false)).toEqual(
     causes,
   );
+});
+
+describe("a database that its keys fill", () => {
+  function findingOf(access: ClusterEvidence["access"], status: Partial<StatusEvidence>) {
+    const total = { keys: 1000, bytes: 2 * gibibyte, writes: 1000 };
+    const usage: UsageEvidence = { total, isWhole: true, prefixes: [], largest: [], mostRewritten: [] };
+    const members = [{ name: "a", id: "a1", api: { ...api, ...status } }];
+    return diagnose({ at, access, sources: [], members, usage }, spaceJudges).findings[0];
+  }
+
+  test("gets a higher quota by `up`, before the alarm is disarmed", () => {
+    expect(findingOf({ kind: "cluster-file", flags: "" }, {})?.next).toContain(
+      "otherwise raise quota-backend-bytes in the cluster file, and run `quorate up`; then run `quorate recover-space`",
+    );
+  });
+
+  test("is not called near its quota once it is beyond it", () => {
+    const beyond = { databaseBytes: 2.5 * gibibyte, alarms: [] };
+    expect(findingOf({ kind: "connection", flags: "" }, beyond)?.symptom).toBe(
+      "the database has reached its quota (2.5 GiB of 2 GiB), so the next write will be refused",
+    );
+  });
 });

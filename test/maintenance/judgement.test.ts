@@ -10,7 +10,7 @@ import { sampleSpec } from "../fake/sample-spec.js";
 
 const mib = (count: number): bigint => BigInt(count) << 20n;
 const sizes = (dbSize: number, dbSizeInUse: number): Parameters<typeof isFragmented>[1] => ({
-  ...{ dbSize: mib(dbSize), dbSizeInUse: mib(dbSizeInUse), dbSizeQuota: 0n },
+  ...{ dbSize: mib(dbSize), dbSizeInUse: mib(dbSizeInUse), dbSizeQuota: 0n, version: "3.5.30" },
 });
 const withQuota = (text: string) => sampleSpec({ settings: { "quota-backend-bytes": text } });
 
@@ -41,7 +41,16 @@ describe("a database file", () => {
     expect(isBelowQuota(sampleSpec(), sizes(2048, 1))).toBe("no");
     expect(isBelowQuota(withQuota("4GiB"), sizes(2048, 1))).toBe("yes");
     expect(isBelowQuota(withQuota("-1"), sizes(99_999, 1))).toBe("yes");
-    expect(quotaOf(sampleSpec(), { dbSizeQuota: 7n })).toBe(7n);
+    expect(quotaOf(sampleSpec(), { dbSizeQuota: 7n, version: "3.6.16" })).toBe(7n);
+  });
+
+  it.each([
+    ["its own, when the file has another", { dbSizeQuota: 7n, version: "3.6.16" }, 7n],
+    ["none, when it runs without one", { dbSizeQuota: -1n, version: "3.6.16" }, undefined],
+    ["the file's, when it reports nothing", { dbSizeQuota: 0n, version: "3.5.30" }, mib(4096)],
+    ["the file's, when its version reports a wrong one", { dbSizeQuota: 7n, version: "3.6.5" }, mib(4096)],
+  ])("has as its member's quota %s", (_, status, quota) => {
+    expect(quotaOf(withQuota("4GiB"), status)).toBe(quota);
   });
 
   it("is nearly full when the data in use exceeds four fifths of the quota, without counting free space", () => {

@@ -193,7 +193,7 @@ test("a quorum is uncertain while it is unknown whether a former member is a vot
 test("a small database counts as fragmented above 80 % of its quota", () => {
   const small = { etcd: { settings: { "quota-backend-bytes": "100MiB" } } } as never;
   const half = (mebibytes: bigint): string =>
-    isFragmented(small, { dbSize: mebibytes << 20n, dbSizeInUse: 30n << 20n, dbSizeQuota: 0n });
+    isFragmented(small, { dbSize: mebibytes << 20n, dbSizeInUse: 30n << 20n, dbSizeQuota: 0n, version: "3.5.30" });
   expect([half(80n), half(81n)]).toEqual(["no", "yes"]);
 });
 

@@ -1,4 +1,4 @@
-/** Before 3.6, a status lacks the quota. Where no cluster file says it either, it is taken from the member's metrics. */
+/** Before 3.6, a status lacks the quota. It is then taken from the member's metrics. */
 import { completeStatus, type Cluster, type Member } from "./cluster.js";
 
 /** Milliseconds for which a quota is not read again: a wait asks for the status many times per second. */

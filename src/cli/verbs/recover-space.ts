@@ -1,5 +1,5 @@
 /** `quorate recover-space`: compact, defragment, and only then disarm the NOSPACE alarm. */
-import { byHand, unlessKept, withFile, withoutFile } from "../../base/errors/advice.js";
+import { byHand, quorate, unlessKept, withFile, withoutFile } from "../../base/errors/advice.js";
 import { recoverSpace } from "../../library/upkeep/recover-space.js";
 import { adviceFor } from "../../platforms/of-cluster.js";
 import { declareConnection } from "../connection/flags.js";
@@ -41,7 +41,10 @@ export const verb: Verb = {
     const names = result.nearlyFull.join(", ");
     const connection = await context.readConnection();
     const change = "export and delete keys, or raise quota-backend-bytes";
-    const usual = [withFile(byHand`${change} in the file`), withoutFile(byHand`${change}`)];
+    const usual = [
+      withFile(byHand`${change} in the cluster file and run ${quorate("up")}`),
+      withoutFile(byHand`${change}`),
+    ];
     const { next } = adviceFor(connection, unlessKept("settings", usual, change));
     session.warn(`! More than 80 % of the quota of ${names} is in use: ${next}.`);
     return exit.degraded;

@@ -4,6 +4,7 @@ import type { MemberStatus } from "../../adapters/etcd/cluster.js";
 import { parseSize } from "../../cluster-file/quantities.js";
 import type { EtcdSpec } from "../../cluster-file/spec.js";
 import type { TriState } from "./facts.js";
+import { misreportsQuota } from "./member-metrics.js";
 import { reachableHost, servingIn, type Observation } from "./observation.js";
 
 /** etcd's default quota in bytes (server/etcdserver DefaultQuotaBytes). */
@@ -33,20 +34,26 @@ export const logBytes: number = 128 * 2 ** 20;
 export const roomToRestore = (snapshotBytes: number, localMembers: number | undefined): number =>
   (localMembers ?? 1) * (snapshotBytes + logBytes);
 
-type Sizes = Pick<MemberStatus, "dbSize" | "dbSizeInUse" | "dbSizeQuota">;
-type Asked = { readonly etcd: Pick<EtcdSpec, "settings"> } | Connection;
+type Sizes = Pick<MemberStatus, "dbSize" | "dbSizeInUse" | "dbSizeQuota" | "version">;
+type WithSettings = { readonly etcd: Pick<EtcdSpec, "settings"> };
+type Asked = WithSettings | Connection;
 
-/**
- * Maximum size of the database file in bytes; undefined when there is no limit. Without a cluster file no default is
- * assumed, so it is also undefined when the member does not report it.
- */
-export function quotaOf(spec: Asked, { dbSizeQuota }: Pick<Sizes, "dbSizeQuota">): bigint | undefined {
-  if (!("etcd" in spec)) return dbSizeQuota > 0n ? dbSizeQuota : undefined;
-  const asked = spec.etcd.settings["quota-backend-bytes"];
+/** The quota in bytes that these settings ask for; undefined when there is no limit. */
+export function desiredQuotaOf({ etcd }: WithSettings): bigint | undefined {
+  const asked = etcd.settings["quota-backend-bytes"];
   if (asked?.startsWith("-") === true) return undefined;
   const bytes = BigInt(parseSize(asked ?? "0") ?? 0);
-  if (bytes > 0n) return bytes;
-  return dbSizeQuota > 0n ? dbSizeQuota : defaultQuota;
+  return bytes > 0n ? bytes : defaultQuota;
+}
+
+/**
+ * Maximum size of a running member's database file in bytes; undefined when there is no limit. What the member reports
+ * comes first, since an edit of the cluster file may not be applied yet. Without a cluster file no default is assumed,
+ * so it is also undefined when the member does not report it.
+ */
+export function quotaOf(spec: Asked, status: Pick<Sizes, "dbSizeQuota" | "version">): bigint | undefined {
+  if ("etcd" in spec && (status.dbSizeQuota === 0n || misreportsQuota(status))) return desiredQuotaOf(spec);
+  return status.dbSizeQuota > 0n ? status.dbSizeQuota : undefined;
 }
 
 /** Much of the file is free, and either the file is large or the quota is near. */

@@ -12,16 +12,18 @@ export function reporterOf({ values }: MemberMetrics): string | undefined {
   return undefined;
 }
 
+export const misreportsQuota = ({ version }: Pick<MemberStatus, "version">): boolean =>
+  within(version, hazardNamed("quota-misreported").running ?? []);
+
 /**
  * The status with the quota and the size in use from the member's own metrics. What is not reported is 0n.
  * @param read what its URL answered, which behind a balancer includes the metrics of others
  */
 export function withMetrics(status: MemberStatus, read: readonly MemberMetrics[]): MemberStatus {
   const own = read.find((metrics) => (reporterOf(metrics) ?? status.memberId) === status.memberId);
-  const isMisreported = within(status.version, hazardNamed("quota-misreported").running ?? []);
   return {
     ...status,
-    dbSizeQuota: own?.quotaBytes ?? (isMisreported ? 0n : status.dbSizeQuota),
+    dbSizeQuota: own?.quotaBytes ?? (misreportsQuota(status) ? 0n : status.dbSizeQuota),
     dbSizeInUse: status.dbSizeInUse === 0n ? (own?.dbSizeInUse ?? 0n) : status.dbSizeInUse,
   };
 }

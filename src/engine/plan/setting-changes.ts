@@ -57,7 +57,8 @@ function changesOf(subject: Subject): OwnChange[] | undefined {
 }
 
 function changesOfOwn({ member, host, unit, version }: Subject, present: string): OwnChange[] {
-  const [before, after] = [settingsInText(present), settingsInText(unit)];
+  const before = settingsInText(present);
+  const after = settingsInText(unit);
   const strays = strayArguments(overridesOf(member, host, { text: present, version }));
   const ofUnits = changedSettings(present, unit).filter((name) => strays.every((stray) => stray.name !== name));
   return [
@@ -76,7 +77,8 @@ function changesOfAdopted({ host: { foreignStart }, unit, version }: Subject): O
   const after = settingsInText(unit);
   const wanted = Object.keys(after).flatMap((name) => (name.startsWith("--") ? [name.slice(2)] : []));
   return [...new Set([...Object.keys(flags), ...wanted])].flatMap((flag) => {
-    const [from, to] = [flags[flag]?.value, after[`--${flag}`]];
+    const from = flags[flag]?.value;
+    const to = after[`--${flag}`];
     const isSame = canonicalValue(flag, from, version) === canonicalValue(flag, to, version);
     return isSame ? [] : [changeOf(`--${flag}`, from, to)];
   });

@@ -2,7 +2,7 @@ import { quorateText } from "../../base/errors/instructions.js";
 import { memberNamed } from "../../cluster-file/spec.js";
 import { adviceWord, byHand, quorate } from "../../base/errors/advice.js";
 import { invariant, QuorateError } from "../../base/errors/errors.js";
-import { quotaOf } from "../observe/database.js";
+import { desiredQuotaOf } from "../observe/database.js";
 import { withMember } from "../observe/facts.js";
 import type { DatabaseCopies, NewData, SalvageOrder } from "../../data/salvage/order.js";
 import { stage, type Staging } from "./new-data.js";
@@ -67,7 +67,7 @@ function stageSurvivor(step: CopyData, data: NewData, context: StepContext): Pro
   const files = data.files[step.member];
   invariant(files !== undefined, "the new data is that of another member");
   const total = files.reduce((sum, { length }) => sum + length, data.workCopy?.length ?? 0);
-  if (total >= (quotaOf(context.spec, { dbSizeQuota: 0n }) ?? Infinity)) {
+  if (total >= (desiredQuotaOf(context.spec) ?? Infinity)) {
     const recoverSpace = quorateText(context.spec, "recover-space");
     context.warn(`the database fills its quota, so etcd will reject writes: run ${recoverSpace} afterwards`);
   }

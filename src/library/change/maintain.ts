@@ -39,7 +39,7 @@ export async function maintain<More extends object>(
   const complete = async (result: ChangeResult, site: Site): Promise<ChangeResult> =>
     result.report?.outcome === "done" ? { ...result, ...(await job.afterDone?.(site)) } : result;
   if (specBehind(await context.readConnection()) !== undefined)
-    return context.inWorld({}, async (spec, world) => {
+    return context.inWorld({ readsQuota: true }, async (spec, world) => {
       const site = { spec, world };
       return complete(await makeChange(context, changeOnHosts(job, site), options), site);
     });

@@ -42,7 +42,8 @@ export async function status(context: Context): Promise<Status> {
   const connection = await context.readConnection();
   if (specBehind(connection) === undefined) return statusOfConnection(context);
   // An expired login of kubeadm is a cause to show, and no reason to fail.
-  return context.inWorld({ observing: platformKeeps(connection, "certificates") }, async (spec, world) => {
+  const observing = platformKeeps(connection, "certificates");
+  return context.inWorld({ observing, readsQuota: true }, async (spec, world) => {
     const [observation, backup, healing, clients, listed] = await Promise.all([
       observe(spec, world, []),
       backupSummary(spec, world),

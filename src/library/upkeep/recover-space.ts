@@ -39,7 +39,6 @@ export function recoverSpace(context: Context, options: RecoverSpaceOptions = {}
 
 async function nearlyFullMembers(site: Site): Promise<string[]> {
   const { spec, world } = site;
-  // Only the second reads the quota from the metrics.
   const etcd = hasHosts(site) ? await observeEndpoints(spec, world) : (await observeListed(spec, world)).etcd;
   return spec.members.flatMap(({ name }) => {
     const endpoint = etcd[name];

@@ -68,7 +68,7 @@ export interface MonitorOptions {
   /** Opens one world for observing, which stays open, and one for each run. Pass the options on to `openWorld`. */
   readonly open: (
     spec: Spec,
-    options: { readonly observing: boolean; readonly behindFence?: boolean },
+    options: { readonly observing: boolean; readonly behindFence?: boolean; readonly readsQuota?: boolean },
   ) => Promise<World & NewDataNames>;
   /** The same for a cluster that has only endpoints: `openConnection`. Without it, such a cluster is not observed. */
   readonly connect?: ((connection: Connection) => Promise<ConnectedWorld & Pick<World, "close">>) | undefined;

@@ -27,7 +27,7 @@ export interface OpenCluster {
 export async function openCluster(
   { open, connect, env }: Pick<MonitorOptions, "open" | "connect" | "env">,
   given: Connection,
-  how: { readonly observing: boolean },
+  how: { readonly observing: boolean; readonly readsQuota?: boolean },
 ): Promise<OpenCluster> {
   const connection = await withMembersFound(given, { env });
   const spec = specBehind(connection);

@@ -113,7 +113,7 @@ export class Watched {
     this.hashes = new Reading(paces.hashes);
     this.backups = new Reading(paces.backups);
     this.rehearsals = new Reading(paces.api);
-    this.kept = new KeptWorld((connection) => openCluster(shared, connection, { observing: true }));
+    this.kept = new KeptWorld((connection) => openCluster(shared, connection, { observing: true, readsQuota: true }));
     if (given !== undefined) this.loaded = { connection: given, text: "", named: {} };
     this.reload();
     this.loaded ??= this.#lastValid();

@@ -1,6 +1,6 @@
 /** A rehearsal must not fill the disk of a member that serves. Pure. */
 import type { MemberSpec } from "../../cluster-file/spec.js";
-import { logBytes, quotaOf } from "../../engine/observe/database.js";
+import { desiredQuotaOf, logBytes, quotaOf } from "../../engine/observe/database.js";
 import { reachableHost, servingIn } from "../../engine/observe/observation.js";
 import type { Survey } from "../change/survey.js";
 
@@ -19,7 +19,7 @@ export function lackOfRoom(
   if (free === undefined) return "the free space on the disk is unknown";
   const status = servingIn(observation.etcd).find(({ name }) => name === member.name)?.status;
   const size = Number(status?.dbSize ?? bytes);
-  const quota = Number(quotaOf(spec, status ?? { dbSizeQuota: 0n }) ?? Infinity);
+  const quota = Number((status === undefined ? desiredQuotaOf(spec) : quotaOf(spec, status)) ?? Infinity);
   const growth = Math.max(0, Math.min(quota - size, Math.max(size, leastGrowth)));
   // Local members share one disk.
   const staged = bytes * (member.host.kind === "local" ? spec.members.length : 1);

@@ -9,7 +9,7 @@ import { countAt } from "../../data/backup/fingerprint.js";
 import { snapshotContent, type SnapshotContent } from "../../data/backup/snapshot-content.js";
 import { databaseIn, type DatabaseState } from "../../data/salvage/data-folder.js";
 import { commonNameIn } from "../../engine/observe/auth.js";
-import { quotaOf } from "../../engine/observe/database.js";
+import { desiredQuotaOf } from "../../engine/observe/database.js";
 import type { PreparedRestore } from "../../engine/plan/restoration.js";
 import { compareVersions, lineOf } from "../../base/versions/versions.js";
 import { readOldData, type OldData } from "../../data/coordination/old-data.js";
@@ -109,7 +109,7 @@ function knownFromTest(fitting: Fitting): Tried | undefined {
 const keysAfterEdits = (keys: number, { leftOut, puts = [], bumpedTo }: Fitting): number =>
   keys - leftOut.size + puts.filter(({ version, modRevision }) => version === 1n && modRevision <= bumpedTo).length;
 
-const quotaIn = (spec: Spec): bigint | number => quotaOf(spec, { dbSizeQuota: 0n }) ?? Infinity;
+const quotaIn = (spec: Spec): bigint | number => desiredQuotaOf(spec) ?? Infinity;
 
 function demandBelowQuota({ spec, fetched }: Fitting, bytes: number): void {
   if (bytes < quotaIn(spec)) return;

@@ -1,5 +1,5 @@
 import { count } from "../../../../base/errors/count.js";
-import { byHand, otherwise, quorate } from "../../../../base/errors/advice.js";
+import { byHand, joined, otherwise, quorate, withFile } from "../../../../base/errors/advice.js";
 import type { Remedy } from "../../../../base/errors/remedy.js";
 import { size } from "../../../../base/files/size-text.js";
 import type { ClusterEvidence } from "../../evidence/cluster-evidence.js";
@@ -20,6 +20,7 @@ export const liveData: Judge = {
     const either: Remedy[] = [
       byHand`save the keys with ${save}, and delete those that are not needed (see ${quorate("du")})`,
       otherwise({ kind: "change-settings", members: [], change: "raise quota-backend-bytes" }),
+      withFile(otherwise(joined(", and ", { kind: "restart", members: [] }))),
     ];
     return [
       {

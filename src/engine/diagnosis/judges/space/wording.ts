@@ -22,13 +22,21 @@ export function aboutQuota({ access }: ClusterEvidence, content: Content): Commo
     members,
     symptom: isAlarmed
       ? `writes are refused: the database has reached its quota (${fillText(content)})`
-      : `the database is near its quota (${fillText(content)}), at which writes are refused`,
+      : riskText(content),
     impact: isAlarmed ? "down" : "risk",
     certainty,
     test:
       certainty === "possible" ? `compare the total of ${du} with the ${size(content.inUseBytes)} in use` : undefined,
     restoreIsUseless: isAlarmed || undefined,
   };
+}
+
+/** etcd compares the file with the quota only when a write arrives, so the file can be larger without an alarm. */
+function riskText(content: Content): string {
+  const isOver = content.status.databaseBytes >= (content.quotaBytes ?? Infinity);
+  return isOver
+    ? `the database has reached its quota (${fillText(content)}), so the next write will be refused`
+    : `the database is near its quota (${fillText(content)}), at which writes are refused`;
 }
 
 export function liveSign({ usage }: ClusterEvidence, content: Content): string {
