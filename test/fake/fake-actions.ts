@@ -60,6 +60,11 @@ function missing(path: string): never {
   throw new Error(`${path}: No such file or directory`);
 }
 
+const isSetAside = (name: string): boolean => name.startsWith("member.aside-");
+
+const dataNamesIn = ({ files }: FakeMachine, folder: string): string[] =>
+  files.names(folder).filter((name) => !isSetAside(name));
+
 type Perform<K extends HostAction["do"]> = (
   machine: FakeMachine,
   action: Extract<HostAction, { do: K }>,
@@ -122,6 +127,12 @@ const actions: { readonly [K in HostAction["do"]]: Perform<K> } = {
     if (machine.files.stat(to) !== undefined)
       throw new QuorateError("E_HOST_IN_THE_WAY", `${machine.name}: ${to} exists already`);
     const aside = to.replace(path, place);
+    if (to.startsWith(`${path}/`)) {
+      const names = dataNamesIn(machine, place);
+      if (names.length > 0) machine.files.makeFolder(aside, "0700", "root", "root");
+      for (const name of names) machine.files.rename(`${place}/${name}`, `${aside}/${name}`);
+      return;
+    }
     machine.files.makeParents(aside);
     machine.files.rename(place, aside);
     if (place === path) return;
@@ -133,8 +144,10 @@ const actions: { readonly [K in HostAction["do"]]: Perform<K> } = {
     const identity = path === data || path === wal ? readIdentity(machine.files, placeOf(machine.member)) : undefined;
     if (identity !== undefined) machine.had.delete(`${identity.clusterId}/${identity.memberId}`);
     const place = isData ? machine.files.place(path) : path;
-    machine.files.remove(place);
-    if (place !== path) machine.files.makeFolder(place, "0755", "root", "root");
+    const keepsEarlierData = isData && machine.files.names(place).some(isSetAside);
+    if (keepsEarlierData) for (const name of dataNamesIn(machine, place)) machine.files.remove(`${place}/${name}`);
+    else machine.files.remove(place);
+    if (place !== path || keepsEarlierData) machine.files.makeFolder(place, "0755", "root", "root");
   },
   "unpack-snapshot": unpackSnapshot,
   // The fake etcd has no v2 store.

@@ -190,6 +190,7 @@ export class FakeHost implements Host {
           (path) =>
             [".aside-", ".removed-"].flatMap((suffix) => pathsIn(machine, dirname(path), `${basename(path)}${suffix}`)),
         ),
+        ...(question.folders ?? [question.data]).flatMap((path) => pathsIn(machine, path, "member.aside-")),
         ...pathsIn(machine, `${question.service.unitPath}.d`, "").filter((path) => path.endsWith(".before-quorate")),
       ],
       binaryUsers: unitsNaming(machine, question),

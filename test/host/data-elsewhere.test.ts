@@ -120,6 +120,13 @@ describe.runIf(user === 0)("data on a separate disk", () => {
     expect([await readdir(disk.path), await modeOf(disk.path)]).toEqual([[], "755"]);
   });
 
+  test("is removed, but for earlier data that was moved aside inside it", async () => {
+    await mkdir(join(disk.path, "member.aside-1/snap"), { recursive: true });
+    for (const _ of [1, 2]) expect(sh(removePath({ do: "remove", path: disk.path, data: true }).script)).toEqual(fine);
+    const left = await readdir(disk.path, { recursive: true });
+    expect([left, await modeOf(disk.path)]).toEqual([["member.aside-1", "member.aside-1/snap"], "755"]);
+  });
+
   /** Runs `work` while `source` is also mounted at `place`. */
   async function whileBound<T>(source: string, place: string, work: () => Promise<T>): Promise<T> {
     await mkdir(place, { recursive: true });

@@ -5,16 +5,17 @@ import { attempt } from "../fake/attempt.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 
-it("a member is not removed for rebuilding when its data cannot be renamed", async () => {
+it.each([
+  ["/", "/var/lib/etcd"],
+  ["/var/lib/etcd", "/var/lib/etcd/member"],
+])("a rebuild with a disk mounted at %s renames %s, which stays on that disk", async (mount, path) => {
   const world = new FakeWorld(sampleSpec());
   await attempt(world);
-  const codes = async (mount: string): Promise<string[]> => {
-    world.machine("b").mount = mount;
-    const surveyed = await survey(world.spec, world.session());
-    const upkeep = { ...noUpkeep, rebuild: "b", condemned: ["b"], cleared: ["a", "c"] };
-    const { problems } = planOf({ ...surveyed, upkeep }, { goal: "rebuilt" });
-    return problems.map(({ code }) => code);
-  };
-  expect(await codes("/")).toEqual([]);
-  expect(await codes("/var/lib/etcd")).toEqual(["E_DATA_MOUNT"]);
+  world.machine("b").mount = mount;
+  const surveyed = await survey(world.spec, world.session());
+  const upkeep = { ...noUpkeep, rebuild: "b", condemned: ["b"], cleared: ["a", "c"] };
+  const { problems, stages } = planOf({ ...surveyed, upkeep }, { goal: "rebuilt" });
+  const moves = stages.flatMap(({ steps }) => steps.flatMap((step) => (step.kind === "move-aside" ? step.moves : [])));
+  expect(problems).toEqual([]);
+  expect(moves).toEqual([{ path, to: expect.stringContaining(`${path}.aside-`) }]);
 });

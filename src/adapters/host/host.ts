@@ -155,7 +155,10 @@ export interface Reachable {
    * that the question does not list. Absent releases have no entry.
    */
   readonly releases: Readonly<Record<string, string>>;
-  /** Sorted paths of what was moved aside: `PATH.aside-…`, `PATH.removed-…` and drop-ins `….before-quorate`. */
+  /**
+   * Sorted paths of what was moved aside: `PATH.aside-…`, `PATH.removed-…`, `PATH/member.aside-…` in a mount
+   * point, and drop-ins `….before-quorate`.
+   */
   readonly moved: readonly string[];
   /** Units and processes that run programs from the binaries folder, including this member's own. */
   readonly binaryUsers: readonly BinaryUser[];

@@ -68,7 +68,7 @@ export const catalogue = define({
   E_DROP_IN_BLOCKS: { title: "a drop-in is in the way of this plan", next: "remove these settings from the drop-in, and run the same command again" },
   E_OTHER_ARGUMENTS: { title: "a member does not run as the cluster file says", next: "apply the cluster file again, which restarts the member" },
   E_UNIT_ELSEWHERE: { title: "a member's unit does not have the name in the cluster file", next: "write the previous unit name into the cluster file again" },
-  E_DATA_MOUNT: { title: "a member's data cannot be renamed, since a disk is mounted there", ...step(byHand`empty the directory by hand, and run ${withBlank(quorate("up", "--replace-data", "MEMBER"))}`) },
+  E_DATA_MOUNT: { title: "a member's data cannot be renamed, since a disk is mounted there", next: "nothing is needed with this version of quorate: it keeps the old data inside the directory" },
   E_DATA_LOST: { title: "a member is in the member list, but its data is gone", ...step(byHand`mount its disk and run the same command again; a member must not start empty under its old identity. If the data is lost, run ${quorate("recover")}`) },
   E_MEMBERSHIP: { title: "the running cluster has a member that is not in the cluster file", ...orWithoutFile(byHand`add it to the cluster file, or remove it with ${withBlank(quorate("up", "--remove", "NAME"))}`) },
   E_KEPT: { title: "something is kept on a host", next: "remove it by hand when it is no longer needed" },

@@ -8,6 +8,10 @@ export interface MoveAside extends StepBase<"move-aside"> {
   readonly moves: readonly { readonly path: string; readonly to: string }[];
 }
 
+/** The paths that no longer exist afterwards. A mount point stays, since only its content moves. */
+export const vacatedBy = (moves: MoveAside["moves"]): string[] =>
+  moves.filter(({ path, to }) => !to.startsWith(`${path}/`)).map(({ path }) => path);
+
 export const moveAside: StepKind<MoveAside> = {
   kind: "move-aside",
   risk: "data",
@@ -22,7 +26,7 @@ export const moveAside: StepKind<MoveAside> = {
   },
   effect(step, now) {
     const kept = Object.entries(now.members[step.member]?.directories ?? {}).filter(
-      ([folder]) => !step.moves.some(({ path }) => path === folder),
+      ([folder]) => !vacatedBy(step.moves).includes(folder),
     );
     return withMember(now, step.member, { data: "absent", dataOf: undefined, directories: Object.fromEntries(kept) });
   },

@@ -1,6 +1,7 @@
 import { silent, withMember } from "../observe/facts.js";
 import { markerPath, type HostAction } from "../../adapters/host/host.js";
 import { bringBack, returnable } from "./drop-ins.js";
+import { vacatedBy } from "./move-aside.js";
 import { unlinking } from "./put-links.js";
 import type { StepBase, StepContext, StepKind } from "./step.js";
 import { clientUnitsOf } from "../../cluster-file/clients/listed-client.js";
@@ -56,7 +57,7 @@ export const retireMember: StepKind<RetireMember> = {
   },
   effect(step, now) {
     const member = now.members[step.member];
-    const moved = new Set([...step.moves.map(({ path }) => path), step.trust]);
+    const moved = new Set([...vacatedBy(step.moves), step.trust]);
     const directories = Object.fromEntries(
       Object.entries(member?.directories ?? {}).filter(([path]) => !moved.has(path)),
     );

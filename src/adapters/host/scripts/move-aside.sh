@@ -51,6 +51,8 @@ demand_unused "$old_path/member/snap/db"
 demand_unused "$old_path/snap/db"
 
 if [ "${new_path%/*}" = "$old_path" ]; then
+  enter_folder "$old_path"
+  has_data_entries || exit 0
   create_and_enter_own_folder "$new_path"
   exec 8<.
   enter_folder "$old_path"

@@ -42,7 +42,7 @@ shift 2
 
 section moved
 for data_folder in "$@"; do
-  print_existing "$data_folder".aside-* "$data_folder".removed-*
+  print_existing "$data_folder".aside-* "$data_folder".removed-* "$data_folder"/member.aside-*
 done
 print_existing "$unit_path".d/*.before-quorate
 

@@ -3,7 +3,8 @@
 #
 # Arguments: PATH KIND PROTECTED_FOLDERS
 #   KIND               "data", "empty" or "other". Where a link leads to data, the linked folder is emptied and the
-#                      link stays. With "empty", only an empty folder is removed
+#                      link stays. Earlier data that was moved aside inside it, as `member.aside-…`, stays too.
+#                      With "empty", only an empty folder is removed
 #   PROTECTED_FOLDERS  folders that are not emptied through a link, separated by spaces
 # Output: none
 # Exit codes: 0 it is gone or empty; 84 untrusted link; 85 no permission; otherwise that of what failed
@@ -41,13 +42,28 @@ remove_tree() {
 }
 
 # The `find` of BusyBox may lack -delete.
-empty_this_folder() {
+remove_data_here() {
   if find . -maxdepth 0 -name none -delete 2>/dev/null; then
-    find . -xdev -mindepth 1 -delete
+    find . -xdev -mindepth 1 ! -path './member.aside-*' -delete
   else
     demand_one_device .
-    find . -mindepth 1 -maxdepth 1 -exec rm -rf -- {} +
+    find . -mindepth 1 -maxdepth 1 ! -name 'member.aside-*' -exec rm -rf -- {} +
   fi
+  reset_emptied_folder .
+}
+
+has_earlier_data() {
+  for earlier in "$entry"/member.aside-*; do
+    if [ -d "$earlier" ]; then return 0; fi
+  done
+  return 1
+}
+
+# The owner of the parent folder may have replaced the entry with a link since it was checked.
+enter_entry() {
+  expected_folder=${PWD%/}/${path##*/}
+  cd -P -- "$entry" || exit
+  [ "$PWD" = "$expected_folder" ] || fail_untrusted_link "$path"
 }
 
 [ -d "${folder:-/}" ] || exit 0
@@ -63,8 +79,13 @@ if [ "$kind" = data ]; then
   if [ -n "$linked_folder" ]; then
     set -e
     enter_folder "$linked_folder"
-    empty_this_folder
-    reset_emptied_folder .
+    remove_data_here
+    exit 0
+  fi
+  if [ ! -L "$entry" ] && has_earlier_data; then
+    set -e
+    enter_entry
+    remove_data_here
     exit 0
   fi
 fi
@@ -72,10 +93,7 @@ fi
 complaint=$(remove_tree "$entry" 2>&1) && exit 0
 if is_empty_folder && may_stay; then
   set -e
-  # The owner of the parent folder may have replaced the entry with a link since the check.
-  expected_folder=${PWD%/}/${path##*/}
-  cd -P -- "$entry" || exit
-  [ "$PWD" = "$expected_folder" ] || fail_untrusted_link "$path"
+  enter_entry
   reset_emptied_folder .
   exit 0
 fi

@@ -64,13 +64,16 @@ function leftovers(spec: Spec, member: MemberSpec, facts: MemberFacts): boolean 
   return kept || facts.unit !== "absent" || facts.data !== "absent" || facts.trust !== "none" || facts.marker === "yes";
 }
 
-/** Whether the path lies in a data directory that the plan removes from the member's machine. */
+/** Whether the path goes with a data directory that the plan removes from the member's machine. */
 const goesWithData = ({ spec, facts }: HazardContext, member: MemberSpec, path: string): boolean =>
   everyPlace(spec)
     .filter((place) => onSameMachine(place, member))
     .some((place) =>
       dataFolders(place).some(
-        (one) => isWithin(path, one) && facts.members[place.name]?.directories[one] !== undefined,
+        (one) =>
+          isWithin(path, one) &&
+          !path.startsWith(`${one}/member.aside-`) &&
+          facts.members[place.name]?.directories[one] !== undefined,
       ),
     );
 

@@ -15,7 +15,7 @@ import {
   without,
 } from "../../observe/quorum.js";
 import { hazardsOf } from "../../../base/versions/hazards.js";
-import { reachableHost, servingIn, type ListedObservation } from "../../observe/observation.js";
+import { servingIn, type ListedObservation } from "../../observe/observation.js";
 import { memberNamed } from "../../../cluster-file/spec.js";
 import type { HazardCheck, HazardContext } from "../hazards.js";
 import { type Problem, refuse } from "../plan.js";
@@ -206,27 +206,8 @@ export const rebuildHazards: HazardCheck = (context) => {
   if (!isBad(now)) return cleared.includes(rebuild) ? [] : [refuse("E_HASH_SPLIT", rebuild, unsettled(rebuild))];
   if (now.data === "absent" && now.process !== "up" && !isGivenUp(context.request, rebuild))
     return [isDiskMounted(context, memberNamed(context.spec, rebuild), now)];
-  return [
-    ...(isGivenUp(context.request, rebuild) ? [] : folderStays(context, rebuild)),
-    ...othersAgree(context, rebuild),
-    ...(doubt === "" ? [] : [refuse("E_HASH_SPLIT", undefined, doubt)]),
-  ];
+  return [...othersAgree(context, rebuild), ...(doubt === "" ? [] : [refuse("E_HASH_SPLIT", undefined, doubt)])];
 };
-
-/** Checked before the member is removed: if its data folder cannot be renamed, it could not join again. */
-function folderStays({ spec, observation }: HazardContext, name: string): Problem[] {
-  const { data, wal } = memberNamed(spec, name).paths;
-  return [data, wal].flatMap((path): Problem[] => {
-    const disk = path === undefined ? undefined : reachableHost(observation, name)?.disks[path];
-    if (path === undefined || disk === undefined || disk.real === "/" || disk.real !== disk.mount) return [];
-    const message = `a disk is mounted at ${disk.mount}, so the data of ${name} in ${path} cannot be renamed`;
-    const advice = adviceFor(
-      spec,
-      byHand`stop its etcd, keep a copy, empty ${path}, and run ${quorate("up", "--replace-data", name)}`,
-    );
-    return [refuse("E_DATA_MOUNT", name, message, advice)];
-  });
-}
 
 const unsettled = (name: string): string =>
   `it is unknown whether ${name} has the data of the majority, so it is neither rebuilt nor considered correct`;

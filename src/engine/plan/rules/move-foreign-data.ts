@@ -11,28 +11,43 @@ type Move = Record<"path" | "to", string>;
 export const moveForeignData: Rule = ({ spec, moveAside, suffix }, now) => {
   const steps = spec.members
     .filter((member) => moveAside.includes(member.name) && now.members[member.name]?.data === "foreign")
-    .map((member) => ({ kind: "move-aside" as const, member: member.name, moves: renamed(member, `aside-${suffix}`) }));
+    .map((member) => ({
+      kind: "move-aside" as const,
+      member: member.name,
+      moves: renamed(member, now, "aside", suffix),
+    }));
   return { title: "move foreign data aside", steps };
 };
 
-/** A member's data folders, and the same paths with a suffix, to which they are renamed. */
-export const renamed = (member: MemberSpec, ending: string): Move[] =>
-  dataFolders(member).map((path) => ({ path, to: `${path}.${ending}` }));
+const isMountPoint = (now: Facts, member: MemberSpec, folder: string): boolean =>
+  factsAbout(now, member).mountPoints?.includes(folder) === true;
+
+/**
+ * A member's data folders, and the same paths with an ending, to which they are renamed. A mount point cannot be renamed,
+ * so its content moves into a folder inside it. Only `member.aside-…` does not count as data there.
+ */
+export function renamed(member: MemberSpec, now: Facts, why: "aside" | "removed", suffix: string): Move[] {
+  const inside = why === "aside" ? `member.aside-${suffix}` : `member.aside-${why}-${suffix}`;
+  return dataFolders(member).map((path) => ({
+    path,
+    to: isMountPoint(now, member, path) ? `${path}/${inside}` : `${path}.${why}-${suffix}`,
+  }));
+}
 
 /** The same, but of a folder that is a mount point or somebody else's, only etcd's own part: it stays on its disk. */
 export function keptOnDisk(member: MemberSpec, now: Facts, ending: string): Move[] {
   const { data, dataEntries } = member.paths;
-  const isMountPoint = (folder: string): boolean => factsAbout(now, member).mountPoints?.includes(folder) === true;
   const beside = (path: string): Move => ({ path, to: `${path}.${ending}` });
   function ofData(): Move[] {
     const own = `${data}/member`;
     const into = (aside: string, name: string): Move => ({ path: `${data}/${name}`, to: `${aside}/${name}` });
-    if (!isMountPoint(data)) return dataEntries?.map((name) => into(`${data}.${ending}`, name)) ?? [beside(data)];
+    if (!isMountPoint(now, member, data))
+      return dataEntries?.map((name) => into(`${data}.${ending}`, name)) ?? [beside(data)];
     const notes = (dataEntries ?? []).filter((name) => name !== "member");
     return [beside(own), ...notes.map((name) => into(`${own}.${ending}`, name))];
   }
   function ofLog(folder: string): Move {
-    if (!isMountPoint(folder)) return beside(folder);
+    if (!isMountPoint(now, member, folder)) return beside(folder);
     return logFolder(member) === folder
       ? { path: folder, to: `${folder}/member.${ending}` }
       : beside(logFolder(member));

@@ -76,7 +76,7 @@ export const retire: Rule = ({ spec, suffix }, now) => {
       member: member.name,
       unit: member.unit,
       unitPath: member.paths.unit,
-      moves: renamed(member, `removed-${suffix}`),
+      moves: renamed(member, now, "removed", suffix),
       trust: trustRoot(spec, member),
       ...(now.members[member.name]?.trust === "none" && {
         lacksKeys: spec.tls === undefined ? ("no-tls" as const) : ("not-installed" as const),

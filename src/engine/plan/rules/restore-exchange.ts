@@ -49,16 +49,7 @@ export const stopOld: Rule = (request, now) => {
 /** The member list of the new cluster has none of the former members. */
 export const retireOld: Rule = (request, now) => {
   const unlisted = request.spec.former.reduce((facts, { name }) => withMember(facts, name, { listed: "absent" }), now);
-  const steps = (retire(request, unlisted)?.steps ?? []).map((step) => {
-    if (step.kind !== "retire-member") return step;
-    const moves = step.moves.map((move, index) => {
-      const { path = "", aside = "" } = restorationOf(request).folders[step.member]?.[index] ?? {};
-      // A mount point cannot be renamed, and a failure here would keep the new cluster from starting.
-      return aside.includes("/member.aside-") ? { path: index === 0 ? join(path, "member") : path, to: aside } : move;
-    });
-    return { ...step, moves };
-  });
-  return { title: "clean up the hosts of former members", steps };
+  return { title: "clean up the hosts of former members", steps: retire(request, unlisted)?.steps ?? [] };
 };
 
 /** Only after the check, since the way back does not enable these units again. */
