@@ -57,9 +57,11 @@ export function watch(watched: Watched, delayMs: number): void {
   // A problem that may be brief is checked again before it becomes an alert.
   let rechecks = 0;
   function hostsPause(): number {
-    const { transient, hosts = {} } = watched.hosts.value ?? {};
+    const { transient, hosts = {}, plan } = watched.hosts.value ?? {};
     rechecks = transient === true || Object.values(hosts).some((host) => host?.reachable === false) ? rechecks + 1 : 0;
-    return Math.min(paces.hosts, rechecks === 0 ? Infinity : paces.api * 2 ** rechecks);
+    // The page offers no Apply until it sees that somebody has removed the cause of the refusal.
+    const usual = plan?.refused === true ? Math.min(paces.hosts, paces.examinations) : paces.hosts;
+    return Math.min(usual, rechecks === 0 ? Infinity : paces.api * 2 ** rechecks);
   }
 
   // First, since a host answers in order, and the lease must not wait for an observation.
