@@ -1,4 +1,5 @@
 /** Backups for people. */
+import { laterElsewhereNotes } from "../data/backup/last-taken.js";
 import { quorateText } from "../base/errors/instructions.js";
 import type { Backup, UnknownKey } from "../data/backup/backup.js";
 import type { VaultProblem } from "../data/backup/failure.js";
@@ -125,11 +126,13 @@ export const troubleLines = (
 
 /** What the table of backups does not explain. @param cluster the one at the endpoints, without a cluster file */
 export function listingHints(
-  { backups, problems, unlisted, elsewhere }: Pick<BackupState, "backups" | "problems" | "unlisted" | "elsewhere">,
+  state: Pick<BackupState, "backups" | "problems" | "unlisted" | "elsewhere" | "takenElsewhere">,
   cluster: string | undefined,
   layout: TextLayout,
 ): string[] {
-  const hints: string[] = [];
+  const { backups, problems, unlisted, elsewhere, takenElsewhere } = state;
+  const newest = backups.find((row) => row.cluster === (cluster ?? row.cluster));
+  const hints = laterElsewhereNotes(takenElsewhere, newest?.takenAt);
   if (problems.some(({ code }) => code === "E_BACKUP_SIGNATURE"))
     hints.push(
       backups.length === 0

@@ -71,12 +71,22 @@ export interface Catalogue {
   readonly highest?: string | undefined;
   /** Absent when only the recent backups were read. */
   readonly successors?: Successors | undefined;
+  /** Absent when only the recent backups were read. */
+  readonly takenElsewhere?: TakenElsewhere | undefined;
   /** As in `StoreTarget`. */
   readonly endpoints?: readonly string[] | undefined;
   /** These as in `Store`. */
   readonly elsewhere?: Store["elsewhere"];
   readonly isOfOnePlace?: true;
   readonly namedBy?: Store["namedBy"];
+}
+
+/** The last backup that this machine has taken of the cluster, in locations that a command does not read. */
+export interface TakenElsewhere {
+  /** In ISO 8601. */
+  readonly takenAt: string;
+  /** The flags that lead a command to it. */
+  readonly words: readonly string[];
 }
 
 /** How the cluster's history goes on under other IDs or on other hosts. Clusters are named as in their manifests. */

@@ -2,6 +2,7 @@
 import { isStale, type Backup, type Catalogue, type Successors } from "./backup.js";
 import { problemIn, type VaultProblem } from "./failure.js";
 import { rivalsIn } from "./histories.js";
+import { readTakenElsewhere } from "./last-taken.js";
 import { highestFirst } from "./names.js";
 import { inOrder } from "./order.js";
 import { isOfPredecessor } from "./owner.js";
@@ -29,7 +30,10 @@ export async function readCatalogue(store: Store, { recent = false } = {}): Prom
   const [highest] = entries.map(({ copy }) => copy.name).sort(highestFirst);
   const catalogue = { ...own, unreachable, highest, ...(store.isOfOnePlace && { isOfOnePlace: store.isOfOnePlace }) };
   const withOthers = { ...catalogue, ...othersIn(entries, store) };
-  return recent ? withOthers : { ...withOthers, successors: await successorsOf(withOthers, store) };
+  if (recent) return withOthers;
+  const takenElsewhere = await readTakenElsewhere(store);
+  const successors = await successorsOf(withOthers, store);
+  return { ...withOthers, successors, ...(takenElsewhere && { takenElsewhere }) };
 }
 
 function othersIn(entries: readonly Entry[], store: Store): Partial<Catalogue> {

@@ -1,4 +1,4 @@
-import { byHand, joined, quorate } from "../../base/errors/advice.js";
+import { byHand, command, joined, quorate } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { isAfterBreak, isStale, type Backup, type Catalogue, type Refused } from "./backup.js";
 import { errorOf, type VaultProblem } from "./failure.js";
@@ -171,7 +171,12 @@ function noneCounts(stale: readonly Backup[], catalogue: Catalogue): QuorateErro
   return refused[0] ? errorOf(refused[0]) : absent("there is no backup", catalogue);
 }
 
-function absent(message: string, { elsewhere = [] }: Catalogue): QuorateError {
+function absent(message: string, { elsewhere = [], takenElsewhere }: Catalogue): QuorateError {
+  if (takenElsewhere !== undefined)
+    return new QuorateError("E_BACKUP_ABSENT", `${message} in the default location`, {
+      found: `this machine has stored a backup in another location at ${takenElsewhere.takenAt}`,
+      remedies: [byHand`add ${command(...takenElsewhere.words)} to the command`],
+    });
   if (elsewhere[0] === undefined) return new QuorateError("E_BACKUP_ABSENT", message);
   return new QuorateError("E_BACKUP_ABSENT", `${message} in the default location of these members`, {
     found: `backups of members with the same name on another host, in ${elsewhere.join(", ")}`,

@@ -6,11 +6,13 @@ import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import * as z from "zod/mini";
 import { makeFolder } from "../../adapters/pki/files.js";
+import { adviceWord } from "../../base/errors/advice.js";
 import { swapFile } from "../../base/files/durable-file.js";
 import { jsonIn } from "../../base/files/json.js";
 import { recordFormats, recordText } from "../../base/files/record-format.js";
-import { isStale, type Backup } from "./backup.js";
+import { isStale, type Backup, type TakenElsewhere } from "./backup.js";
 import { manifestShape } from "./manifest.js";
+import { storeWords } from "./store-words.js";
 import type { Store } from "./store.js";
 
 const noteName = "last-backup.json";
@@ -46,10 +48,35 @@ export async function readLastTaken(recordsFolders: readonly string[]): Promise<
   for (const folder of recordsFolders.map((records) => join(records, "backup-notes"))) {
     // Members on machines have their notes in one directory for each ID.
     const ids = await readdir(folder).catch(() => []);
-    for (const path of ["", ...ids].map((id) => join(folder, id, noteName))) {
-      const { data } = noteShape.safeParse(jsonIn(await readFile(path, "utf8").catch(() => "")));
-      if (data !== undefined) notes.push(data);
+    for (const id of ["", ...ids]) {
+      const note = await readNote(join(folder, id));
+      if (note !== undefined) notes.push(note);
     }
   }
   return notes.toSorted((a, b) => b.manifest.takenAt.localeCompare(a.manifest.takenAt))[0];
+}
+
+const readNote = async (folder: string): Promise<LastTaken | undefined> =>
+  noteShape.safeParse(jsonIn(await readFile(join(folder, noteName), "utf8").catch(() => ""))).data;
+
+/** The flags that lead a command to the noted backup. */
+export const wordsOfNote = ({ locations, keyWords }: LastTaken): string[] => [
+  ...storeWords({ from: locations }),
+  ...keyWords,
+];
+
+/** @returns the noted backup if the operator has named no location, and none of the store's got it */
+export async function readTakenElsewhere(store: Store): Promise<TakenElsewhere | undefined> {
+  if (store.records === undefined || store.keyWords === undefined || store.namedBy === "caller") return undefined;
+  const note = await readNote(store.records);
+  if (note === undefined || store.vaults.some(({ url }) => note.locations.includes(url))) return undefined;
+  return { takenAt: note.manifest.takenAt, words: wordsOfNote(note) };
+}
+
+/** @param takenAt of the backup that a command has found, if any */
+export function laterElsewhereNotes(other: TakenElsewhere | undefined, takenAt: string | undefined): string[] {
+  if (other === undefined || other.takenAt <= (takenAt ?? "")) return [];
+  const which = takenAt === undefined ? "a backup" : "a later backup";
+  const flags = other.words.map(adviceWord).join(" ");
+  return [`This machine has stored ${which} in another location at ${other.takenAt}. To use it, add \`${flags}\`.`];
 }

@@ -1,7 +1,7 @@
 /** Compares the catalogue with the schedule. Pure; the result is plain JSON. */
 import type { BackupSpec } from "../../cluster-file/backup-spec.js";
 import { goDuration } from "../../cluster-file/quantities.js";
-import { isAfterBreak, isUsable, type Backup, type Catalogue, type Refused } from "./backup.js";
+import { isAfterBreak, isUsable, type Backup, type Catalogue, type Refused, type TakenElsewhere } from "./backup.js";
 import type { VaultProblem } from "./failure.js";
 import { rivalProblems, rivalsIn } from "./histories.js";
 import { rowsOf, type BackupRow } from "./rows.js";
@@ -17,6 +17,8 @@ export interface BackupState {
   readonly unlisted?: readonly string[] | undefined;
   /** Directories that were not read, and have backups of a workload with this name on another host. */
   readonly elsewhere?: readonly string[] | undefined;
+  /** Without a cluster file: the last backup that this machine has taken, if it lies in none of these locations. */
+  readonly takenElsewhere?: TakenElsewhere | undefined;
   /** What the schedule asks for now. */
   readonly due: "backup" | "proof" | undefined;
   /** When the schedule asks for the next backup, in ISO 8601; not in the future when one is due. */

@@ -1,3 +1,4 @@
+import { readTakenElsewhere } from "../../data/backup/last-taken.js";
 import type { BackupState } from "../../data/backup/state.js";
 import { backupState } from "../../use-cases/backup/backup-state.js";
 import type { LastRehearsals } from "../../adapters/records/rehearsal.js";
@@ -18,7 +19,9 @@ export interface Backups extends BackupState, LastRehearsals {
 export const backups = (context: Context): Promise<Backups> =>
   context.inVaults(async (world, spec) => {
     const state = await backupState(world, { withOthers: true });
-    const { vaults, cluster, connected, target, elsewhere, settings } = await world.backups();
+    const store = await world.backups();
+    const { vaults, cluster, connected, target, elsewhere, settings } = store;
+    const takenElsewhere = await readTakenElsewhere(store);
     // Vaults that were named without a cluster belong to no records.
     const last = (spec ?? cluster ?? connected) === undefined ? {} : await rehearsalsToList(context);
     return {
@@ -27,6 +30,7 @@ export const backups = (context: Context): Promise<Backups> =>
       vaults: vaults.map(({ url }) => url),
       ...(target && { cluster }),
       ...(elsewhere?.length && { elsewhere }),
+      ...(takenElsewhere && { takenElsewhere }),
       ...last,
     };
   });

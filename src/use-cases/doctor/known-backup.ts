@@ -4,10 +4,9 @@ import { within } from "../../base/time/within.js";
 import type { Connection } from "../../cluster-file/connection.js";
 import { wasFound } from "../../cluster-file/target.js";
 import { asFailure } from "../../data/backup/failure.js";
-import { readLastTaken, type LastTaken } from "../../data/backup/last-taken.js";
+import { readLastTaken, wordsOfNote, type LastTaken } from "../../data/backup/last-taken.js";
 import type { Manifest } from "../../data/backup/manifest.js";
 import type { Store } from "../../data/backup/store.js";
-import { storeWords } from "../../data/backup/store-words.js";
 import type { SourceReport } from "../../engine/diagnosis/evidence/cluster-evidence.js";
 import type { BackupWorld } from "../../world/world.js";
 import { readNewestBackup, type NewestBackup } from "../found/last-backup.js";
@@ -65,9 +64,9 @@ function readInTime(store: Store, clusterIds: readonly string[], search: BackupS
 
 function ofNote(noted: LastTaken | undefined, urls: readonly string[]): Omit<KnownBackup, "sources"> {
   if (noted === undefined) return {};
-  const { manifest, locations, keyWords } = noted;
+  const { manifest, locations } = noted;
   if (locations.some((url) => urls.includes(url))) return { manifest };
-  return { manifest, elsewhere: [...storeWords({ from: locations }), ...keyWords] };
+  return { manifest, elsewhere: wordsOfNote(noted) };
 }
 
 const failed = (why: string): SourceReport => ({ kind: "backups", state: "failed", why });

@@ -9,6 +9,7 @@ import { isStale, type Backup, type Catalogue } from "../../data/backup/backup.j
 import { readCatalogue } from "../../data/backup/catalogue.js";
 import { chooseBackup } from "../../data/backup/choose.js";
 import { fetchSnapshot, readContext, type Transfer } from "../../data/backup/fetch.js";
+import { laterElsewhereNotes } from "../../data/backup/last-taken.js";
 import { wasTakenAt } from "../../data/backup/namesakes.js";
 import { isOfOtherCluster, ofCluster, ownAndEarlier } from "../../data/backup/owner.js";
 import { compareWithManifest, showsManifest } from "../../data/backup/proof.js";
@@ -82,7 +83,7 @@ const isUnpacked = (path: string, given: string, folder: string): boolean =>
 /**
  * An untested backup is first compared with its manifest.
  * @param name as for `chooseBackup`; the latest proven backup by default
- * @param listen called when the backup is another cluster's
+ * @param listen called when the backup is another cluster's, or a later one lies in another location
  */
 export const backupSource = (
   world: BackupWorld,
@@ -95,7 +96,11 @@ export const backupSource = (
     const catalogue = await readCatalogue(store);
     const backup = chooseBackup(catalogue, name);
     const { manifest, proof } = backup;
-    if (isOfOtherCluster(store, manifest)) listen?.([otherClusterNote(backup, store)]);
+    const notes = [
+      ...(isOfOtherCluster(store, manifest) ? [otherClusterNote(backup, store)] : []),
+      ...laterElsewhereNotes(catalogue.takenElsewhere, manifest.takenAt),
+    ];
+    if (notes.length > 0) listen?.(notes);
     await fetchSnapshot(store, backup, file, transfer);
     const keys = manifest.source.revision === manifest.revision ? manifest.source.keys : undefined;
     const { backups } = ownAndEarlier(catalogue);
