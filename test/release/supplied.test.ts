@@ -48,6 +48,23 @@ describe("a supplied folder", () => {
     expect(await obtain(folder, "3.6.14", "s390x")).toEqual(["etcd", "etcdctl", "etcdutl"]);
   });
 
+  test("of folders of binaries offers the version of each", async () => {
+    const folder = await freshFolder();
+    await putBinaries(join(folder, "old"), "3.5.35");
+    await putBinaries(join(folder, "new"), "3.6.16");
+    await mkdir(join(folder, "sources", "etcd"), { recursive: true });
+    await writeFile(join(folder, "README.md"), "for the air gap");
+    expect((await suppliedSource(folder).offers(arch)).toSorted()).toEqual(["3.5.35", "3.6.16"]);
+    expect(await obtain(folder, "3.6.16")).toEqual(["etcd", "etcdctl", "etcdutl"]);
+  });
+
+  test("of archives does not offer what was unpacked beside them", async () => {
+    const folder = await freshFolder();
+    await writeFile(join(folder, `etcd-v3.5.30-linux-${arch}.tar.gz`), releaseTarball("3.5.30", arch));
+    await putBinaries(join(folder, "unpacked"), "3.6.16");
+    expect(await suppliedSource(folder).offers(arch)).toEqual(["3.5.30"]);
+  });
+
   test("of binaries for another architecture must have the name of its archive", async () => {
     const folder = await putBinaries(join(await freshFolder(), "bin"), "3.5.30", other);
     const error = await failure(() => suppliedSource(folder).offers(other));

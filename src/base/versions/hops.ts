@@ -180,7 +180,7 @@ const lineMissing = (now: string, line: string, to: string): HopRefusal =>
     refusal(
       hazardNamed("one-minor-at-a-time"),
       `the upgrade path from ${now} to ${to} leads through ${line}, and no acceptable ${line} is available`,
-      `provide the newest etcd ${line}: set \`release.from\` in the cluster file to its archive, or name a mirror or suite that has it`,
+      `provide the newest etcd ${line}: set \`release.from\` in the cluster file to a directory with all releases of the path, or name a mirror or suite that has it`,
     ),
   );
 

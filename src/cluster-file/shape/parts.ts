@@ -128,7 +128,10 @@ export const release = (description: string) =>
   optional(
     z.strictObject({
       sources: optional(several(z.enum(releaseSources)), "Sources in the order they are tried."),
-      from: text("path", "A directory of binaries, or a release archive: the source `given`."),
+      from: text(
+        "path",
+        "A directory of binaries, a release archive, or a directory with several of these: the source `given`.",
+      ),
       mirror: text("url", "Base URL laid out like the official release site."),
       suites: z.optional(listOf("name", "Distribution suites to look in besides the machine's own.")),
     }),

@@ -82,7 +82,7 @@ function patchFirst(patch: string, { offered }: SeenUpgrade): Remedy {
     withFile(
       isOffered
         ? byHand`run ${upgrade}, which must reach ${patch} or later`
-        : byHand`no source has etcd ${patch} or a later ${line}, so first name its archive as release.from in the cluster file, and check again`,
+        : byHand`no source has etcd ${patch} or a later ${line}, so put such a release and the new version into one directory, name that as release.from in the cluster file, and check again`,
     ),
     withoutFile(byHand`move the members to etcd ${patch} or a later ${line} first, one at a time`),
   ]);

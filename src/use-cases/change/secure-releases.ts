@@ -1,4 +1,4 @@
-/** Finds the programs that a plan installs, so that no run misses them after it has removed or emptied a member. */
+/** Finds the programs that a plan installs, so that no run misses them after it has restarted or emptied a member. */
 import type { OwnProgram, Release } from "../../adapters/release/release.js";
 import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
 import { lineOf } from "../../base/versions/versions.js";
@@ -31,7 +31,7 @@ export async function secureReleases(
   const { plan } = planned;
   if (refused(plan)) return { plan, world };
   const supplies = await Promise.all(installsIn(plan).map((one) => supplyOf(one, planned, world, progress)));
-  const problems = supplies.flatMap((one) => (one.kind === "missing" ? [one.problem] : []));
+  const problems = onceEach(supplies.flatMap((one) => (one.kind === "missing" ? [one.problem] : [])));
   if (problems.length > 0) return { plan: { ...plan, problems: [...plan.problems, ...problems] }, world };
   const own = supplies.filter((one) => one.kind === "own");
   if (own.length === 0) return { plan, world };
@@ -40,15 +40,27 @@ export async function secureReleases(
   return { plan, world: { ...world, ownPrograms } };
 }
 
+/** A release that several members lack is one problem, of no member in particular. */
+function onceEach(problems: readonly Problem[]): Problem[] {
+  return problems.flatMap((problem) => {
+    const alike = problems.filter(({ message }) => message === problem.message);
+    if (alike[0] !== problem) return [];
+    return [alike.length === 1 ? problem : { ...problem, member: undefined }];
+  });
+}
+
 interface Install {
   readonly step: InstallRelease;
-  /** A stage before it changes data or members. Otherwise the run itself may fetch, since a failure does no harm. */
+  /**
+   * A stage before it changes data or members, or restarts a member. Otherwise the run itself may fetch, since a failure
+   * does no harm.
+   */
   readonly isLate: boolean;
 }
 
 function installsIn({ stages }: Plan): Install[] {
   const first = stages.findIndex(({ steps }) =>
-    steps.some((step) => ["data", "membership"].includes(kindOf(step).risk)),
+    steps.some((step) => step.kind === "restart-member" || ["data", "membership"].includes(kindOf(step).risk)),
   );
   return stages.flatMap(({ steps }, index) =>
     steps.flatMap((step) => (step.kind === "install-release" ? [{ step, isLate: first >= 0 && index > first }] : [])),

@@ -1,6 +1,7 @@
 /**
  * Files that the user supplies, for machines without a network: a folder of binaries, a folder of archives or packages
- * with their original names, one release archive, or one Debian server package with its client package beside it.
+ * with their original names, a folder of folders of binaries, one release archive, or one Debian server package with its
+ * client package beside it.
  */
 import { createHash } from "node:crypto";
 import { copyFile, readFile, readdir, stat } from "node:fs/promises";
@@ -81,6 +82,7 @@ function lacking(path: string, all: readonly Holding[], version: string, arch: s
     where: path,
     expected: `${version} for ${architecture(arch).name}`,
     found: held,
+    next: `set \`release.from\` to a directory that also has etcd ${version} for ${arch}, as an archive or in a subdirectory`,
   });
 }
 
@@ -116,7 +118,17 @@ async function inFolder(folder: string): Promise<readonly Holding[]> {
   const header = await headerOf(join(folder, "etcd"));
   if (header !== undefined) return binariesIn(folder, header);
   const names = await readdir(folder);
-  return (await Promise.all(names.map((name) => ofFile(join(folder, name), names)))).flat();
+  const packed = (await Promise.all(names.map((name) => ofFile(join(folder, name), names)))).flat();
+  // An archive's digest is verified, so it is preferred to the folder that somebody has unpacked beside it.
+  if (packed.length > 0) return packed;
+  return (await Promise.all(names.map((name) => inSubfolder(join(folder, name))))).flat();
+}
+
+async function inSubfolder(folder: string): Promise<readonly Holding[]> {
+  const program = join(folder, "etcd");
+  const found = await stat(program).catch(() => undefined);
+  const header = found?.isFile() === true ? await headerOf(program) : undefined;
+  return header === undefined ? [] : binariesIn(folder, header);
 }
 
 async function binariesIn(folder: string, header: Uint8Array): Promise<readonly Holding[]> {
