@@ -1,17 +1,24 @@
 /** Members whose traces show that requests wait for Raft. That is no fault of theirs, unless their own disk is slow. */
 import { namesText } from "../../../../base/errors/advice.js";
-import type { ClusterEvidence } from "../../evidence/cluster-evidence.js";
-import { eventsOf } from "../log-events.js";
-import { latestEpisode, timesOf } from "./episodes.js";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
+import { eventsOf, eventsOfLastRun } from "../log-events.js";
+import { latestEpisode, timesOf, type Episode } from "./episodes.js";
 import { msText } from "./figures.js";
 import type { Suspicion } from "./late-leader.js";
 import { isQuickNow } from "./reads.js";
 
+const isSerious = ({ seconds }: Episode): boolean => seconds >= 10;
+
+/** Requests wait for Raft throughout an outage. That says nothing about the process that serves after the repair. */
+const hasStartedAnew = (member: MemberEvidence): boolean =>
+  member.api?.state === "serving" && latestEpisode(eventsOfLastRun(member, "raft-wait"), isSerious) === undefined;
+
 export function waitsOf(evidence: ClusterEvidence): Suspicion | undefined {
   const all = evidence.members.flatMap((member) => {
-    const episode = latestEpisode(eventsOf(member, "raft-wait"), ({ seconds }) => seconds >= 10);
+    const episode = latestEpisode(eventsOf(member, "raft-wait"), isSerious);
     if (episode === undefined) return [];
-    return [{ name: member.name, episode, times: timesOf(evidence, member, episode, isQuickNow(member)) }];
+    const times = timesOf(evidence, member, episode, isQuickNow(member));
+    return [{ name: member.name, episode, times: hasStartedAnew(member) ? { ...times, isPast: true } : times }];
   });
   const lasting = all.filter(({ times }) => times.isPast !== true);
   const waiters = lasting.length > 0 ? lasting : all;
