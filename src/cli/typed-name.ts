@@ -52,5 +52,8 @@ export async function demandTypedName(
   if (yes === true) return;
   const typed = await ask(session, `${warning} Type its name to continue: `);
   if (typed.trim() !== spec.name)
-    throw new QuorateError("E_NOT_CONFIRMED", "another name was typed; nothing was changed", { expected: spec.name });
+    throw new QuorateError("E_NOT_CONFIRMED", "another name was typed; nothing was changed", {
+      expected: spec.name,
+      next: `run the same command again and type ${spec.name}, or give --yes --name ${adviceWord(spec.name)}`,
+    });
 }

@@ -22,7 +22,7 @@ export async function inPhase<T>({ onEvent }: JobOptions, phase: Phase, work: ()
 
 /** Call `work`, which examines the members for a plan, and report its start, and its end in any case. */
 export async function inSurvey<T>({ onEvent }: JobOptions, { members }: Spec, work: () => Promise<T>): Promise<T> {
-  const hosts = members.flatMap(({ host }) => (host.kind === "ssh" ? [host.host] : []));
+  const hosts = members.flatMap(({ host }) => (host.kind === "ssh" && host.host !== "" ? [host.host] : []));
   onEvent?.({ type: "survey-started", hosts: [...new Set(hosts)] });
   try {
     return await work();

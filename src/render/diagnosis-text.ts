@@ -105,7 +105,7 @@ function costs(
     "Alarms will be cleared.",
     bumpTo === "0"
       ? "Clients that saw a later revision will not notice the loss: restart them."
-      : `Revisions will continue after ${bumpTo} and history will be compacted, so that watchers read again.`,
+      : `The revision will jump to ${bumpTo} on purpose, and history will be compacted, so that watching clients notice the recovery and list their keys again.`,
   ];
 }
 

@@ -193,8 +193,8 @@ function stepLines({ next, steps }: Finding, layout: TextLayout): string[] {
 function pastText({ what, certainty, until }: Finding): string {
   const end = new Date(until ?? Number.NaN);
   const when = Number.isNaN(end.getTime())
-    ? ""
-    : ` (last seen ${end.toISOString().slice(0, 16).replace("T", " ")} UTC)`;
+    ? " (resolved)"
+    : ` (resolved; last seen ${end.toISOString().slice(0, 16).replace("T", " ")} UTC)`;
   return `${certainty === "certain" ? "" : `${certainty === "likely" ? "likely" : "possibly"}: `}${what}${when}`;
 }
 

@@ -42,7 +42,8 @@ export function planLines(plan: Plan, layout: PlanLayout): string[] {
     ];
   if (isEmpty(plan)) return [...problems, ...wrap(nothingToDo(plan), width)];
   const members = Object.keys(plan.before.members).filter((name) => plan.before.members[name]?.isPlace !== true);
-  const head = `${style.bold(plan.cluster)}  etcd ${plan.version} (${layout.versionSource}), ${count(members.length, "member")}`;
+  const desired = members.filter((name) => plan.before.members[name]?.membership === "desired");
+  const head = `${style.bold(plan.cluster)}  etcd ${plan.version} (${layout.versionSource}), ${count(desired.length, "member")}`;
   const quorums = [formatQuorum(observedQuorum(plan.before)), ...plan.stages.map(({ quorum }) => quorum)];
   const now = hanging(`   ${style.dim("now   ")}`, style.dim(quorums[0] ?? ""), width);
   const diffs = memberDiffs(fileIndent, layout);

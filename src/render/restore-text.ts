@@ -74,7 +74,7 @@ export const restoredLines = ({ source, revision, keys, clusterId, token }: Rest
   "",
   `Restored ${source}:`,
   `  revision ${revision} with ${count(keys, "key")}, as cluster ${clusterId}`,
-  `  any old data is kept on its host as *.aside-${token}`,
+  `  any old data is kept beside the new, as *.aside-${token}`,
 ];
 
 export function restoreJson(spec: Spec, prepared: PreparedRestore, access?: KeysAccess): object {

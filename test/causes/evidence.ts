@@ -34,6 +34,7 @@ export const refusing: EndpointObservation = { state: "silent", why: "connect EC
 export const answering = (memberId: string, leaderId: string, more = {}): EndpointObservation => ({
   state: "serving",
   status: {
+    version: "3.5.30",
     memberId,
     leaderId,
     clusterId: "c1",

@@ -92,7 +92,7 @@ test("--missing-only overwrites nothing, and without it the question says what i
   await etcd.etcdctl("put", "/missing/a", "new");
   await etcd.etcdctl("del", "/missing/b");
   expect((await etcd.atTerminal(intoLive("/missing/"), "n\n")).replaceAll(/\s+/g, " ")).toMatch(
-    /from backup \S+.{0,40} overwrites 1 and deletes 0 of the cluster's keys\. Write these keys to trial\? \[y\/N\]/,
+    /from backup \S+.{0,40} overwrites 1 and deletes 0 of the cluster's keys\. Write these keys to cluster "trial"\? \[y\/N\]/,
   );
   await restore("/missing/", "--missing-only", "--exact");
   expect(await etcd.etcdctl("get", "--prefix", "/missing/", "--print-value-only")).toBe("new\nold\n");

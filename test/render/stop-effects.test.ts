@@ -16,13 +16,13 @@ test("side effects with the same advice share one block, and a refusal keeps its
   const blocks = problemBlocks({ problems, version: "3.5.30" }, { style: plain, width: 100 });
   expect(blocks.map((lines) => lines.map((line) => line.replaceAll(/ +/g, " ")))).toEqual([
     [
-      "! a, c this has a side effect where the member runs E_STOP_EFFECT",
+      "! a, c stopping or starting the member has a side effect E_STOP_EFFECT",
       " saw a stop of a runs its hook",
       " a stop of c runs its hook",
       " next check the hook",
     ],
     [
-      "✗ b this has a side effect where the member runs E_STOP_EFFECT",
+      "✗ b stopping or starting the member has a side effect E_STOP_EFFECT",
       " saw a stop of b runs its hook",
       " next check the hook",
     ],

@@ -110,7 +110,7 @@ export const catalogue = define({
   E_ADOPT_KEEPER: { title: "quorate does not support the supervisor that runs this etcd", next: "first move the members to systemd units, one at a time. Until then, `quorate adopt --look` prints a cluster file with which the commands `health`, `status` and `advise` work" },
   E_KUBEADM: { title: "kubeadm manages this part of the cluster", next: "use kubeadm for it" },
   E_STATIC_POD: { title: "kubelet cannot run the member's static pod as quorate needs it", next: "correct that on the node, and run the same command again" },
-  E_STOP_EFFECT: { title: "this has a side effect where the member runs", next: "read about the side effect in the message before you agree" },
+  E_STOP_EFFECT: { title: "stopping or starting the member has a side effect", next: "read about the side effect in the message before you agree" },
   E_MIGRATE: { title: "the move to another image is refused, or has stopped", next: "correct what it names, and run the same command again" },
   E_NO_CONTAINER: { title: "the pods or containers of etcd were not found", next: "check the name, and the context of kubectl or docker" },
   E_CONTAINER: { title: "kubectl, docker or podman has failed", next: "correct what it reports, and run the same command again" },

@@ -9,7 +9,7 @@ import { declareConnection } from "../connection/flags.js";
 import { initConnection } from "../connection/init.js";
 import { declareLogin, loginOf, type LoginOptions } from "../login.js";
 import { exit, type Session } from "../session.js";
-import { collect, examples, numberOf, underHeading, type Verb } from "../verb.js";
+import { collect, examples, notes, numberOf, underHeading, type Verb } from "../verb.js";
 import { createClusterFile, demandNoClusterFile } from "../write-cluster-file.js";
 import { askForCluster } from "../init-questions.js";
 import { isLocalCluster } from "../../cluster-file/local-cluster.js";
@@ -67,6 +67,7 @@ export const verb: Verb = {
       ["quorate init --layout tutorial --ca-cert ca.pem --ca-key ca-key.pem", "with the tutorial's paths and CA"],
       ["source environment.sh && quorate init", "from the variables of the calling shell, when they are exported"],
     ]);
+    notes(command, "Without a network, add `release` to the file: docs/guides/downloads.md.");
   },
 
   async run(session, _args, options: InitOptions) {

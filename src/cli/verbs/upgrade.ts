@@ -51,7 +51,10 @@ export const verb: Verb = {
       ["quorate upgrade --to 3.5.33 --yes", "one exact patch, without asking"],
       ["quorate upgrade --to 3.5", "from 3.6: a downgrade, by etcd's own protocol"],
     ]);
-    notes(command, "Exit codes of --check: 0 ready, 3 blocked, 1 not fully checked.");
+    notes(
+      command,
+      "An upgrade writes its version into the cluster file.\n\nExit codes of --check: 0 ready, 3 blocked, 1 not fully checked.",
+    );
   },
 
   async run(session, _args, options: UpgradeOptions) {

@@ -70,7 +70,7 @@ function lossOf(remedy: Remedy, evidence: ClusterEvidence): Loss | undefined {
       return ofStart(remedy.members, evidence);
     case "compact":
     case "recover-space":
-      return { text: "no key, but the old revisions: a client that watches from one must list again" };
+      return { text: "old revisions, but no key; a client that watches from an old revision must list its keys again" };
     default:
       return undefined;
   }
@@ -104,10 +104,12 @@ export function lossOfMember(member: MemberEvidence, evidence: ClusterEvidence, 
   const elsewhere = `the writes to the other cluster on ${name}`;
   if (own === undefined && isOfOtherCluster) return { text: elsewhere };
   if (own === undefined && member.data?.files?.damage !== undefined && !haveDiverged(evidence))
-    return { text: `no acknowledged write, unless the others were restored; the damaged data of ${name} is set aside` };
+    return {
+      text: `no acknowledged write, unless the other members were restored from a backup; the damaged data of ${name} is set aside`,
+    };
   if (own === undefined)
     return {
-      text: `not known: the revision of ${name} could not be read. Unless the others were restored, they have every acknowledged write`,
+      text: `not known: the revision of ${name} could not be read. Unless the others were restored from a backup, they have every acknowledged write`,
     };
   const revisions = `${name} is at revision ${own.revision}, and the others are at ${theirs}`;
   const given = copyOf(member, evidence);

@@ -154,7 +154,10 @@ function countVoters(facts: Facts, counts: (member: MemberFacts) => boolean): Qu
 
 export function formatQuorum(count: Quorum): string {
   const { voters, needed, live, spare, connected, noneServes, uncertain, unseen } = count;
-  const counted = `${live} of ${uncertain === true ? "at most " : ""}${voters} voters ${connected === true ? "serve and are connected" : "run"}`;
+  // Without a quorum, a member may answer, but it serves no client.
+  const verb = spare < 0 && unseen === undefined ? "answer" : "serve";
+  const state = connected === true ? `${verb} and are connected` : "run";
+  const counted = `${live} of ${uncertain === true ? "at most " : ""}${voters} voters ${state}`;
   if (unseen !== undefined) return `${counted}, ${unseen} not seen, ${Math.max(0, spare)} known to spare`;
   if (spare < 0) return `${counted}, ${needed} needed`;
   return `${counted}, ${needed} needed, ${noneServes === true ? "none of them serves" : `${spare} to spare`}`;

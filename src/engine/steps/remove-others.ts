@@ -41,7 +41,7 @@ export const removeOthers: StepKind<RemoveOthers> = {
   guardedBy: ["host"],
   timeoutMs: 30_000,
   title: ({ exchanges }) => `move the new data in, and the old to ${exchanges.map(({ aside }) => aside).join(" and ")}`,
-  final: () => "the IDs of any other members, and the alarms",
+  final: () => "any alarm, and the member IDs of any other members, which get new IDs when they join",
   guard: ({ member, note }, now) => exchangeGuard(member, note.record.copy, now),
   effect: ({ member, note }, now) =>
     withMember(noteRecovery.effect(note, now), member, {

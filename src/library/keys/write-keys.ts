@@ -17,7 +17,7 @@ export function writeKeys(context: Context, options: WriteKeysOptions): Promise<
   let writes: KeyWrites | undefined;
   return maintain(context, options, {
     planning: { goal: "keys-written" },
-    question: (cluster) => `${sourceAndLoss(writes)}Write these keys to ${cluster}?`,
+    question: (cluster) => `${sourceAndLoss(writes)}Write these keys to cluster "${cluster}"?`,
     async closer(surveyed, world) {
       const compared = await surveyKeys(surveyed, world, options.keys, options);
       writes = compared.writes;

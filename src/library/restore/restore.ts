@@ -159,11 +159,13 @@ async function restoreIn(
 }
 
 /** A long plan stands between the first mention of the source and the question. */
-function questionOf({ name }: Spec, chosen: PreparedRestore | undefined): string {
-  const question = `Replace the data of cluster "${name}"?`;
+function questionOf({ name, workload }: Spec, chosen: PreparedRestore | undefined): string {
+  // Most StatefulSets are called etcd, so the name alone would not say which one it is.
+  const subject = workload?.title ?? `cluster "${name}"`;
+  const question = `Replace the data of ${subject}?`;
   if (chosen === undefined) return question;
   const { record, reverting, isInPlace } = chosen;
   if (isInPlace === true)
-    return `The data of ${record.source} is in place, and stays.\nFinish the restore of cluster "${name}"?`;
+    return `The data of ${record.source} is in place, and stays.\nFinish the restore of ${subject}?`;
   return `This restores ${record.source}, and loses ${describeLoss(reverting)}.\n${question}`;
 }

@@ -32,7 +32,7 @@ export function recoverSpace(context: Context, options: RecoverSpaceOptions = {}
     question: (cluster) =>
       keep === wholeHistory
         ? `Make ${cluster} accept writes again? Its history is kept.`
-        : `Compact the whole history of ${cluster} and defragment it?`,
+        : `Compact the whole history of cluster "${cluster}" and defragment it?`,
     afterDone: async (site) => ({ nearlyFull: await nearlyFullMembers(site) }),
   });
 }

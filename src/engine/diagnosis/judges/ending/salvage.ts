@@ -51,7 +51,7 @@ export function hasNothingLeft(member: MemberEvidence): boolean {
 export function whatIsLeft({ data }: MemberEvidence): string[] {
   const files = data?.files;
   if (files === undefined) return [];
-  if (files.hasEveryWrite) return ["its log has every write since the cluster began"];
+  if (files.hasEveryWrite) return ["its write-ahead log has every write since the cluster began"];
   return isRebuiltFromWal(files) ? [`its WAL has the entries up to ${files.lastIndex}`] : inDatabase(files);
 }
 

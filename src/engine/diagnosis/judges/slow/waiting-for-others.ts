@@ -18,7 +18,7 @@ export const waitingForOthers: Judge = {
     const remedy = evidence.members.some(isLeader)
       ? byHand`examine the leader first: its log, and the load of its host`
       : byHand`examine the leader first: give doctor the logs or the endpoints of all members`;
-    return [{ ...waits, what: "they wait for Raft: for the leader, the network or a disk", remedies: [remedy] }];
+    return [{ ...waits, what: "requests wait for Raft: for the leader, the network or a disk", remedies: [remedy] }];
   },
 };
 

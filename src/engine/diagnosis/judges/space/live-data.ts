@@ -16,7 +16,9 @@ export const liveData: Judge = {
     const content = contentOf(evidence);
     if (content === undefined || !content.fillers.includes("live data")) return [];
     const save = quorate("export", "keys", "--out", "keys-before-deletion.jsonl");
-    const history = content.isAlarmed ? ", and all old revisions: a client that watches from one must list again" : "";
+    const history = content.isAlarmed
+      ? ", and old revisions; a client that watches from an old revision must list its keys again"
+      : "";
     const either: Remedy[] = [
       byHand`save the keys with ${save}, and delete those that are not needed (see ${quorate("du")})`,
       otherwise({ kind: "change-settings", members: [], change: "raise quota-backend-bytes" }),
