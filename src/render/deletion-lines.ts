@@ -49,7 +49,7 @@ function chosenLines(deletion: Deletion, { width, brief }: TextLayout): string[]
   return [
     `Undo deletion ${id}`,
     ...field("deleted", `${count(keys, "key")} ${whenText(deletion)}: ${keysText(deletion)}`),
-    ...field("values", sources.map((source) => `${source.keys} from ${source.name}`).join(", ") || "none"),
+    ...field("values", sources.map((source) => `${source.keys} found in ${source.name}`).join(", ") || "none"),
     ...doubt("old?", mayBeOld, "may have had a later value"),
     ...doubt("unsure", unconfirmed, "from a request that etcd may have refused"),
     ...doubt("missing", missing, "whose value no source shows"),

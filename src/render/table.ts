@@ -62,12 +62,12 @@ export function spread(left: string, right: string, width: number): string {
   return `${left}${" ".repeat(Math.max(gap.length, between))}${right}`;
 }
 
-/** A text behind a label, with a remark at the right end of its first line, or else of its last or of one more. */
+/** A text behind a label, with a remark at the right end of its last line, or else of one more. */
 export function spreadLines(label: string, text: string, remark: string, width: number): string[] {
   const lines = hanging(label, text, width);
   if (remark === "") return lines;
-  const hasRoom = (at: number): boolean => widthOf(`${lines[at] ?? ""}${gap}${remark}`) <= width;
-  const place = [0, lines.length - 1].find(hasRoom);
-  if (place !== undefined) return lines.map((line, at) => (at === place ? spread(line, remark, width) : line));
+  // Beside an earlier line, it would be read as a part of the sentence.
+  const last = lines.at(-1) ?? "";
+  if (widthOf(`${last}${gap}${remark}`) <= width) return [...lines.slice(0, -1), spread(last, remark, width)];
   return [...lines, ...wrap(remark, width - gap.length).map((part) => spread("", part, width))];
 }

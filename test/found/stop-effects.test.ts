@@ -47,7 +47,9 @@ test.each([
 });
 
 test("a plan that starts a pod in kubelet's back-off says that its image may get another name", () => {
-  expect(problemsOf({ kind: "back-off" }, start)).toEqual([expect.stringMatching(/^warn .* a .*by digest/)]);
+  expect(problemsOf({ kind: "back-off" }, start)).toEqual([
+    expect.stringMatching(/^warn .*by its digest in the pod of a,/),
+  ]);
   expect(problemsOf({ kind: "back-off" }, stop, { ...start, joinsByLog: true })).toHaveLength(1);
   expect(problemsOf({ kind: "back-off" }, stop)).toEqual([]);
 });

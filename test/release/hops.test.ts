@@ -47,8 +47,8 @@ describe("the upgrade path to a version", () => {
     expect(describePath("3.5.30", "3.6.16", debian, ["gate-3.6"])).toBe("upgrade 3.5.30→3.6.16");
     const refusal = hopsBetween("3.4.23", "3.6.16", debian) as HopRefusal;
     expect(refusal.message).toContain("there is no upgrade path from 3.5.30 to 3.6: below 3.5.32");
-    expect(refusal.message).toContain("no newer 3.5 is available");
-    expect(refusal.next).toContain("accept the risk with gate-3.6 under `etcd.accept`");
+    expect(refusal.message).toContain("no source of binaries has a newer 3.5");
+    expect(refusal.next).toContain("add gate-3.6 to the list `etcd.accept`");
     expect((hopsBetween("3.5.16", "3.6.16", debian) as HopRefusal).message).toContain(
       "the newest available 3.5 is 3.5.30",
     );
@@ -85,7 +85,7 @@ describe("a mixed cluster", () => {
 
 describe("the time until which an upgrade can be reverted", () => {
   it.each([
-    ["3.5.30", "3.5.33", "at any time: all patches of 3.5 use the same data format"],
+    ["3.5.30", "3.5.33", "you can go back at any time, since all patches of 3.5 use the same data format"],
     [
       "3.5.33",
       "3.6.16",

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { printable } from "../../src/render/printable.js";
 import { coloured } from "../../src/render/style.js";
-import { spread, table } from "../../src/render/table.js";
+import { spread, spreadLines, table } from "../../src/render/table.js";
 import { wrap } from "../../src/render/wrap.js";
 
 describe("a table", () => {
@@ -65,4 +65,11 @@ describe("wrap", () => {
   it("breaks a long text between words", () => expect(wrap("one two three", 8)).toEqual(["one two", "three"]));
   it("does not break a word that is longer than the line", () =>
     expect(wrap("a abcdefghij b", 4)).toEqual(["a", "abcdefghij", "b"]));
+});
+
+it("a remark follows the whole of a wrapped text, although its first line has room", () => {
+  expect(spreadLines("! ", "move it to /var/lib/etcd.aside-1", "risky", 30)).toEqual([
+    "! move it to",
+    "  /var/lib/etcd.aside-1  risky",
+  ]);
 });

@@ -263,7 +263,7 @@ it("prints the sources of a deletion and its doubts, or else the list to choose 
   expect(deletionLines({ deletions: all, chosen: all.slice(1), unread: [] }, layout)).toEqual([
     "Undo deletion wal-502",
     "  deleted  3 keys at WAL entry 502: a and 2 more",
-    "  values   2 from wal, 1 from backup",
+    "  values   2 found in wal, 1 found in backup",
     "  old?     1 key may have had a later value: b",
     "  unsure   1 key from a request that etcd may have refused: c",
     "  missing? more keys may have been deleted, which no source names",

@@ -68,7 +68,7 @@ test("with a cluster file, the check says that no source has the patch, and upgr
   expect(obstacles).toMatchObject([
     { id: "gate-3.6", commands: [], next: expect.stringContaining("no source has etcd 3.5.32") },
   ]);
-  expect(unseen).toMatchObject([{ what: "the start of etcd 3.6: no source has a usable etcd 3.6" }]);
+  expect(unseen).toMatchObject([{ what: "whether etcd 3.6 starts: no source has a usable etcd 3.6" }]);
 
   offer("3.5.35");
   expect((await run("upgrade", "--to", "3.5.35")).stderr).toContain("--yes");

@@ -171,7 +171,7 @@ function renaming(member: string): Consequence {
   return {
     answer: "warn",
     member,
-    message: `the pod of ${member} may get its image by digest, since kubelet's back-off after its restarts would delay the start by up to five minutes`,
+    message: `quorate may replace the image's tag by its digest in the pod of ${member}, so that kubelet starts it at once, and not after a back-off of up to five minutes`,
     next: "nothing is needed: the digest names the same image, and the pod shows the image's usual name again once it is replaced",
   };
 }

@@ -60,7 +60,7 @@ async function fromSources(spec: ReleaseSpec, version: string, environment: Node
     const { versions, unasked } = await release.offers(thisArch());
     throw new QuorateError("E_RELEASE_NOT_FOUND", `no source has a usable etcd ${linesFor(version).join(" or ")}`, {
       found: [versions.join(", ") || "no version", ...unasked].join("\n"),
-      next: "name such a release as `release.from`, or add to `release.sources`",
+      next: "in the cluster file, set `release.from` to the path of such a release, or add a source to `release.sources`",
     });
   }
 }

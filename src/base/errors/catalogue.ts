@@ -82,7 +82,7 @@ export const catalogue = define({
   E_NOT_MOVED: { title: "the cluster still reaches a member at its old address", next: "bring the member and its host back, and run the same command again" },
   E_ZOMBIE_MEMBERS: { title: "a member's v3 store has other members than the cluster", ...step(byHand`if a current member is reported as removed or missing, give it a new member ID with ${withBlank(quorate("rebuild", "MEMBER", "--force"))}; if a member's store still lists a member that was removed long ago, restart the member that has this store`) },
   E_V2_CONTENT: { title: "etcd 3.6 would not start on a member's data", next: "remove the keys of the v2 API, or set `v2-deprecation: write-only-skip-check`, and run the same command again" },
-  E_WAY_BACK: { title: "how long a downgrade stays possible", next: "if you need time to decide, press Ctrl-C before the last member is restarted; the same command continues" },
+  E_WAY_BACK: { title: "how long you can go back to the old version", next: "if you need time to decide, press Ctrl-C before the last member is restarted; the same command continues" },
   E_VERSION_REPLACED: { title: "members run an etcd that quorate did not install", next: "write the desired version into the cluster file" },
   E_RESTART_UNSAFE: { title: "the cluster would not survive the restarts of an upgrade", next: "correct the problem that the message names, and run the same command again" },
   E_HOPS: { title: "no safe upgrade path between the two etcd versions", ...step(byHand`see ${quorate("advise")}, and choose a version that can be reached`) },

@@ -114,7 +114,7 @@ function up(low: string, high: string, table: Table): UpgradeHop[] | HopRefusal 
       } else if (!isAccepted) {
         const had =
           newest === undefined
-            ? `no newer ${lineOf(now)} is available`
+            ? `no source of binaries has a newer ${lineOf(now)}`
             : `the newest available ${lineOf(now)} is ${newest}`;
         return lacking(refusal(gate, `there is no upgrade path from ${now} to ${line}: ${gate.text}; ${had}`));
       }
@@ -188,7 +188,7 @@ function rollBackWindow(kind: MoveKind, from: string, to: string): string {
   const [before, after] = [lineOf(from), lineOf(to)];
   switch (kind) {
     case "patch":
-      return `at any time: all patches of ${after} use the same data format`;
+      return `you can go back at any time, since all patches of ${after} use the same data format`;
     case "roll-back":
       return `at any time until the last member is back on ${after}: a member may run ${before} again`;
     case "upgrade":

@@ -78,7 +78,7 @@ export const knownHazards: readonly Hazard[] = [
     text:
       "below 3.5.32 a promoted learner can come back as a learner, removed members can come back, and content of the v2" +
       " store can keep 3.6 from starting",
-    next: "move every member to 3.5.32 or later first; supply such a release, or accept the risk with gate-3.6 under `etcd.accept`",
+    next: "move every member to 3.5.32 or later first (`release.from` in the cluster file can name the path of such a release); to upgrade anyway, add gate-3.6 to the list `etcd.accept` there",
     source: "etcd.io/docs v3.6, upgrades/upgrade_3_6; etcd-io/etcd#19557, #20793, #20967",
   },
   {
@@ -89,7 +89,7 @@ export const knownHazards: readonly Hazard[] = [
     severity: "refuse",
     acceptable: true,
     text: "earlier 3.6 patches may not work together with 3.7 while both run",
-    next: "move every member to 3.6.11 or later first; supply such a release, or accept the risk with gate-3.7 under `etcd.accept`",
+    next: "move every member to 3.6.11 or later first (`release.from` in the cluster file can name the path of such a release); to upgrade anyway, add gate-3.7 to the list `etcd.accept` there",
     source: "etcd.io/docs v3.7, upgrades/upgrade_3_7",
   },
   {

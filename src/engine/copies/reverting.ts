@@ -28,7 +28,7 @@ export function revertingTo(snapshot: Snapshot, ranking: readonly Copy[]): Rever
 export function describeLoss(reverting: Reverting = { loss: "unknown" }): string {
   switch (reverting.loss) {
     case "unknown":
-      return "every later write, and every other key that the restored data lacks";
+      return "every later write, since the present data is replaced as a whole";
     case "nothing":
       return "nothing at present, because the cluster has no keys";
     case "later":

@@ -14,7 +14,7 @@ export interface NoteRecovery extends StepBase<"note-recovery">, Owner {
 const reached: Readonly<Record<Phase, string>> = {
   begun: "a recovery has begun",
   alone: "the other members are removed",
-  checked: "the cluster of one is checked",
+  checked: "the one-member cluster has passed its check",
   compared: "the members have the same data",
   done: "the recovery is complete",
 };

@@ -38,9 +38,9 @@ function ofCluster({ listed, silence, here, program, asked, to }: SeenUpgrade): 
     const what = `the rules of etcd ${asked}, which is newer than this quorate`;
     all.push({ id: "rules", what, remedies: [byHand`use a newer quorate`] });
   }
-  if ("why" in program) all.push({ id: "trial", ...lacking(`the start of etcd ${asked}`, program) });
+  if ("why" in program) all.push({ id: "trial", ...lacking(`whether etcd ${asked} starts`, program) });
   else if (isExactVersion(asked) && program.version !== asked) {
-    const what = `the start of etcd ${asked} itself: ${program.version} was tried in its place`;
+    const what = `whether etcd ${asked} itself starts: ${program.version} was tried in its place`;
     all.push({ id: "trial", what, remedies: [byHand`put a directory with etcd ${asked} and its etcdutl on PATH`] });
   }
   return all;
