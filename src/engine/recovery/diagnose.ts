@@ -17,6 +17,7 @@ import { obstacles } from "./obstacles.js";
 import { savedRevision } from "./saved-revision.js";
 import type { Situation } from "./situation.js";
 import { surveySurvivors, type Surveyed } from "./survey-survivors.js";
+import { wreckWithoutData } from "./surveyed-wreck.js";
 import { isSalvageable, type Survivor } from "./survivor.js";
 import { isSaidGone, nameOfEntry, type Voter } from "./voters.js";
 import { withQuorum } from "./with-quorum.js";
@@ -31,10 +32,13 @@ export async function diagnose(situation: Situation, world: World): Promise<Diag
   const denied = deniedData(situation);
   if (denied !== undefined) return { diagnosis: denied, survivors: [] };
   const blocked = obstacles(situation);
+  if (blocked.length > 0) {
+    const diagnosis = unclear("The members were not surveyed.", ...blocked);
+    const hasNoData = situation.facts.formed === "no";
+    return { diagnosis: hasNoData ? { ...diagnosis, wreck: wreckWithoutData(situation) } : diagnosis, survivors: [] };
+  }
   const plain =
-    blocked.length > 0
-      ? unclear("The members were not surveyed.", ...blocked)
-      : (behindFence(situation, world) ?? oldMembers(situation) ?? unfinished(situation) ?? neverFormed(situation));
+    behindFence(situation, world) ?? oldMembers(situation) ?? unfinished(situation) ?? neverFormed(situation);
   if (plain !== undefined) return { diagnosis: plain, survivors: [] };
   const [{ survivors, split, fork }, saved] = await Promise.all([
     surveyAll(situation, world),

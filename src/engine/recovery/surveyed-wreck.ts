@@ -95,6 +95,16 @@ function ownTroubleOf({ spec, facts, observation }: Situation, one: Survivor): D
   return { kind: "removed", detail: `its data has the ID ${one.id}, and the member list has another for it` };
 }
 
+/** No host that was reached has data of the cluster, so there were no files to survey. */
+export const wreckWithoutData = ({ spec, facts }: Situation): Wreck => ({
+  members: spec.members.map((member): TriagedMember => ({
+    name: member.name,
+    seat: "voter",
+    state: factsAbout(facts, member).reachable === "yes" ? "empty" : "unreached",
+  })),
+  hasQuorum: false,
+});
+
 /**
  * It names no backup: whoever calls `recover` has chosen the members' data, and is told when a backup has more.
  * @param voters by the member list of the most advanced survivor; empty when there is none

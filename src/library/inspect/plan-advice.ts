@@ -6,7 +6,7 @@ import { asFailure } from "../../data/backup/failure.js";
 import { diagnose } from "../../engine/diagnosis/diagnose.js";
 import { hasRepairs } from "../../engine/diagnosis/evidence/access.js";
 import type { ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
-import { adviceIfGone, hasRemains } from "../../engine/diagnosis/members/advised-repair.js";
+import { adviceIfGone, dependsOnUnreadFiles, hasRemains } from "../../engine/diagnosis/members/advised-repair.js";
 import { triageOf } from "../../engine/diagnosis/members/wreck-in-evidence.js";
 import { needsHosts, repairFor, type Repair } from "../../engine/diagnosis/repair.js";
 import type { Wreck } from "../../engine/triage/wreck.js";
@@ -74,7 +74,7 @@ const isLeftWithRemains = (evidence: ClusterEvidence, backup: NewestBackup): boo
   backup === "none" && hasRemains(evidence);
 
 const needsSurvey = (evidence: ClusterEvidence, backup: NewestBackup): boolean =>
-  hasRepairs(evidence.access) && (triageOf(evidence).kind === "read" || isLeftWithRemains(evidence, backup));
+  hasRepairs(evidence.access) && (dependsOnUnreadFiles(evidence) || isLeftWithRemains(evidence, backup));
 
 async function surveyOf(context: Context, options: Options): Promise<Planned> {
   const result = await recover(observing(context), { ...options, dryRun: true }).catch(asFailure);

@@ -39,6 +39,17 @@ export function adviceIfGone(evidence: ClusterEvidence): RemedyOf<"recover" | "r
     .find(({ gone }) => gone !== undefined);
 }
 
+/**
+ * Whether the choice of the repair needs files that the examination has not read. That includes the choice in case that
+ * hosts are gone, where only those files could make it a recovery and not a restore.
+ */
+export function dependsOnUnreadFiles(evidence: ClusterEvidence): boolean {
+  const choice = triageOf(evidence);
+  if (choice.kind !== "ask" || choice.question !== "hosts") return choice.kind === "read";
+  const { hasQuorum, bestCopy, members } = wreckIn(evidence);
+  return !hasQuorum && bestCopy === undefined && members.some(({ isUnread }) => isUnread === true);
+}
+
 /** `rebuild` replaces data that is wrong. `recover` also takes a member that is emptied, removed or a learner. */
 export function jobFor(name: string, evidence: ClusterEvidence): "rebuild" | "recover" {
   const { state, seat } = wreckIn(evidence).members.find((member) => member.name === name) ?? {};
