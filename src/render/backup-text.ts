@@ -1,5 +1,5 @@
 /** Backups for people. */
-import { laterElsewhereNotes } from "../data/backup/last-taken.js";
+import { laterElsewhereNotes } from "../data/backup/taken-elsewhere.js";
 import { quorateText } from "../base/errors/instructions.js";
 import type { Backup, UnknownKey } from "../data/backup/backup.js";
 import type { VaultProblem } from "../data/backup/failure.js";

@@ -3,8 +3,9 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { readCatalogue } from "../../src/data/backup/catalogue.js";
 import { chooseBackup } from "../../src/data/backup/choose.js";
-import { laterElsewhereNotes, noteLastTaken } from "../../src/data/backup/last-taken.js";
+import { noteLastTaken } from "../../src/data/backup/last-taken.js";
 import type { Store } from "../../src/data/backup/store.js";
+import { laterElsewhereNotes } from "../../src/data/backup/taken-elsewhere.js";
 import { putBackup, storeWith, testFolder } from "./stores.js";
 
 const earlier = "2026-01-01T00:00:00.000Z";

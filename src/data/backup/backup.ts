@@ -3,6 +3,7 @@ import type { Vault, VaultObject } from "../../adapters/vault/vault.js";
 import type { VaultProblem } from "./failure.js";
 import type { Manifest, Proof } from "./manifest.js";
 import type { Store } from "./store.js";
+import type { TakenElsewhere } from "./taken-elsewhere.js";
 
 export interface Copy {
   readonly vault: Vault;
@@ -79,14 +80,6 @@ export interface Catalogue {
   readonly elsewhere?: Store["elsewhere"];
   readonly isOfOnePlace?: true;
   readonly namedBy?: Store["namedBy"];
-}
-
-/** The last backup that this machine has taken of the cluster, in locations that a command does not read. */
-export interface TakenElsewhere {
-  /** In ISO 8601. */
-  readonly takenAt: string;
-  /** The flags that lead a command to it. */
-  readonly words: readonly string[];
 }
 
 /** How the cluster's history goes on under other IDs or on other hosts. Clusters are named as in their manifests. */

@@ -1,4 +1,4 @@
-import { byHand, command, joined, quorate } from "../../base/errors/advice.js";
+import { byHand, joined, quorate } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { isAfterBreak, isStale, type Backup, type Catalogue, type Refused } from "./backup.js";
 import { errorOf, type VaultProblem } from "./failure.js";
@@ -8,6 +8,7 @@ import { highestFirst, minuteOf, numberOf } from "./names.js";
 import { namesakesIn, wasTakenAt } from "./namesakes.js";
 import { inOrder } from "./order.js";
 import { ownAndEarlier, ownAndOthers } from "./owner.js";
+import { flagsTextOf } from "./taken-elsewhere.js";
 
 /**
  * "proven" and "latest" refuse when a newer backup may exist that cannot be read. Otherwise whoever can damage or cut
@@ -175,7 +176,7 @@ function absent(message: string, { elsewhere = [], takenElsewhere }: Catalogue):
   if (takenElsewhere !== undefined)
     return new QuorateError("E_BACKUP_ABSENT", `${message} in the default location`, {
       found: `this machine has stored a backup in another location at ${takenElsewhere.takenAt}`,
-      remedies: [byHand`add ${command(...takenElsewhere.words)} to the command`],
+      next: `add ${flagsTextOf(takenElsewhere)} to the command`,
     });
   if (elsewhere[0] === undefined) return new QuorateError("E_BACKUP_ABSENT", message);
   return new QuorateError("E_BACKUP_ABSENT", `${message} in the default location of these members`, {

@@ -6,14 +6,14 @@ import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import * as z from "zod/mini";
 import { makeFolder } from "../../adapters/pki/files.js";
-import { adviceWord } from "../../base/errors/advice.js";
 import { swapFile } from "../../base/files/durable-file.js";
 import { jsonIn } from "../../base/files/json.js";
 import { recordFormats, recordText } from "../../base/files/record-format.js";
-import { isStale, type Backup, type TakenElsewhere } from "./backup.js";
+import { isStale, type Backup } from "./backup.js";
 import { manifestShape } from "./manifest.js";
 import { storeWords } from "./store-words.js";
 import type { Store } from "./store.js";
+import type { TakenElsewhere } from "./taken-elsewhere.js";
 
 const noteName = "last-backup.json";
 
@@ -71,12 +71,4 @@ export async function readTakenElsewhere(store: Store): Promise<TakenElsewhere |
   const note = await readNote(store.records);
   if (note === undefined || store.vaults.some(({ url }) => note.locations.includes(url))) return undefined;
   return { takenAt: note.manifest.takenAt, words: wordsOfNote(note) };
-}
-
-/** @param takenAt of the backup that a command has found, if any */
-export function laterElsewhereNotes(other: TakenElsewhere | undefined, takenAt: string | undefined): string[] {
-  if (other === undefined || other.takenAt <= (takenAt ?? "")) return [];
-  const which = takenAt === undefined ? "a backup" : "a later backup";
-  const flags = other.words.map(adviceWord).join(" ");
-  return [`This machine has stored ${which} in another location at ${other.takenAt}. To use it, add \`${flags}\`.`];
 }

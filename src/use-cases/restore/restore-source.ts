@@ -9,7 +9,7 @@ import { isStale, type Backup, type Catalogue } from "../../data/backup/backup.j
 import { readCatalogue } from "../../data/backup/catalogue.js";
 import { chooseBackup } from "../../data/backup/choose.js";
 import { fetchSnapshot, readContext, type Transfer } from "../../data/backup/fetch.js";
-import { laterElsewhereNotes } from "../../data/backup/last-taken.js";
+import { laterElsewhereNotes } from "../../data/backup/taken-elsewhere.js";
 import { wasTakenAt } from "../../data/backup/namesakes.js";
 import { isOfOtherCluster, ofCluster, ownAndEarlier } from "../../data/backup/owner.js";
 import { compareWithManifest, showsManifest } from "../../data/backup/proof.js";
