@@ -91,8 +91,10 @@ test("a quorate that is killed while the host has its copy leaves none", async (
 test("a damaged database is fetched, and is judged by all its pages", async () => {
   await survivor.must("systemctl kill -s KILL etcd; systemctl stop etcd; cp -p /var/lib/etcd/member/snap/db /root/db");
   const pageOfKey = "$(($(grep -aob -m 1 key-20 db | head -n 1 | cut -d : -f 1) / 4096))";
-  const wipe = `dd if=/dev/zero of=db bs=4096 seek=$((${pageOfKey} - 2000)) count=4000 conv=notrunc`;
-  await survivor.must(`cd /var/lib/etcd/member/snap && ${wipe}`);
+  const page = Number(await survivor.must(`cd /var/lib/etcd/member/snap && echo ${pageOfKey}`));
+  // bbolt reuses pages, so the key may lie near the start of the file. The meta pages must stay.
+  const first = Math.max(2, page - 2000);
+  await survivor.must(`dd if=/dev/zero of=/var/lib/etcd/member/snap/db bs=4096 seek=${first} count=4000 conv=notrunc`);
   const { ended, share } = await sentDuring([...recover, ...gone(), "--dry-run"]);
   await survivor.must("cp -p /root/db /var/lib/etcd/member/snap/db");
   expect(diagnosisIn(ended.stdout).survivors, said(ended)).toMatchObject([{ damage: { kind: "damaged-database" } }]);
