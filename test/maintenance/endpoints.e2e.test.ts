@@ -101,6 +101,25 @@ test("one endpoint is enough where the advertised URLs can be dialled, even if i
   }
 });
 
+test("a plan is not applied once a member has left", async () => {
+  const etcd = await realEtcd({ version, tls: false, size: 3 });
+  try {
+    const removeLast = async (): Promise<void> => {
+      const list = (await etcd.etcdctl("member", "list")).stdout;
+      const id = /^(\w+), started, m3,/m.exec(list)?.[1] ?? "";
+      // The member that leaves may be the one that answers, and then it stops before it can.
+      await until(async () => (await etcd.etcdctl("member", "remove", id)).stderr.includes("member not found"));
+      await until(async () => (await etcd.etcdctl("put", "a", "1")).code === 0);
+    };
+    const confirm = (): Promise<boolean> => removeLast().then(() => true);
+    const options = { force: true, acceptDowntime: true, planAgain: false };
+    await expect((await at(urlsOf(etcd))).defrag({ ...options, confirm })).rejects.toMatchObject({ code: "E_CHANGED" });
+    expect(defragmentations(etcd)).toEqual([0, 0, 0]);
+  } finally {
+    await etcd.remove();
+  }
+});
+
 describe("behind port-forwards", () => {
   test("one member is enough to compact, and the others are named as not seen", async () => {
     for (const value of ["1", "2", "3", "4"]) await forwarded.etcdctl("put", "/app/a", value);

@@ -1,5 +1,5 @@
 import type { Connection, MemberEndpoint } from "../../../cluster-file/connection.js";
-import { factsAbout, type Facts } from "../../observe/facts.js";
+import type { Facts } from "../../observe/facts.js";
 import { isVoter, quorum } from "../../observe/quorum.js";
 import { everyone } from "../../../cluster-file/spec.js";
 import { noUpkeep } from "../upkeep.js";
@@ -47,8 +47,11 @@ function inTurn(
 export const isDowntime = ({ downtime, goal }: PlanRequest<Connection>, now: Facts): boolean =>
   quorum(now).spare < 1 && (downtime || (goal === "writable" && quorum(now).voters === 1));
 
-/** Whether the member can be defragmented now. Learners cannot: etcd refuses it, and their files are new. */
+/**
+ * Whether the member can be defragmented now. Learners cannot: etcd refuses it, and their files are new. Without a
+ * cluster file, a member that etcd no longer lists has no facts.
+ */
 export function isOpen(now: Facts, { name }: MemberEndpoint): boolean {
-  const member = factsAbout(now, { name });
-  return isVoter(member) && member.serving === "yes" && member.reachable !== "no";
+  const member = now.members[name];
+  return member !== undefined && isVoter(member) && member.serving === "yes" && member.reachable !== "no";
 }
