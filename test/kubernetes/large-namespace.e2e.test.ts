@@ -133,7 +133,7 @@ test("a claim without its volume ends the run with 3, and the advice binds it", 
   expect(restored.code, restored.err).toBe(3);
   await eventually(async () => `${await phaseOf("kept")} ${await phaseOf("gone")}` === "Bound Lost");
   expect((await restore()).code).toBe(3);
-  const advised = /give `quorate ([^`]+)`/.exec(restored.err.replaceAll(/\s+/g, " "))?.[1] ?? "";
+  const advised = /pipe the output of `quorate ([^`]+)`/.exec(restored.err.replaceAll(/\s+/g, " "))?.[1] ?? "";
   expect(advised).toContain("keys get /registry/persistentvolumes/gone -o yaml");
   await plane.kubectl("apply -f -", (await run(advised)).out);
   await eventually(async () => (await phaseOf("gone")) === "Bound");
