@@ -57,7 +57,7 @@ async function expectAsBeforeDeletion(namespace: string): Promise<void> {
 test("on the node, without a file, its objects come back from the WAL", async () => {
   await fillAndDelete("shop");
   const printed = await here.must("restore --namespace shop --before-deletion --yes");
-  expect(printed).toMatch(/from .*WAL/);
+  expect(printed).toMatch(/values +\d+ found in the WAL of etcd-host0/);
   await expectAsBeforeDeletion("shop");
 }, 900_000);
 
