@@ -63,7 +63,9 @@ async function sentDuring(args: readonly string[]) {
 /** The newest segment's end, and the zeros behind it, which a fast link carries as they are. */
 const mostShare = 0.6;
 
-const copies = () => survivor.must("find /var/lib -maxdepth 2 -name '*aside-copy*'");
+/** The shell lists them, because `find` fails on a directory that is removed while it looks. */
+const copies = () =>
+  survivor.must('for copy in /var/lib/*aside-copy* /var/lib/*/*aside-copy*; do [ ! -e "$copy" ] || echo "$copy"; done');
 
 const untilLeaderless = () =>
   until(async () => (await etcdctl(["endpoint", "status"])).stdout.includes("etcdserver: no leader"));
@@ -80,9 +82,11 @@ test("the plan for a survivor that runs fetches little, and leaves nothing on it
 
 test("a quorate that is killed while the host has its copy leaves none", async () => {
   const child = operator.start([...recover, ...gone(), "--dry-run"]);
-  // The throw-away etcd is held, so that the kill comes while it runs.
-  const pid = await survivor.must("until cat /var/lib/*aside-copy*/etcd.pid 2>/dev/null; do :; done");
-  await survivor.must(`kill -STOP ${pid.trim()}`);
+  // The throw-away etcd is held, so that the kill comes while it runs. Its file is empty at first.
+  const pid = await survivor.must(
+    'until pid=$(cat /var/lib/*aside-copy*/etcd.pid) && kill -STOP "$pid"; do :; done 2>/dev/null; echo "$pid"',
+  );
+  expect(await copies()).toMatch(/^\/var\/lib\/etcd\.aside-copy-\S+\n$/);
   child.kill("SIGKILL");
   await until(async () => (await copies()) === "");
   expect((await survivor.exec(`test -d /proc/${pid.trim()}`)).code).toBe(1);
