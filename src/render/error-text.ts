@@ -102,12 +102,18 @@ function messageOf(error: QuorateError): Omit<Message, "sign"> {
   const titled = [where, catalogue[error.code].title].filter((part) => part !== undefined).join("  ");
   const placed = [placeOf(error), path].filter((part) => part !== undefined).join("  ");
   const lines: Message["lines"] = [
-    ["saw", error.message],
+    ["saw", withoutList(error.message, found)],
     ["expected", expected],
     ["found", found],
     ["next", error.next],
   ];
   return { head: placeOf(error) === undefined ? titled : placed, code: error.code, lines };
+}
+
+/** A message may end with the lines of `found`, for callers that pass only the message on. They are printed once. */
+function withoutList(message: string, found: string | undefined): string {
+  const list = `; ${found?.replaceAll("\n", "; ")}`;
+  return found !== undefined && message.endsWith(list) ? message.slice(0, -list.length) : message;
 }
 
 function placeOf({ details: { where, line, column } }: QuorateError): string | undefined {

@@ -7,6 +7,8 @@ import { fetchRelease } from "../../src/adapters/release/fetch.js";
 import { openRelease } from "../../src/adapters/release/open-release.js";
 import type { ReleaseFolder } from "../../src/adapters/release/release.js";
 import type { Place } from "../../src/adapters/release/sources/source.js";
+import { errorLines } from "../../src/render/error-text.js";
+import { plain } from "../../src/render/style.js";
 import { failure } from "./support/failure.js";
 import { brokenSource, fakeSource } from "./support/fake-source.js";
 import { freshFolder, putBinaries } from "./support/folders.js";
@@ -114,6 +116,17 @@ describe("a failed fetch", () => {
       "distribution: distribution has no 3.5.30",
     ]);
     expect(error.next).toContain(`etcd-v3.5.30-linux-${arch}.tar.gz`);
+  });
+
+  test("is printed with each reason once, on a line of its own", async () => {
+    const places = [brokenSource("official", "E_RELEASE_UNREACHABLE", "no route"), fakeSource("distribution", [])];
+    const error = await failure(async () => fetchIt(await freshFolder(), places));
+    expect(errorLines(error, { style: plain, width: 80 }).slice(1, 5)).toEqual([
+      `  saw      no source has etcd 3.5.30 for ${arch}`,
+      `  expected etcd 3.5.30 for ${arch}`,
+      "  found    official: no route",
+      "           distribution: distribution has no 3.5.30",
+    ]);
   });
 
   test("from a single source has the error of that source", async () => {
