@@ -50,7 +50,7 @@ export async function inspectAdoption(session: Session, subject: Subject, option
   const secrets = secretsOf(session, options);
   const here = "here" in subject ? subject.here : undefined;
   const targets = "here" in subject ? [subject.here.member.target] : subject.targets;
-  const ssh = loginOf({
+  const ssh = loginOf(session, {
     ...options,
     sshUser: options.sshUser ?? common(targets.map(({ user }) => user)),
     sshPort: options.sshPort ?? common(targets.map(({ port }) => port?.toString())),

@@ -1,6 +1,10 @@
 /** Options for the login on hosts, for the verbs that write a cluster file. */
+import { existsSync } from "node:fs";
+import { dirname, resolve } from "node:path";
 import type { Command } from "commander";
 import type { Draft } from "../cluster-file/draft.js";
+import { writtenPath } from "../cluster-file/file-context.js";
+import type { Session } from "./session.js";
 import { underHeading } from "./verb.js";
 
 export interface LoginOptions {
@@ -24,7 +28,13 @@ export const declareLogin = (command: Command): Command =>
   );
 
 /** The section `ssh` of the cluster file, with only the fields that were supplied. */
-export function loginOf({ sshUser, sshPort, sshIdentity, sshJump, become }: LoginOptions): NonNullable<Draft["ssh"]> {
-  const login = { user: sshUser, port: sshPort, identity: sshIdentity, jump: sshJump, become };
+export function loginOf(session: Session, options: LoginOptions): NonNullable<Draft["ssh"]> {
+  const { sshUser, sshPort, sshIdentity, sshJump, become } = options;
+  const identity = sshIdentity && identityOf(session, sshIdentity);
+  const login = { user: sshUser, port: sshPort, identity, jump: sshJump, become };
   return Object.fromEntries(Object.entries(login).filter(([, value]) => value !== undefined));
 }
+
+/** Scripts for earlier releases give the path from the cluster file's directory, so a key there comes first. */
+const identityOf = ({ file, terminal: { cwd } }: Session, typed: string): string =>
+  existsSync(resolve(cwd, dirname(file), typed)) ? typed : writtenPath(typed, cwd, file);

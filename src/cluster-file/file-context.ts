@@ -1,7 +1,7 @@
 /** The context for reading a cluster file: its path, the environment, the user. Defaults come from this machine. */
 import { accessSync, constants, readFileSync, statSync } from "node:fs";
 import { homedir, userInfo } from "node:os";
-import { dirname, isAbsolute, join, resolve } from "node:path";
+import { dirname, isAbsolute, join, relative, resolve } from "node:path";
 import { userName } from "../base/files/user-name.js";
 
 export interface FileContext {
@@ -38,6 +38,13 @@ export function fileContextOf(options: ReadOptions): FileContext {
 export function operatorPath(context: FileContext, path: string): string {
   if (path === "~" || path.startsWith("~/")) return join(context.home, path.slice(1));
   return isAbsolute(path) ? resolve(path) : resolve(dirname(context.file), path);
+}
+
+/** A path that was typed in `cwd`, as the cluster file must have it so that `operatorPath` finds the same file. */
+export function writtenPath(typed: string, cwd: string, file: string): string {
+  if (isAbsolute(typed) || typed === "~" || typed.startsWith("~/")) return typed;
+  const fromFile = relative(dirname(resolve(cwd, file)), resolve(cwd, typed));
+  return fromFile === ".." || fromFile.startsWith("../") ? fromFile : `./${fromFile}`;
 }
 
 function whoami(): { user: string; group: string } {

@@ -9,7 +9,7 @@ import { declareConnection } from "../connection/flags.js";
 import { initConnection } from "../connection/init.js";
 import { declareLogin, loginOf, type LoginOptions } from "../login.js";
 import { exit, type Session } from "../session.js";
-import { collect, examples, notes, numberOf, underHeading, type Verb } from "../verb.js";
+import { collect, examples, numberOf, underHeading, type Verb } from "../verb.js";
 import { createClusterFile, demandNoClusterFile } from "../write-cluster-file.js";
 import { askForCluster } from "../init-questions.js";
 import { isLocalCluster } from "../../cluster-file/local-cluster.js";
@@ -38,16 +38,20 @@ export const verb: Verb = {
         numberOf("1 to 7", (value) => /^[1-7]$/.test(String(value))),
       )
       .option("--etcd <version>", "exact version of etcd (default: the newest acceptable one)")
+      .option("--release-from <path>", "directory or archive with etcd, for a machine without a network")
       .option("--allow-single", "accept a single member, which tolerates no failure")
       .option("--allow-even", "accept an even number of members, which tolerates no more failures than one fewer")
-      .option("--ca-cert <path>", "certificate of your CA, which then signs in place of a new one")
-      .option("--ca-key <path>", "key of that CA; it goes to no host")
       .addOption(
         command
           .createOption("--layout <name>", "paths and unit name on the hosts; needs --ca-cert and --ca-key")
           .choices(Object.keys(layouts)),
-      )
-      .option("--no-tls", "plaintext; for experiments only");
+      );
+    underHeading(command, "TLS", () =>
+      command
+        .option("--ca-cert <path>", "certificate of your CA, which then signs in place of a new one")
+        .option("--ca-key <path>", "key of that CA; it goes to no host")
+        .option("--no-tls", "plaintext; for experiments only"),
+    );
     declareLogin(command);
     underHeading(command, "Read the tutorial's files", () =>
       command
@@ -67,7 +71,6 @@ export const verb: Verb = {
       ["quorate init --layout tutorial --ca-cert ca.pem --ca-key ca-key.pem", "with the tutorial's paths and CA"],
       ["source environment.sh && quorate init", "from the variables of the calling shell, when they are exported"],
     ]);
-    notes(command, "Without a network, add `release` to the file: docs/guides/downloads.md.");
   },
 
   async run(session, _args, options: InitOptions) {
@@ -89,7 +92,7 @@ async function requestOf(session: Session, { member, etcd, tls, ...options }: In
     ...options,
     members: member,
     version: etcd,
-    ssh: loginOf(options),
+    ssh: loginOf(session, options),
     tls: tls === false ? "off" : undefined,
   } as const;
   const named = member !== undefined || options.hosts === "local" || options.environment !== undefined;

@@ -1,6 +1,7 @@
 /** `--ca-cert` and `--ca-key` of `init`: checks the two files, and names them as the cluster file must. */
-import { dirname, isAbsolute, relative, resolve } from "node:path";
+import { resolve } from "node:path";
 import { QuorateError } from "../../base/errors/errors.js";
+import { writtenPath } from "../../cluster-file/file-context.js";
 import type { SuppliedPair } from "../../cluster-file/spec.js";
 
 export interface CaFiles {
@@ -26,10 +27,5 @@ export async function caOf({ caCert, caKey }: CaFiles, cwd: string, file: string
   }
   const { demandSigningCa } = await import("../../adapters/pki/signing-ca.js");
   await demandSigningCa({ cert: resolve(cwd, caCert), key: resolve(cwd, caKey) }, Date.now());
-  const written = (path: string): string => {
-    if (isAbsolute(path)) return path;
-    const fromFile = relative(dirname(resolve(cwd, file)), resolve(cwd, path));
-    return fromFile.startsWith("../") ? fromFile : `./${fromFile}`;
-  };
-  return { cert: written(caCert), key: written(caKey) };
+  return { cert: writtenPath(caCert, cwd, file), key: writtenPath(caKey, cwd, file) };
 }

@@ -1,7 +1,7 @@
 /** Make the text of a new cluster file from flags, the tutorial's environment and cfssl's files. */
 import { draftFrom, type InitFlags } from "../../cluster-file/init.js";
 import type { Draft, DraftTls } from "../../cluster-file/draft.js";
-import type { ReadOptions } from "../../cluster-file/file-context.js";
+import { writtenPath, type ReadOptions } from "../../cluster-file/file-context.js";
 import { layouts, type LayoutName } from "../../cluster-file/layouts.js";
 import { readSpec, type Reading } from "../../cluster-file/load.js";
 import { formatDays } from "../../cluster-file/quantities.js";
@@ -21,6 +21,8 @@ export interface InitRequest extends InitFlags, CaFiles {
   readonly caConfig?: string;
   /** Name of a profile in `caConfig`. */
   readonly profile?: string;
+  /** A directory or an archive with etcd, which becomes `release.from`. */
+  readonly releaseFrom?: string | undefined;
   readonly allowSingle?: boolean;
   readonly allowEven?: boolean;
 }
@@ -31,7 +33,7 @@ export interface InitRequest extends InitFlags, CaFiles {
  */
 export async function init(request: InitRequest, options: ReadOptions): Promise<Reading & { readonly text: string }> {
   const { cwd = process.cwd(), env = process.env } = options;
-  const { environment, allowSingle, allowEven } = request;
+  const { environment, releaseFrom, allowSingle, allowEven } = request;
   const first = await draftFrom({
     flags: request,
     environment: env,
@@ -48,15 +50,19 @@ export async function init(request: InitRequest, options: ReadOptions): Promise<
     ...first,
     ...(layout !== undefined && { ...layout, paths: { ...layout.paths, ...first.paths } }),
     ...(tls !== undefined && { tls }),
+    ...(releaseFrom !== undefined && { release: { from: writtenPath(releaseFrom, cwd, options.file) } }),
     ...(allowSingle === true && { "allow-single": "true" }),
     ...(allowEven === true && { "allow-even": "true" }),
   });
   return { text, ...readSpec(text, options) };
 }
 
-function demandCompatible({ layout, caCert, caKey, tls }: InitRequest, draft: Draft): void {
+function demandCompatible({ layout, caCert, caKey, tls, releaseFrom }: InitRequest, draft: Draft): void {
   const usage = (where: string, message: string, next: string): QuorateError =>
     new QuorateError("E_USAGE", message, { where, next });
+  // An unset variable in a script gives this, and it would mean the current directory.
+  if (releaseFrom === "")
+    throw usage("--release-from", "the path is empty", "name a directory or an archive with etcd, or leave it out");
   const caFlag = caCert !== undefined ? "--ca-cert" : caKey !== undefined ? "--ca-key" : undefined;
   if (layout !== undefined && !Object.hasOwn(layouts, layout))
     throw usage("--layout", `there is no layout ${layout}`, `name one of: ${Object.keys(layouts).join(", ")}`);
