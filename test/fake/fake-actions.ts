@@ -230,7 +230,7 @@ const actions: { readonly [K in HostAction["do"]]: Perform<K> } = {
   "take-work-copy": (_, { directory }) => missing(directory),
   "search-files": (machine, { path, names, patterns, answer }) => {
     const texts = names.map((name) => Buffer.from(readable(machine).read(posix.join(path, name)) ?? missing(name)));
-    answer(!patterns.some((pattern) => texts.some((text) => new RegExp(pattern, "m").test(text.toString("latin1")))));
+    answer(!patterns.some((pattern) => texts.some((text) => new RegExp(pattern, "s").test(text.toString("latin1")))));
   },
   "replace-end": ({ files }, { path, offset, bytes }) => {
     const file = files.stat(path) ?? missing(path);

@@ -31,6 +31,7 @@ const files = [
   "host/local-process",
   "host/lock",
   "host/process-scripts",
+  "host/search-files",
   "host/shell",
   "host/slow-link",
   "host/static-pod-start",

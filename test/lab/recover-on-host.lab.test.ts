@@ -41,7 +41,9 @@ beforeAll(async () => {
   const endpoint = `https://${survivor.address}:2379`;
   etcdctl = await operator.exportedEtcdctl({ ETCDCTL_ENDPOINTS: endpoint });
   const { stdout: variables } = await operator.quorate(["export", "etcdctl"]);
-  const puts = `for n in $(seq ${values}); do head -c ${valueBytes} /dev/urandom | "$0" put key-$n || exit; done`;
+  // About one segment of random bytes in thirty has a line that begins like a path of the v2 API.
+  const value = `{ printf '\\n/1/'; head -c ${valueBytes - 4} /dev/urandom; }`;
+  const puts = `for n in $(seq ${values}); do ${value} | "$0" put key-$n || exit; done`;
   const script = `${variables}\nexport ETCDCTL_ENDPOINTS=${endpoint}\n${puts}`;
   const filled = await lab.run(["sh", "-c", script, join(operator.etcd, "etcdctl")], { timeout: 300_000 });
   expect(filled.code, said(filled)).toBe(0);

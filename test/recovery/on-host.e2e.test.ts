@@ -1,6 +1,7 @@
 /** New data that the survivor's host makes, judged by etcd. The host is a shell that is treated as another machine's. */
 import { createHash, randomBytes } from "node:crypto";
 import { chmodSync, copyFileSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { Agent, request } from "node:http";
 import { userInfo } from "node:os";
 import { basename, join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
@@ -222,10 +223,23 @@ test("no etcd runs that has another version, or that others can change", async (
   expect(await isUsed(own)).toBe(false);
 });
 
+/** etcd takes a path of more than 4 kB only after the first request of a connection. */
+async function putOnOpenConnection({ first }: HandCluster, key: string) {
+  const agent = new Agent({ keepAlive: true, maxSockets: 1 });
+  onTestFinished(() => agent.destroy());
+  const statusOf = (method: string, path: string) =>
+    new Promise((resolve, reject) => {
+      request(`${first.httpUrl}${path}`, { method, agent }, (answer) => resolve(answer.resume().statusCode))
+        .on("error", reject)
+        .end();
+    });
+  expect([await statusOf("GET", "/version"), await statusOf("PUT", `/v2/keys/${key}?value=1`)]).toEqual([200, 201]);
+}
+
 test("the search of a WAL finds each write of the v2 API, whatever its length, and no start of a member", async () => {
   async function isFound(write: (cluster: HandCluster) => Promise<unknown>) {
     const cluster = await HandCluster.start({ version: "3.5.30", flags: { "enable-v2": "true" } });
-    await cluster.insist("put", "/1/v3", "PUT");
+    await cluster.insist("put", "/1/v3", "PUT\n/1/\n/2/");
     await write(cluster);
     await cluster.stop();
     const wal = join(cluster.first.data, "member/wal");
@@ -237,7 +251,7 @@ test("the search of a WAL finds each write of the v2 API, whatever its length, a
   for (const length of [1, 7, 200, 1_300])
     expect(await isFound((cluster) => cluster.v2("PUT", `keys/${"k".repeat(length)}`, "value=1"))).toBe(true);
   expect(await isFound((cluster) => cluster.v2("POST", "keys/queue", "value=1"))).toBe(true);
-  expect(new RegExp(signsOfV2Writes.join("|"), "m").test("\x12\x03PUT\x1a\n/2/enabled")).toBe(true);
+  expect(await isFound((cluster) => putOnOpenConnection(cluster, "k".repeat(20_000)))).toBe(true);
 });
 
 async function gistOf(reading: Promise<RaftLog>) {

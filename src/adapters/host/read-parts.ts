@@ -20,7 +20,8 @@ export async function partsOf(
 }
 
 /**
- * @param patterns extended regular expressions for bytes, none of which is zero or a line's end
+ * @param patterns extended regular expressions for bytes, none of which is zero or a line's end; a dot
+ *   also matches a line's end
  * @returns false also when that cannot be told
  * @throws QuorateError E_HOST_*
  */

@@ -43,12 +43,11 @@ export function storeChangedBy({ isChange, data }: LogEntry): "v3" | "v2" | "mem
 
 /**
  * Extended regular expressions, of which one matches every write of the v2 API in a segment: its method, the length of
- * its path, and a path below /1 or /2. Where that length ends with the byte 10, the path begins a line.
+ * its path, and a path below /1 or /2. A shorter sign would match encrypted values by chance.
  */
-export const signsOfV2Writes: readonly string[] = [
-  ...["\x03PUT", "\x04POST", "\x06DELETE"].map((method) => `\x12${method}\x1a..?/[12]`),
-  "^/[12]/",
-];
+export const signsOfV2Writes: readonly string[] = ["\x03PUT", "\x04POST", "\x06DELETE"].map(
+  (method) => `\x12${method}\x1a.{1,3}/[12]`,
+);
 
 /** The requests that switch authentication, or change a user or a role. The others of that range only read. */
 const accessChanges: readonly number[] = [1_000, 1_011, 1_100, 1_101, 1_103, 1_104, 1_105, 1_200, 1_201, 1_203, 1_204];
