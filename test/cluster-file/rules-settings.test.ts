@@ -324,8 +324,8 @@ const version = (text: string): string[] => reported(problemsOf(three(`etcd: {ve
 
 test.each([
   ["latest", "latest", "leave the version out"],
-  ["3.5", "3.5", "write the patch as well, for example 3.5.30"],
-  ["3.10", "3.10", "write the patch as well, for example 3.10.30"],
+  ["3.5", "3.5", "write the patch as well, in the form 3.5.N"],
+  ["3.10", "3.10", "write the patch as well, in the form 3.10.N"],
   ["'3.5.30 '", "3.5.30 ", "write 3.5.30"],
 ])("reads version %s as text, and asks for an exact version", (written, text, next) => {
   const [reported, ...others] = version(written);

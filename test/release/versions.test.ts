@@ -19,7 +19,7 @@ describe("an exact version", () => {
 
   test.each([
     ["latest", "leave the version out"],
-    ["3.5", "for example 3.5.30"],
+    ["3.5", "in the form 3.5.N"],
     ["v3.5.30 ", "write 3.5.30, with no"],
     [" 3.5.30", "write 3.5.30, with no"],
     ["3.8.0-alpha.0", "use a final version"],

@@ -80,7 +80,7 @@ function adviceFor(text: string): string {
   if (prerelease.test(trimmed))
     return "use a final version: alpha, beta and rc releases are for testing, not for production data";
   if (/^\d+\.\d+$/.test(trimmed))
-    return `write the patch as well, for example ${trimmed}.30: it decides which known faults a cluster has`;
+    return `write the patch as well, in the form ${trimmed}.N: it decides which known faults a cluster has`;
   if (/^(latest|stable|newest|current)$/i.test(trimmed))
     return "leave the version out, and the newest available one is used; or write one such as 3.5.30";
   return "write three numbers, for example 3.5.30, or leave the version out to get the newest available one";
