@@ -9,6 +9,7 @@ import { readNamedText } from "../../cluster-file/text/named-file.js";
 import { writeSpec } from "../../cluster-file/write.js";
 import { QuorateError, QuorateErrors } from "../../base/errors/errors.js";
 import { caOf, type CaFiles } from "./init-ca.js";
+import { atInput } from "./init-problems.js";
 
 /** Paths are relative to the folder `cwd`. */
 export interface InitRequest extends InitFlags, CaFiles {
@@ -46,15 +47,21 @@ export async function init(request: InitRequest, options: ReadOptions): Promise<
   const ofCfssl = first.tls === "off" ? undefined : await cfsslOf(cwd, request, first);
   const tls = ca === undefined ? ofCfssl : { ...ofCfssl, ca };
   const layout = request.layout && layouts[request.layout];
-  const text = writeSpec({
+  const draft: Draft = {
     ...first,
     ...(layout !== undefined && { ...layout, paths: { ...layout.paths, ...first.paths } }),
     ...(tls !== undefined && { tls }),
     ...(releaseFrom !== undefined && { release: { from: writtenPath(releaseFrom, cwd, options.file) } }),
     ...(allowSingle === true && { "allow-single": "true" }),
     ...(allowEven === true && { "allow-even": "true" }),
-  });
-  return { text, ...readSpec(text, options) };
+  };
+  const text = writeSpec(draft);
+  try {
+    return { text, ...readSpec(text, options) };
+  } catch (error) {
+    if (!(error instanceof QuorateErrors)) throw error;
+    throw new QuorateErrors(error.problems.map((problem) => atInput(problem, request, draft)));
+  }
 }
 
 function demandCompatible({ layout, caCert, caKey, tls, releaseFrom }: InitRequest, draft: Draft): void {
