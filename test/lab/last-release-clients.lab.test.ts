@@ -1,11 +1,11 @@
-/** Today's build goes on with a listed client to which the last release has delivered its files. */
+/** Today's build goes on with a listed client to which a release has delivered its files. */
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { beforeAll, expect, it, onTestFinished } from "vitest";
 import { openLedger } from "../../src/adapters/records/folder-ledger.js";
 import { quickMain } from "../releases/bundle-release.js";
-import { ofLastRelease } from "../releases/each-release.js";
-import { buildLastRelease, type Release } from "../releases/releases.js";
+import { ofEarlierReleases, ofLastRelease } from "../releases/each-release.js";
+import { buildLastRelease, buildReleases, type Release } from "../releases/releases.js";
 import { createLab } from "./lab.js";
 import { expectExit, hostsNamed, urlsOf } from "./listed-clients.js";
 import { Operator, said } from "./operator.js";
@@ -13,6 +13,7 @@ import { Operator, said } from "./operator.js";
 const more = "allow-single: true\nclients: { flannel: { hosts: [n1], unit: flanneld } }";
 const unit = "[Service]\nEnvironmentFile=/etc/flannel/etcd/flanneld.env\nExecStart=sleep infinity\n";
 
+beforeAll(() => buildReleases());
 beforeAll(() => buildLastRelease());
 
 function deliveredClientOf({ folder }: Release): void {
@@ -43,4 +44,5 @@ function deliveredClientOf({ folder }: Release): void {
   }, 600_000);
 }
 
+ofEarlierReleases(deliveredClientOf, "f9c5b45");
 ofLastRelease(deliveredClientOf);

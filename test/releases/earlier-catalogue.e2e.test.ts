@@ -1,9 +1,10 @@
-/** The pins, copies, predecessors and notes of the earlier releases. */
+/** The pins, copies, predecessors, notes and extra backups of the earlier releases. */
 import { beforeAll } from "vitest";
 import { ofEarlierReleases } from "./each-release.js";
 import { buildReleases } from "./releases.js";
-import { catalogueOf } from "./suites/catalogue.js";
+import { catalogueOf, extraBackupsOf } from "./suites/catalogue.js";
 
 beforeAll(() => buildReleases());
 
 ofEarlierReleases(catalogueOf, "dccb3b4");
+ofEarlierReleases(extraBackupsOf, "f9c5b45");

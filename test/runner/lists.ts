@@ -208,6 +208,7 @@ export const gateFiles: readonly string[] = [
   e2e("releases/last-histories"),
   e2e("releases/last-catalogue"),
   e2e("releases/last-clients"),
+  e2e("releases/last-stops"),
   lab("last-release-here"),
   lab("last-release-docker"),
   // The package

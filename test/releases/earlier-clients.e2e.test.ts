@@ -1,0 +1,12 @@
+/** The exported and listed clients, and the requests for a CA, of the earlier releases. */
+import { beforeAll } from "vitest";
+import { ofEarlierReleases } from "./each-release.js";
+import { buildReleases } from "./releases.js";
+import { exportedClientsOf, listedClientsOf } from "./suites/clients.js";
+import { requestsOf } from "./suites/requests.js";
+
+beforeAll(() => buildReleases());
+
+ofEarlierReleases(exportedClientsOf, "f9c5b45");
+ofEarlierReleases(listedClientsOf, "f9c5b45");
+ofEarlierReleases(requestsOf, "f9c5b45");
