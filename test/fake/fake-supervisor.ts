@@ -1,4 +1,5 @@
 /** systemd or quorate's own supervisor, with the features that one unit needs. */
+import { dirname } from "node:path";
 import type { Reachable, ServiceFact } from "../../src/adapters/host/host.js";
 import { Secret } from "../../src/base/errors/secret.js";
 import type { ServiceSpec } from "../../src/cluster-file/spec.js";
@@ -86,15 +87,34 @@ export class FakeSupervisor {
     this.#launch();
   }
 
-  /** At least one condition with a "|" must hold. Otherwise systemd skips the start, which is not a failure. */
-  #mayStart(): boolean {
+  /** Otherwise systemd skips the start, which is not a failure. As from 254 on, a restart checks only the commands. */
+  #mayStart(isAutomatic: boolean): boolean {
+    return (isAutomatic || this.#conditionsHold()) && this.#commandsAgree();
+  }
+
+  #hasLog(folder: string): boolean {
+    const files = this.#files();
+    return files.isFolder(folder) && files.names(folder).some((name) => name.endsWith(".wal"));
+  }
+
+  /** Knows the two commands that quorate writes for ExecCondition=. */
+  #commandsAgree(): boolean {
+    return [...(this.#loaded ?? "").matchAll(/^ExecCondition=\+(.*)$/gm)].every(([, line]) => {
+      const [program, , , , bootstrapFile = "", logFolder = ""] = commandLineIn(`ExecStart=${line}`);
+      return program !== "/bin/false" && (this.#files().text(bootstrapFile) !== undefined || this.#hasLog(logFolder));
+    });
+  }
+
+  /** At least one condition with a "|" must hold. */
+  #conditionsHold(): boolean {
     const files = this.#files();
     if (/^(ConditionPathExists=!\/|exit 1)$/m.test(this.#loaded ?? "")) return false;
     const conditions = [...(this.#loaded ?? "").matchAll(/^Condition(\w+)=\|(.+)$/gm)];
-    const holds = ([, kind, path = ""]: RegExpMatchArray): boolean =>
-      kind === "DirectoryNotEmpty"
-        ? files.isFolder(path) && files.names(path).length > 0
-        : files.text(path) !== undefined;
+    const holds = ([, kind, path = ""]: RegExpMatchArray): boolean => {
+      if (kind === "PathExistsGlob") return this.#hasLog(dirname(path));
+      if (kind === "DirectoryNotEmpty") return files.isFolder(path) && files.names(path).length > 0;
+      return files.text(path) !== undefined;
+    };
     return conditions.length === 0 || conditions.some(holds);
   }
 
@@ -104,9 +124,9 @@ export class FakeSupervisor {
     if (path !== undefined) this.#files().remove(path);
   }
 
-  #launch(): void {
+  #launch(isAutomatic = false): void {
     const { user, group } = this.unit;
-    this.#wasStarted = this.#mayStart();
+    this.#wasStarted = this.#mayStart(isAutomatic);
     if (!this.#wasStarted) return;
     this.#pids += 1;
     try {
@@ -145,7 +165,7 @@ export class FakeSupervisor {
     this.process = undefined;
     if (this.unit.kind === "systemd" && this.sabotage === undefined) {
       this.#restarts += 1;
-      this.#launch();
+      this.#launch(true);
     } else {
       this.#failed = true;
       this.#log = log;
@@ -157,7 +177,7 @@ export class FakeSupervisor {
     this.process = undefined;
     this.#failed = false;
     this.#log = log;
-    if (/^Restart=always$/m.test(this.#loaded ?? "")) this.#launch();
+    if (/^Restart=always$/m.test(this.#loaded ?? "")) this.#launch(true);
   }
 
   /** The machine loses power. */

@@ -34,7 +34,7 @@ describe("the unit", () => {
       RequiresMountsFor=/var/lib/etcd /mnt/wal
       StartLimitIntervalSec=30min
       StartLimitBurst=180
-      ConditionDirectoryNotEmpty=|/mnt/wal/wal
+      ConditionPathExistsGlob=|/mnt/wal/wal/*.wal
       ConditionPathExists=|/var/lib/quorate/bootstrap.env
 
       [Service]
@@ -48,6 +48,7 @@ describe("the unit", () => {
       Environment=QUORATE_CONFIG=c0ffee
       EnvironmentFile=-/var/lib/quorate/bootstrap.env
       UnsetEnvironment=HTTP_PROXY http_proxy ETCD_NAME
+      ExecCondition=+/bin/sh -c "for file in \\"$$1\\" \\"$$2\\"/*.wal; do test -e \\"$$file\\" && exit 0; done; echo \\"$$2 has no WAL, so etcd is not started\\"; exit 1" sh /var/lib/quorate/bootstrap.env /mnt/wal/wal
       ExecStart=/opt/etcd/etcd-v3.5.30/etcd --name=a --data-dir=/var/lib/etcd
       ExecStartPost=-+/bin/rm -f /var/lib/quorate/bootstrap.env
       Restart=on-failure

@@ -52,6 +52,25 @@ export async function rootFileSystem(containers = false): Promise<string> {
   return folder;
 }
 
+/** systemd 257 of Debian 13 with its libraries, unpacked, to be copied over a host. @returns its folder */
+export async function newerSystemd(): Promise<string> {
+  const folder = join(labFolder, `systemd-trixie-${process.arch}`);
+  if (existsSync(folder)) return folder;
+  const [first = ""] = (await debianSources()).split("\n");
+  const unfinished = `${folder}.${process.pid}`;
+  await mkdir(labFolder, { recursive: true });
+  await must(
+    [
+      "unshare", "--mount",
+      "mmdebstrap", "--variant=extract", "--include=systemd", "--aptopt=APT::Sandbox::User \"root\"",
+      ...(await acquireOptions()), "trixie", unfinished, "-",
+    ], // prettier-ignore
+    { input: first.replace(/ \S+ \S+$/, " trixie main\n"), timeout: 600_000 },
+  );
+  await rename(unfinished, folder);
+  return folder;
+}
+
 /** This machine's own Debian sources, one line each; third-party sources are left out. */
 async function debianSources(): Promise<string> {
   const format = "$(ORIGIN) $(REPO_URI) $(RELEASE) $(COMPONENT)";

@@ -57,6 +57,15 @@ describe("up with missing or foreign data", () => {
     await scenario.expectGolden("lost-disk");
   });
 
+  it("keeps a member down that crashes after it has lost its data", async () => {
+    const scenario = new Scenario();
+    await scenario.formed();
+    const { files, member, supervisor } = scenario.world.machine("c");
+    files.remove(`${member.paths.data}/member`);
+    supervisor.crash();
+    expect([supervisor.look(false).state, files.names(member.paths.data)]).toEqual(["stopped", []]);
+  });
+
   it("does not replace a member whose disk is not mounted, and names the expected mount point", async () => {
     const scenario = new Scenario();
     const c = scenario.world.machine("c");

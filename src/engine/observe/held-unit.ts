@@ -31,12 +31,16 @@ const recordShape = z.object({
 });
 
 const label = "# Held by quorate until `quorate up` has finished this move: ";
-const hold = new RegExp(`^${label}(.*)\n(?:(?:ConditionPathExists=!/|exit 1)\n)?`, "m");
+const ofEveryStart = "ConditionPathExists=!/\n";
+/** From systemd 254 on, an automatic restart skips the conditions in [Unit]. A hold of 0.4.0 lacks these lines. */
+const ofAutomaticRestart = "[Service]\nExecCondition=+/bin/false\n[Unit]\n";
+const literally = (text: string): string => text.replace(/[[\]+]/g, "\\$&");
+const hold = new RegExp(`^${label}(.*)\n(?:${ofEveryStart}(?:${literally(ofAutomaticRestart)})?|exit 1\n)?`, "m");
 
 /** @param text of a systemd unit or a run script of quorate. The hold follows its first line. */
 export function heldUnit(text: string, record: MoveRecord): string {
-  const obstacle = text.startsWith("#!") ? "exit 1" : "ConditionPathExists=!/";
-  const lines = `${label}${recordText("record of a move", record)}${obstacle}\n`;
+  const obstacle = text.startsWith("#!") ? "exit 1\n" : ofEveryStart + ofAutomaticRestart;
+  const lines = `${label}${recordText("record of a move", record)}${obstacle}`;
   return releasedUnit(text).replace(/^(#!.*|\[Unit\])\n/m, (first) => first + lines);
 }
 

@@ -1,5 +1,6 @@
 import { silent, withMember } from "../observe/facts.js";
 import { markerPath, type HostAction } from "../../adapters/host/host.js";
+import { logCondition } from "../../adapters/host/places/systemd/unit.js";
 import { bringBack, returnable } from "./drop-ins.js";
 import { vacatedBy } from "./move-aside.js";
 import { unlinking } from "./put-links.js";
@@ -108,8 +109,9 @@ function removingUnit({ member, unit, unitPath, dropIns = [] }: RetireMember, { 
 /** A client's start would start the unit too, and etcd would then bootstrap an empty cluster at the old address. */
 function stoppingUnit({ unit, unitPath }: RetireMember, logFolder: string, { spec }: StepContext): HostAction[] {
   const ofRoot = { owner: "root", group: "root" };
-  // The bar makes it one of the conditions of quorate's own unit, should the host get a member again.
-  const text = `# ${notice}\n[Unit]\nConditionDirectoryNotEmpty=|${logFolder.replaceAll("%", "%%")}\n`;
+  // It is one of the conditions of quorate's own unit, should the host get a member again. A unit that is stopped has
+  // no automatic restart, which would skip it.
+  const text = `# ${notice}\n[Unit]\n${logCondition(logFolder)}\n`;
   return [
     { do: "stop", unit, graceSeconds: 15, isBrief: true, clientUnits: clientUnitsOf(spec) },
     { do: "disable", unit },

@@ -44,7 +44,7 @@ export function renderUnit(unit: UnitValue): string {
     "StartLimitIntervalSec=30min",
     "StartLimitBurst=180",
     // Start only with data or new bootstrap settings: after a boot with an empty disk, the member must not start empty.
-    `ConditionDirectoryNotEmpty=|${unitLine(unit.logFolder)}`,
+    logCondition(unit.logFolder),
     `ConditionPathExists=|${unitLine(unit.bootstrapFile)}`,
     "",
     "[Service]",
@@ -60,6 +60,8 @@ export function renderUnit(unit: UnitValue): string {
     ...environment,
     `EnvironmentFile=-${unitLine(unit.bootstrapFile)}`,
     ...unsetLines(unit.unsetEnvironment),
+    // From systemd 254 on, an automatic restart skips the conditions above. Before 243, systemd ignores this line.
+    `ExecCondition=+${["/bin/sh", "-c", mayStart, "sh", unit.bootstrapFile, unit.logFolder].map(unitArgument).join(" ")}`,
     `ExecStart=${unit.execStart.map(unitArgument).join(" ")}`,
     `ExecStartPost=-+/bin/rm -f ${unitArgument(unit.bootstrapFile)}`,
     // A removed member exits with status 0 and must not be restarted. If it exits before it was ready, systemd would
@@ -82,6 +84,14 @@ export function renderUnit(unit: UnitValue): string {
     "WantedBy=multi-user.target",
   ].join("\n")}\n`;
 }
+
+/** etcd takes a folder without such a file for no data, whatever else is in it. The bar makes it one of several. */
+export const logCondition = (logFolder: string): string =>
+  `ConditionPathExistsGlob=|${unitLine(`${logFolder.replace(/[*?[\]{}\\]/g, "\\$&")}/*.wal`)}`;
+
+/** The unit's conditions as a script. Its arguments are the bootstrap file and the folder of the log. */
+const mayStart =
+  'for file in "$1" "$2"/*.wal; do test -e "$file" && exit 0; done; echo "$2 has no WAL, so etcd is not started"; exit 1';
 
 /** Several names per line, so that the unit can be read. */
 function unsetLines(names: readonly string[]): string[] {
