@@ -18,6 +18,8 @@ import { KeptCopies } from "../../src/data/salvage/kept-copies.js";
 import { KeptSegments } from "../../src/data/salvage/kept-segments.js";
 import { MemberFiles } from "../../src/data/salvage/member-files.js";
 import { salvageOnHost } from "../../src/data/salvage/salvage-on-host.js";
+import { salvage } from "../../src/data/salvage/salvage.js";
+import { leasesIn } from "../../src/adapters/etcd/database/leases.js";
 import { sendFiles } from "../../src/engine/steps/new-data.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 import { etcdFolder } from "../support/etcd-binaries.js";
@@ -78,13 +80,9 @@ function counting(host: ShellHost, ending: string) {
   return () => bytes;
 }
 
-/** The member has stopped. */
-async function salvagedOn(cluster: HandCluster, program = join(etcdFolder(cluster.first.version), "etcd")) {
-  const { data, version } = cluster.first;
-  const { host, member } = hostOf(cluster);
-  const fetched = counting(host, "/db");
+async function orderFor({ first: { data, version } }: HandCluster) {
   const local = await FolderFiles.at(data);
-  const order = {
+  return {
     ...(await local.identity())!,
     version,
     keep: String((await local.readLog()).lastIndex),
@@ -97,6 +95,14 @@ async function salvagedOn(cluster: HandCluster, program = join(etcdFolder(cluste
     removed: [],
     setsBack: { exact: false },
   };
+}
+
+/** The member has stopped. */
+async function salvagedOn(cluster: HandCluster, program = join(etcdFolder(cluster.first.version), "etcd")) {
+  const { data, version } = cluster.first;
+  const { host, member } = hostOf(cluster);
+  const fetched = counting(host, "/db");
+  const order = await orderFor(cluster);
   const workplace = { stem: `${data}.aside-copy`, etcd: { version, arch: thisArch(), programs: ["/none", program] } };
   const before = digestOf(readFileSync(databaseOf(cluster)));
   const salvaged = await salvageOnHost({ host, member, order, workplace, programs: async () => etcdFolder(version) });
@@ -137,6 +143,28 @@ test.each(["3.5.16", "3.5.30", "3.6.16", "3.7.3"])(
     const { header } = JSON.parse((await cluster.etcdctl("get", "none", "-w", "json")).stdout);
     expect([header.revision, salvaged.coordination?.leasedKeys, copiesIn(cluster)]).toEqual([100_000, 0, []]);
     expect(fetched / (keys * valueBytes)).toBeLessThan(0.1);
+  },
+);
+
+test.each(["3.4.23", "3.5.30", "3.6.16", "3.7.3"])(
+  "with etcd %s, a lease that is only in the WAL keeps its TTL, on the host and on this machine",
+  async (version) => {
+    const cluster = await HandCluster.start({ version });
+    await cluster.stop();
+    copyFileSync(databaseOf(cluster), join(cluster.folder, "earlier"));
+    await cluster.startAll();
+    const [, lease = ""] = (await cluster.etcdctl("lease", "grant", "10")).stdout.split(" ");
+    await cluster.stop("SIGKILL");
+    copyFileSync(join(cluster.folder, "earlier"), databaseOf(cluster));
+
+    const { host, member } = hostOf(cluster);
+    const here = await salvage(async () => etcdFolder(version), host, member, await orderFor(cluster));
+    onTestFinished(() => here.remove());
+    const database = here.files.find(({ name }) => name === "db")!.file;
+    expect([...withBoltFile(database, leasesIn)]).toEqual([[BigInt(`0x${lease}`), 10n]]);
+
+    await recovered(cluster);
+    expect((await cluster.etcdctl("lease", "timetolive", lease)).stdout).toContain("granted with TTL(10s)");
   },
 );
 

@@ -16,7 +16,7 @@ import type { EntryContent } from "../../adapters/etcd/wal/write-log.js";
 import { jsonIn } from "../../base/files/json.js";
 
 /** etcd dials every member that it learns of. It also rejects a member whose URL is taken, so URLs stay distinct. */
-function cutOffUrl(url: string): string {
+export function cutOffUrl(url: string): string {
   const hash = crc32c(Buffer.from(url));
   return `https://127.${(hash >>> 16) & 255}.${(hash >>> 8) & 255}.${hash & 255}:0`;
 }

@@ -15,7 +15,7 @@ import {
 } from "../../adapters/etcd/wal/raft-snapshot.js";
 import { parseV2Store, type Membership, type V2Store } from "../../adapters/etcd/wal/v2-store.js";
 import type { EntryContent } from "../../adapters/etcd/wal/write-log.js";
-import { cutOffEntry, cutOffMembers, cutOffSnapshot } from "./cut-off.js";
+import { cutOffEntry, cutOffMembers, cutOffSnapshot, cutOffUrl } from "./cut-off.js";
 import {
   databaseIn,
   makeDataFolder,
@@ -42,6 +42,12 @@ export interface Replay {
   readonly flags: readonly string[];
 }
 
+/** etcd raises the TTL of a lease to 1.5 election timeouts, and stores that. Here it is one second, the least TTL. */
+const keepingLeases = ["--election-timeout=600"];
+
+/** The v2 store keeps its own members, of which one may be a quorum. */
+const lateElection = ["--election-timeout=50000"];
+
 /** Apply requests of the v3 API to a database of this machine. @throws QuorateError E_SCRATCH_ETCD; DamagedDatabase */
 export async function replayV3(
   replaying: Replaying,
@@ -64,11 +70,13 @@ export function writeV3Replay(
   entries: readonly EntryContent[],
 ): Promise<Replay> {
   const self = { id: identity.memberId, name: "replay", peerUrls: [nowhere], clientUrls: [], isLearner: false };
-  const membership: Membership = { members: [self], removed: [], clusterVersion };
+  // With a second voter that never answers, it wins no election, however soon it begins one.
+  const absent = { ...self, id: self.id === "1" ? "2" : "1", name: "absent", peerUrls: [cutOffUrl(nowhere)] };
+  const membership: Membership = { members: [self, absent], removed: [], clusterVersion };
   const start = snapshotAt({ index: 1n, term: 1n }, membership);
   setDatabaseState(databaseIn(data), { index: start.index, term: start.term, membership });
   const answered = entries.map((entry) => asAnsweredBy(identity.memberId, entry));
-  return writeReplay(data, identity, start, answered);
+  return writeReplay(data, identity, start, answered, keepingLeases);
 }
 
 /**
@@ -87,7 +95,8 @@ export async function replayV2(
     const { index, term } = snapshot;
     setDatabaseState(databaseIn(data), { index, term, membership: cutOffMembers(parseV2Store(snapshot.v2Store)) });
   }
-  const replay = await writeReplay(data, identity, snapshot && cutOffSnapshot(snapshot), entries.map(cutOffEntry));
+  const start = snapshot && cutOffSnapshot(snapshot);
+  const replay = await writeReplay(data, identity, start, entries.map(cutOffEntry), lateElection);
   const { v2Store } = await run(replaying, replay);
   return parseV2Store(v2Store);
 }
@@ -98,6 +107,7 @@ async function writeReplay(
   identity: WalIdentity,
   start: RaftSnapshot | undefined,
   entries: readonly EntryContent[],
+  election: readonly string[],
 ): Promise<Replay> {
   const empty: EntryContent = { isChange: false, data: new Uint8Array() };
   await writeRaftFiles(data, identity, start, [...entries, empty, empty]);
@@ -105,7 +115,7 @@ async function writeReplay(
   return {
     last,
     snapshots: [last + 1n, last + 2n].map((index) => snapshotName({ index, term: start?.term ?? 1n })),
-    flags: ["--snapshot-count=1", "--election-timeout=50000", "--initial-election-tick-advance=false"],
+    flags: ["--snapshot-count=1", ...election, "--initial-election-tick-advance=false"],
   };
 }
 
