@@ -158,9 +158,10 @@ describe.each(Object.entries(cases))("the goal %s", (_goal, own) => {
 const mebibyte = 2 ** 20;
 
 it.each([
-  ["rebuilt", 500 + 128, []],
-  ["rebuilt", 500 + 127, ["refuse"]],
-  ["recovered", 500 + 127, ["warn"]],
+  ["rebuilt", 500 + 512, []],
+  ["rebuilt", 500 + 192, ["warn"]],
+  ["rebuilt", 500 + 191, ["refuse"]],
+  ["recovered", 500 + 191, ["degraded"]],
   ["rebuilt", undefined, []],
 ] as const)("a member that is %s joins a database of 500 MiB with %s MiB free: %j", (goal, free, severities) => {
   const disk = { freeBytes: (free ?? 0) * mebibyte, readOnly: false, noExec: false, mount: "/", real: "/" };

@@ -5,6 +5,7 @@ import { memberNamed } from "../../src/cluster-file/spec.js";
 import { silent } from "../../src/engine/observe/facts.js";
 import type { EndpointObservation } from "../../src/engine/observe/observation.js";
 import type { RecoveryRecord } from "../../src/engine/observe/recovery-record.js";
+import { checkedPlan } from "../../src/engine/plan/checked-plan.js";
 import { converge } from "../../src/engine/plan/converge.js";
 import { withDenials } from "../../src/engine/plan/hazards/recovery.js";
 import { behindFence, startCheck } from "../../src/engine/plan/restoration.js";
@@ -218,4 +219,18 @@ it("counts only the survivor once it is a cluster of one", () => {
   const quorumAfter = new Map(converge(request, facts, []).stages.map(({ title, quorum }) => [title, quorum]));
   expect(quorumAfter.get("stop all members")).toBe("0 of 3 voters run, 2 needed");
   expect(quorumAfter.get("start a for clients")).toBe("1 of 1 voters run, 1 needed, 0 to spare");
+});
+
+it.each([
+  [53, ["refuse"]],
+  [33 + 191, ["refuse"]],
+  [33 + 192, ["warn"]],
+  [33 + 512, []],
+] as const)("a survivor with a database of 33 MiB and %s MiB free: %j", (free, severities) => {
+  const disk = { freeBytes: free * 2 ** 20, readOnly: false, noExec: false, mount: "/", real: "/" };
+  const situation = lost({}, { hosts: { a: { databaseBytes: 33 * 2 ** 20, disks: { [data]: disk } } } });
+  const { request, facts } = otherwise(situation);
+  const { problems } = checkedPlan({ ...request, request, facts, observation: observationOf(situation) }, []);
+  const ofRoom = problems.filter(({ code }) => code === "E_NO_SPACE");
+  expect(ofRoom).toMatchObject(severities.map((severity) => ({ member: "a", severity })));
 });

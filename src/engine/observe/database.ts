@@ -27,12 +27,18 @@ export const dataRoom: number = 512 * 2 ** 20;
 export const logBytes: number = 128 * 2 ** 20;
 
 /**
+ * Bytes that etcd needs to serve on new data, besides the database. It takes the files of the WAL at its start, also if
+ * that fills the disk, so the database gets room for what the first of them can hold.
+ */
+export const roomToServe: number = logBytes + 64 * 2 ** 20;
+
+/**
  * Each member gets the database and a WAL. Local members share one disk.
  * @param localMembers their number; undefined on a host
  * @returns bytes
  */
 export const roomToRestore = (snapshotBytes: number, localMembers: number | undefined): number =>
-  (localMembers ?? 1) * (snapshotBytes + logBytes);
+  (localMembers ?? 1) * (snapshotBytes + roomToServe);
 
 type Sizes = Pick<MemberStatus, "dbSize" | "dbSizeInUse" | "dbSizeQuota" | "version">;
 type WithSettings = { readonly etcd: Pick<EtcdSpec, "settings"> };

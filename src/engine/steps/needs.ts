@@ -12,7 +12,7 @@ export type RoomFor =
   | "release"
   /** The data that a restore sends. */
   | "snapshot"
-  /** A second copy of the member's own database. */
+  /** A second copy of the member's own database, on which it then starts. */
   | "copy"
   /** The data of a member that starts without any. */
   | "first-start"

@@ -5,7 +5,7 @@ import { again } from "../../../base/errors/advice.js";
 import type { Remedy } from "../../../base/errors/remedy.js";
 import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
 import { adviceFor, platformKeeps } from "../../../platforms/of-cluster.js";
-import { databaseBytesOf, dataRoom, logBytes, roomToRestore } from "../../observe/database.js";
+import { databaseBytesOf, dataRoom, roomToRestore, roomToServe } from "../../observe/database.js";
 import { servingIn } from "../../observe/observation.js";
 import { dataFolders, trustRoot } from "../../observe/question.js";
 import { filesRoom, freeForQuorate, stateDiskOf } from "../../observe/writable-disks.js";
@@ -77,11 +77,12 @@ const needed = (bytes: number): Room => ({
   text: (size) => `${size} ${bytes === filesRoom ? "is" : "are"} needed`,
 });
 
-const toGrow: Room = {
-  bytes: dataRoom,
+/** @param written bytes that the run puts there before the start */
+const toGrow = (written: number): Room => ({
+  bytes: written + dataRoom,
   severity: "warn",
   text: (size) => `etcd is started, but it should have ${size}, and it exits when the disk is full`,
-};
+});
 
 /** @returns the limits of the free space, the one that refuses first */
 function roomsFor(context: HazardContext, member: MemberSpec, purpose: RoomFor, path: string): Room[] {
@@ -92,10 +93,11 @@ function roomsFor(context: HazardContext, member: MemberSpec, purpose: RoomFor, 
     case "release":
       return [needed(binariesRoom)];
     case "growth":
-      return [toGrow];
+      return [toGrow(0)];
     case "copy": {
-      const bytes = isWal ? filesRoom : Math.max(filesRoom, databaseBytesOf(context.observation, member.name));
-      return [{ ...needed(bytes), text: (size) => `the recovery needs ${size} for a copy of the data` }];
+      const database = isWal ? 0 : databaseBytesOf(context.observation, member.name);
+      const text = (size: string): string => `the recovery needs ${size} for a copy of the data and a new WAL`;
+      return [{ ...needed(database + roomToServe), text }, toGrow(database)];
     }
     case "snapshot": {
       const { length = 0 } = context.request.restoration?.snapshot ?? {};
@@ -104,21 +106,16 @@ function roomsFor(context: HazardContext, member: MemberSpec, purpose: RoomFor, 
       return [{ ...needed(bytes), text: (size) => `the restore needs ${size} beside the old data` }];
     }
     case "first-start":
-      return context.facts.formed === "no" ? [needed(dataRoom)] : [toJoin(context, isWal), toGrow];
+      return context.facts.formed === "no" ? [needed(dataRoom)] : toJoin(context, isWal);
   }
 }
 
 /** A member that joins gets the whole database, on the disk that keeps its old data. */
-function toJoin(context: HazardContext, isWal: boolean): Room {
-  const { request, observation, goal } = context;
+function toJoin({ request, observation }: HazardContext, isWal: boolean): Room[] {
   const sources = [...servingIn(observation.etcd).map(({ name }) => name), request.diagnosis?.record?.survivor ?? ""];
-  const database = Math.max(...sources.map((name) => databaseBytesOf(observation, name)));
-  return {
-    bytes: (isWal ? 0 : database) + logBytes,
-    // The join is the last part of a recovery, and is tried with whatever room there is.
-    severity: goal === "recovered" ? "warn" : "refuse",
-    text: (size) => `to join, it needs ${size} beside its old data`,
-  };
+  const database = isWal ? 0 : Math.max(...sources.map((name) => databaseBytesOf(observation, name)));
+  const text = (size: string): string => `to join, it needs ${size} beside its old data`;
+  return [{ ...needed(database + roomToServe), text }, toGrow(database)];
 }
 
 function problemOf(context: HazardContext, { member, host }: MemberNeeds, demand: Demand): Problem | undefined {
