@@ -136,7 +136,12 @@ function fakeMember(clientUrl: string, { etcd, authority, now, alive }: Caller):
       const process = await (linearizable ? led() : voter());
       return { clusterId: process.identity.clusterId, members: etcd.listing(process) };
     },
-    alarms: async () => etcd.of(await led()).alarms,
+    async alarms() {
+      const process = await led();
+      if (etcd.machineOf(process)?.hanging === process)
+        throw new EtcdError("deadline", "etcdserver: request timed out", 4);
+      return etcd.of(process).alarms;
+    },
     async moveLeader(toMemberId) {
       const process = await voter();
       moveLeader(etcd.of(process), process, toMemberId, etcd);

@@ -5,6 +5,7 @@ import type { HostAction, LockHolder, Reachable, StopEffect } from "../../src/ad
 import type { MemberSpec, Spec } from "../../src/cluster-file/spec.js";
 import { FakeFiles } from "./fake-files.js";
 import type { FakeIdentity } from "./fake-identity.js";
+import type { FakeProcess } from "./fake-process.js";
 import { FakeSupervisor } from "./fake-supervisor.js";
 import { FakeKubelet } from "./kubeadm/fake-kubelet.js";
 import { QuorateError } from "../../src/base/errors/errors.js";
@@ -72,6 +73,8 @@ export class FakeMachine {
   aliases: readonly string[] = [];
   /** Number of log entries that its member does not have. */
   lagging = 0;
+  /** The process whose writes hang. It still gives its status, and keeps its connections. */
+  hanging: FakeProcess | undefined;
   /** Size of the member's database file, and the used part of it, in bytes. */
   dbSize = 20_480;
   dbSizeInUse = 16_384;

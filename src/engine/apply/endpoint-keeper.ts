@@ -4,6 +4,7 @@ import { withAdviceFor } from "../../platforms/of-cluster.js";
 import type { UpkeepWorld } from "../../world/upkeep-world.js";
 import { observeListed } from "../observe/observe-listed.js";
 import type { Plan } from "../plan/plan.js";
+import { withProvenVoters } from "../plan/stalled-voters.js";
 import { isFull } from "../plan/rules/reliable-members.js";
 import type { Keeper } from "./keeper.js";
 import { LeaseLock } from "./lease-lock.js";
@@ -18,7 +19,7 @@ export function endpointKeeper(spec: Connection, world: UpkeepWorld, plan: Plan)
         throw error;
       });
       return {
-        observe: () => observeListed(spec, world),
+        observe: async () => withProvenVoters(plan.goal, { spec, world }, await observeListed(spec, world)),
         confirm: () => lease.hold().catch((error: unknown) => Promise.reject(withAdviceFor(spec, error))),
         release: () => lease.release().finally(releaseRecords),
       };

@@ -7,6 +7,7 @@ import type { Observation } from "../observe/observation.js";
 import { completed, observeLinkedEndpoints } from "../observe/observe.js";
 import { questionFor } from "../observe/question.js";
 import { stateOwnerOf } from "../plan/desired.js";
+import { withProvenVoters } from "../plan/stalled-voters.js";
 import { goals } from "../plan/goals/goals.js";
 import type { Plan } from "../plan/plan.js";
 import { leftAloneIn } from "../plan/left-alone.js";
@@ -57,7 +58,7 @@ export function hostKeeper(run: HostRun): Keeper {
           ...closed.map(observeHost),
         ]);
         const [members, clients] = await Promise.all([observeLocked(run, observed, etcd), observeClientsAgain(run)]);
-        return { ...members, ...clients };
+        return { ...(await withProvenVoters(plan.goal, run, members)), ...clients };
       }
       return { observe, release: lock.release, unwritable: lock.unwritable };
     },

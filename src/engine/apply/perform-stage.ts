@@ -146,7 +146,7 @@ async function actAll(
   // When a prefetch fails, no step is performed.
   if (prefetched.failures.size > 0) return { begun: steps, failures: prefetched.failures };
   // Other members and operators may have changed these facts since planning.
-  for (const source of ["cluster", "auth", "api-servers"] as const)
+  for (const source of ["cluster", "proposals", "auth", "api-servers"] as const)
     if (steps.some(({ step }) => kindOf(step).guardedBy?.includes(source) === true))
       await stageContext.watcher.look(member, source);
   let facts = stageContext.watcher.facts();

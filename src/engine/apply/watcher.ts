@@ -8,6 +8,7 @@ import { factsOf } from "../observe/facts-of.js";
 import { equal, withMember, type Facts, type MemberFacts } from "../observe/facts.js";
 import { servingIn, servingUrl, type Observation } from "../observe/observation.js";
 import { observeEndpoint, observeTrust, perMember, withAuth, withLinks, withPublished } from "../observe/observe.js";
+import { withStalled } from "../observe/proposals.js";
 import { runningQuorum } from "../observe/quorum.js";
 import { questionFor } from "../observe/question.js";
 import { listedFacts } from "../observe/listed-facts.js";
@@ -161,7 +162,8 @@ export class Watcher {
     else this.#restarts.noteInterruption(name, this.#observation.etcd, this.#world.clock.now());
     const why = after === "start" ? "it has just been started" : "it has not been asked since the fault ended";
     const silence = { state: "silent", why, kind: "unreachable" } as const;
-    this.#observation = { ...this.#observation, etcd: { ...this.#observation.etcd, [name]: silence } };
+    const stalled = this.#observation.stalled?.filter((other) => other !== name);
+    this.#observation = { ...this.#observation, stalled, etcd: { ...this.#observation.etcd, [name]: silence } };
     this.#facts = undefined;
   }
 
@@ -269,8 +271,17 @@ export class Watcher {
     this.#facts = undefined;
   }
 
+  /** Only a run whose plan rests on proposals repeats them. */
+  async #propose(): Promise<void> {
+    if (this.#context.observation.stalled === undefined) return;
+    const { stalled } = await withStalled(this.spec, this.#world.cluster, this.#observation);
+    this.#observation = { ...this.#observation, stalled };
+    this.#facts = undefined;
+  }
+
   /** @param parts of the host; all by default */
   async look(name: string, source: FactSource, parts?: HostQuestion["only"]): Promise<void> {
+    if (source === "proposals") return this.#propose();
     if (this.#hosts === undefined) return source === "host" ? undefined : this.observeCluster();
     const { spec, world } = this.#hosts;
     if (source === "cluster") {

@@ -127,7 +127,7 @@ export const downgradeOf = ({ etcd }: Observation): string =>
 
 function unexpectedMemberFacts(context: FactsContext, name: string, entry: ListedMember): MemberFacts {
   const { spec, observation, listing } = context;
-  const endpoint = endpointFacts(spec, observation.etcd, awaitedMembers(spec, listing), name);
+  const endpoint = endpointFacts(spec, observation, awaitedMembers(spec, listing), name);
   const corrupt = isSuspect(observation, entry);
   return {
     membership: "unexpected",
@@ -168,7 +168,7 @@ function memberFacts(context: FactsContext, member: MemberSpec): MemberFacts {
     membership: spec.members.includes(member) ? "desired" : "former",
     ...hostFacts,
     ...restoreFacts(observation, member),
-    ...endpointFacts(spec, observation.etcd, awaitedMembers(spec, listing), member.name),
+    ...endpointFacts(spec, observation, awaitedMembers(spec, listing), member.name),
     ...listFacts(spec, listing.known, listing.entries.get(member.name), member.peer.url),
     corrupt: isSuspect(observation, listing.entries.get(member.name)),
   };
@@ -271,7 +271,7 @@ function dataFact({ data, service }: Reachable, up: boolean, clusterId: string, 
 /** @param awaited as for `connectedMembers` */
 export function endpointFacts(
   spec: Connection,
-  all: Observation["etcd"],
+  { etcd: all, stalled = [] }: Pick<Observation, "etcd" | "stalled">,
   awaited: readonly string[],
   name: string,
 ): EndpointFacts {
@@ -289,6 +289,7 @@ export function endpointFacts(
     storage: status?.storageVersion ?? "",
     caughtUp: caughtUp(own, all),
     connected: isInferred ? "yes" : byMetrics,
+    ...(serving === "yes" && stalled.includes(name) && { stalled: true }),
     ...(isInferred && { linksUnread: true }),
     ...(tlsRefusalOf(own) !== undefined && { refusesTls: true }),
     fragmented: status === undefined ? "unknown" : isFragmented(spec, status),

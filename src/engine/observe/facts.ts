@@ -209,6 +209,8 @@ export interface MemberFacts {
    * member could not be read, and this member's own answers do not show it either.
    */
   readonly connected: TriState;
+  /** It gives its status, but has not applied a proposal, as when its disk hangs. No quorum may rely on it. */
+  readonly stalled?: true | undefined;
   /** `connected` rests on the member's own answers alone, which do not show that it can dial each of its peers. */
   readonly linksUnread?: true | undefined;
   /** It gave no answer since its TLS handshake with quorate failed. It may well serve other clients. */
@@ -255,6 +257,7 @@ export const silent = {
   serving: "no",
   caughtUp: "no",
   connected: "no",
+  stalled: undefined,
   version: "",
   storage: "",
   leader: false,

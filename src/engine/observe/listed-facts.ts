@@ -27,7 +27,7 @@ function memberFacts(
   name: string,
   entry: ListedMember,
 ): MemberFacts {
-  const answers = endpointFacts(connection, observation.etcd, [], name);
+  const answers = endpointFacts(connection, observation, [], name);
   const reads = observation.listed?.reading.includes(name) === true;
   return {
     membership: "desired",

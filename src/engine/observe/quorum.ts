@@ -15,6 +15,8 @@ export interface Quorum {
   readonly connected?: boolean;
   /** The counted voters were asked, and none serves: their processes may hang or crash-loop. */
   readonly noneServes?: true;
+  /** Voters that are left out since they apply no proposal. */
+  readonly stalled?: number;
   /** No member returned the member list, so former members are counted that may not be voters. */
   readonly uncertain?: true;
   /** Voters that no endpoint leads to. They are not among `live`. */
@@ -32,24 +34,26 @@ export const mayHaveData = (data: MemberFacts["data"]): boolean => data === "our
 
 export const isLive = ({ process, serving }: MemberFacts): boolean => process === "up" || serving === "yes";
 
-/** The member serves, or its process runs and answers its peers. */
-const answers = ({ process, peer, serving }: MemberFacts): boolean =>
-  serving === "yes" || (process === "up" && peer === "yes");
+/** The member serves, or its process runs and answers its peers. One that has stalled cannot vote. */
+const answers = ({ process, peer, serving, stalled }: MemberFacts): boolean =>
+  stalled !== true && (serving === "yes" || (process === "up" && peer === "yes"));
 
 /** The member serves, has caught up, and is connected with the others in both directions. */
 export const isHealthy = ({ serving, caughtUp, connected }: MemberFacts): boolean =>
   serving === "yes" && caughtUp === "yes" && connected === "yes";
 
 /** A serving member must be known to be connected; for a member that is starting, a running process is enough. */
-const isConnected = ({ process, serving, connected }: MemberFacts): boolean =>
-  serving === "yes" ? connected === "yes" : process === "up";
+const isConnected = (member: MemberFacts): boolean =>
+  member.serving === "yes" ? takesPart(member) : member.process === "up";
+
+const takesPart = ({ connected, stalled }: MemberFacts): boolean => connected === "yes" && stalled !== true;
 
 /** The quorum that a restart may rely on: connected voters. */
 export const quorum = (facts: Facts): Quorum => countVoters(facts, isConnected);
 
 /** The quorum to report. As soon as a voter serves, a process that only runs does not count: it may hang. */
 export function observedQuorum(facts: Facts): Quorum {
-  const connected = countVoters(facts, (member) => member.connected === "yes");
+  const connected = countVoters(facts, takesPart);
   return Object.values(facts.members).some((member) => isVoter(member) && member.serving === "yes")
     ? connected
     : quorum(facts);
@@ -140,6 +144,7 @@ function countVoters(facts: Facts, counts: (member: MemberFacts) => boolean): Qu
   const noneServes = live > 0 && counted.every(isKnownNotToServe);
   const uncertain = voters.some(({ listed, membership }) => listed === "unknown" && membership !== "desired");
   const unseen = voters.filter((member) => member.unseen === true).length;
+  const stalled = voters.filter((member) => member.stalled === true && !counts(member)).length;
   return {
     voters: voters.length,
     needed,
@@ -147,16 +152,18 @@ function countVoters(facts: Facts, counts: (member: MemberFacts) => boolean): Qu
     spare: live - needed,
     connected,
     ...(noneServes && { noneServes }),
+    ...(stalled > 0 && { stalled }),
     ...(uncertain && { uncertain }),
     ...(unseen > 0 && { unseen }),
   };
 }
 
 export function formatQuorum(count: Quorum): string {
-  const { voters, needed, live, spare, connected, noneServes, uncertain, unseen } = count;
+  const { voters, needed, live, spare, connected, noneServes, stalled, uncertain, unseen } = count;
   // Without a quorum, a member may answer, but it serves no client.
   const verb = spare < 0 && unseen === undefined ? "answer" : "serve";
-  const state = connected === true ? `${verb} and are connected` : "run";
+  const usual = connected === true ? `${verb} and are connected` : "run";
+  const state = stalled !== undefined && (connected === true || live === 0) ? "apply proposals" : usual;
   const counted = `${live} of ${uncertain === true ? "at most " : ""}${voters} voters ${state}`;
   if (unseen !== undefined) return `${counted}, ${unseen} not seen, ${Math.max(0, spare)} known to spare`;
   if (spare < 0) return `${counted}, ${needed} needed`;

@@ -19,7 +19,7 @@ export const defragmentMember: RequestKind<DefragmentMember> = {
   risk: "pause",
   actsOn: "cluster",
   needsNoHost: true,
-  guardedBy: ["cluster"],
+  guardedBy: ["cluster", "proposals"],
   timeoutMs: 60_000,
   title: () => "defragment the database",
   guard(step, now) {

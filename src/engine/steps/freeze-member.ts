@@ -17,7 +17,7 @@ export const freezeMember: StepKind<FreezeMember> = {
   risk: "pause",
   sign: () => "!",
   actsOn: "host",
-  guardedBy: ["cluster"],
+  guardedBy: ["cluster", "proposals"],
   process: "interrupts",
   disturbs: ({ seconds }) => ({ kind: "freeze", seconds: lastingSeconds(seconds) }),
   timeoutMs: 120_000,

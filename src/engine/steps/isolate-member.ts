@@ -25,7 +25,7 @@ export const isolateMember: StepKind<IsolateMember> = {
   risk: "pause",
   sign: () => "!",
   actsOn: "host",
-  guardedBy: ["cluster"],
+  guardedBy: ["cluster", "proposals"],
   process: "interrupts",
   disturbs: ({ seconds }) => ({ kind: "cut", seconds: lastingSeconds(seconds) }),
   timeoutMs: 120_000,

@@ -31,7 +31,7 @@ export const killMember: StepKind<KillMember> = {
   risk: "restart",
   sign: () => "!",
   actsOn: "host",
-  guardedBy: ["cluster"],
+  guardedBy: ["cluster", "proposals"],
   process: "restarts",
   disturbs: () => ({ kind: "kill" }),
   timeoutMs: restartMember.timeoutMs,

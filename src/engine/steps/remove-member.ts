@@ -17,7 +17,7 @@ export const removeMember: RequestKind<RemoveMember> = {
   sign: () => "-",
   actsOn: "cluster",
   needsNoHost: true,
-  guardedBy: ["cluster"],
+  guardedBy: ["cluster", "proposals"],
   timeoutMs: 30_000,
   title: (step) => `remove it from the cluster (${step.peerUrl})`,
   final: () => "its member ID, which etcd never uses again",

@@ -60,7 +60,7 @@ export const restartMember: StepKind<RestartMember> = {
   risk: "restart",
   actsOn: "host",
   needs: needsOfRestart,
-  guardedBy: ["cluster"],
+  guardedBy: ["cluster", "proposals"],
   process: "restarts",
   disturbs: () => ({ kind: "stop", isBrief: true }),
   // etcd reads its database at the start; gigabytes take minutes.

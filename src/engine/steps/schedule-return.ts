@@ -44,7 +44,7 @@ export const scheduleReturn: StepKind<ScheduleReturn> = {
   kind: "schedule-return",
   risk: "none",
   actsOn: "host",
-  guardedBy: ["cluster"],
+  guardedBy: ["cluster", "proposals"],
   timeoutMs: 30_000,
   title: () => `let the host bring the member back if quorate is gone for ${returnSeconds} s before removing it`,
   guard: guardFault,

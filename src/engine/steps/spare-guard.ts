@@ -16,5 +16,8 @@ export function refusalToSpare(now: Facts, member: string, meanwhile: string): R
   const { process, isLeftAlone } = now.members[member] ?? {};
   const mayRun = process === "up" || (isLeftAlone === true && process !== "stopped");
   if (!mayRun || canSpare(now, member)) return undefined;
+  const stalled = Object.keys(now.members).find((name) => name !== member && now.members[name]?.stalled === true);
+  if (stalled !== undefined)
+    return { code: "E_NO_SPARE", message: `${stalled} applies no proposal, so ${member} must stay up` };
   return { code: "E_NO_SPARE", message: `no voter can be spared while ${member} ${meanwhile}` };
 }

@@ -42,6 +42,7 @@ export type FactSource =
   | "client"
   | "cluster"
   | "connections"
+  | "proposals"
   | "auth"
   | "listed-client"
   | "api-servers"

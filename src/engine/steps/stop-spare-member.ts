@@ -16,7 +16,7 @@ export const stopSpareMember: StepKind<StopSpareMember> = {
   actsOn: "host",
   needs: () => [],
   changes: () => ["process"],
-  guardedBy: ["cluster"],
+  guardedBy: ["cluster", "proposals"],
   process: "stops",
   disturbs: () => ({ kind: "stop" }),
   timeoutMs: 60_000,

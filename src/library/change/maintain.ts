@@ -1,6 +1,7 @@
 /** The jobs whose plans only send requests to etcd. They work with a cluster file, and with a connection alone. */
 import { specBehind, type Connection } from "../../cluster-file/connection.js";
 import type { Plan } from "../../engine/plan/plan.js";
+import { withProvenVoters } from "../../engine/plan/stalled-voters.js";
 import { withAdviceFor } from "../../platforms/of-cluster.js";
 import { applyPlan } from "../../use-cases/change/apply-plan.js";
 import { applyListed, planListed, type UpkeepPlanning } from "../../use-cases/change/plan-listed.js";
@@ -94,7 +95,9 @@ async function prepareOnEndpoints(
   { spec: connection, world }: Site<Connection, UpkeepWorld>,
 ): Promise<Prepared> {
   const { surveyed: survey, plan } = await untilSettled(world.clock, async () => {
-    const ofApi = await job.closer(await surveyListed(connection, world), world);
+    const listed = await surveyListed(connection, world);
+    const observation = await withProvenVoters(job.planning.goal, { spec: connection, world }, listed.observation);
+    const ofApi = await job.closer({ ...listed, observation }, world);
     const surveyed = await withDisks(ofApi, job.planning.goal, context);
     return { surveyed, plan: planListed(surveyed, job.planning) };
   });

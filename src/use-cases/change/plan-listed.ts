@@ -11,6 +11,7 @@ import { upkeepGoals, type UpkeepGoal } from "../../engine/plan/goals/upkeep-goa
 import { unknownsOf } from "../../engine/plan/hazards/endpoints.js";
 import { isEmpty, refused, type Plan } from "../../engine/plan/plan.js";
 import type { PlanRequest } from "../../engine/plan/request.js";
+import { stalledVoters } from "../../engine/plan/stalled-voters.js";
 import { withUpkeep } from "../../engine/plan/upkeep.js";
 import { usualAdvice } from "../../platforms/of-cluster.js";
 import type { UpkeepWorld } from "../../world/upkeep-world.js";
@@ -47,6 +48,7 @@ export function planListed(surveyed: Survey<Connection>, { goal, downtime = fals
   const problems = [
     ...plan.problems,
     ...unknownsOf(plan, observation, upkeep?.disks),
+    ...stalledVoters(spec, plan),
     ...problemsOf(deviations, plan.problems),
   ];
   return {

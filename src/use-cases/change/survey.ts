@@ -29,6 +29,7 @@ import { withDropIns } from "../../engine/plan/hazards/drop-ins.js";
 import { strayProcesses } from "../../engine/plan/overridden.js";
 import { isEmpty, refused, type Goal, type Plan, type Problem } from "../../engine/plan/plan.js";
 import { withSettingChanges } from "../../engine/plan/setting-changes.js";
+import { stalledVoters, withProvenVoters } from "../../engine/plan/stalled-voters.js";
 import { withUpkeep } from "../../engine/plan/upkeep.js";
 import { oldestFirst } from "../../base/versions/versions.js";
 import type { PlanRequest } from "../../engine/plan/request.js";
@@ -102,7 +103,8 @@ export async function survey(fileSpec: Spec, world: World, goal: Goal = "running
     : await findUpgradePath(spec, before, statuses[0]?.revision, version, firstArch(observation), world);
   const versions = [...new Set([version, ...upgradePath.hops, ...before])];
   const more = versions.some((one) => !first.includes(one)) && mayHoldReleases(spec, observation);
-  const latest = { ...(more ? await observe(spec, world, versions) : observation), ...ofClients };
+  const whole = more ? await observe(spec, world, versions) : observation;
+  const latest = { ...(await withProvenVoters(goal, { spec, world }, whole)), ...ofClients };
   const etcd = { ...spec.etcd, settings: pods?.settings ?? spec.etcd.settings };
   const present = {
     ...(await withStartScripts(spec, world, latest)),
@@ -206,7 +208,11 @@ export function planOf(surveyed: Survey, options: PlanOptions = {}): Plan {
   const later =
     surveyed.later === undefined || planned.stages.length === 0 ? [] : laterRunProblem(spec, surveyed.later);
   const closed = closedPortHazards(context, planned);
-  const stuck = [...(unmended?.(spec, observation, planned) ?? []), ...disconnectedMembers(observation, planned)];
+  const stuck = [
+    ...(unmended?.(spec, observation, planned) ?? []),
+    ...disconnectedMembers(observation, planned),
+    ...stalledVoters(spec, planned),
+  ];
   const clients = [
     ...listedProblemsAfter(spec, request.clientScene, planned),
     ...clientProblemsAfter(surveyed, planned),

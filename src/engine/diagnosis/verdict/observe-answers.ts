@@ -1,28 +1,20 @@
 /** Asks for what a verdict needs beyond an observation. Changes no key. */
-import { specBehind, type Connection, type MemberEndpoint } from "../../../cluster-file/connection.js";
+import { specBehind, type Connection } from "../../../cluster-file/connection.js";
 import type { Spec } from "../../../cluster-file/spec.js";
-import { EtcdError, ifEtcdFails, type Cluster, type MemberStatus } from "../../../adapters/etcd/cluster.js";
-import { refusalIn } from "../../../adapters/etcd/keys/error-names.js";
+import { EtcdError } from "../../../adapters/etcd/cluster.js";
 import type { ConnectionWorld, World } from "../../../world/world.js";
 import { comparedOf, unfinishedIn } from "../evidence/compared.js";
 import { gatherLogin, observeLogs } from "../evidence/gather.js";
-import { ProposalFailed, proveCommit } from "../../observe/commit.js";
 import type { SeenMembers } from "../../observe/identify-members.js";
 import { deadlineOf } from "../../observe/health.js";
-import { freshest, readListing } from "../../observe/member-list.js";
+import { readListing } from "../../observe/member-list.js";
 import { servingIn, type EndpointObservation, type Observation } from "../../observe/observation.js";
-import { perMember, withLinks } from "../../observe/observe.js";
-import { quorumOf } from "../../observe/quorum.js";
+import { withLinks } from "../../observe/observe.js";
+import { isMissed, proposeThroughVoters, type Proposals } from "../../observe/proposals.js";
 import { compareRevisions } from "../../observe/revisions.js";
 import { findingsOf, verdictOf } from "./state.js";
 import type { Answers, Read } from "../evidence/of-observation.js";
 import type { ClusterVerdict } from "../../observe/verdict.js";
-
-/** A voter that has given its status, with the URL at which it did. */
-interface Voter extends MemberEndpoint {
-  readonly status: MemberStatus;
-  readonly isProxy: boolean;
-}
 
 /** Adds a read and a proposal through each member, and compares their revisions. @param deadline per request, in ms */
 export async function observeAnswers(
@@ -32,20 +24,7 @@ export async function observeAnswers(
   deadline: number = deadlineOf(connection),
 ): Promise<Answers> {
   const { cluster } = world;
-  const prove = (voters: readonly Voter[]): Promise<Record<string, Read>> =>
-    perMember(voters, ({ client }) => proveCommit(cluster.member(client.url), deadline));
-  let voters = votersIn(connection, observation);
-  // Without a leader the read would only wait for its timeout.
-  let reads = await prove(voters.filter(hasLeader));
-  let skipping: string[] = [];
-  if (Object.values(reads).every(isMissed)) {
-    // One missed answer shows nothing: the machine may be busy, or an election under way.
-    const earlier = voters;
-    voters = await withNewStatuses(voters, cluster, deadline);
-    reads = await prove(canElect(voters, observation) ? voters : voters.filter(hasLeader));
-    voters = await withNewStatuses(voters, cluster, deadline);
-    skipping = voters.filter((voter) => skipsEntries(voter, earlier, reads)).map(({ name }) => name);
-  }
+  const { voters, reads, skipping } = await proposeThroughVoters(connection, cluster, observation, deadline);
   const judged = withAnswers(observation, voters, reads);
   const committing = voters.filter(({ name, isProxy }) => !isProxy && isCommitted(reads[name]));
   const areAlike = new Set(committing.map(({ status }) => status.revision)).size <= 1;
@@ -53,47 +32,10 @@ export async function observeAnswers(
   return { ...(await gatherLogin(connection, world, judged)), observation: judged, reads, revisions, skipping };
 }
 
-/** A learner refuses reads and proposals. */
-function votersIn({ members }: Connection, { etcd }: Observation): Voter[] {
-  return servingIn(etcd).flatMap(({ name, url, status, isProxy = false }) => {
-    const at = url ?? members.find((member) => member.name === name)?.client.url;
-    return at === undefined || status.isLearner ? [] : [{ name, client: { url: at }, status, isProxy }];
-  });
-}
-
-const hasLeader = ({ status }: Voter): boolean => status.leaderId !== "0";
-
 const isCommitted = (read: Read | undefined): boolean => read !== undefined && !(read instanceof EtcdError);
 
-/** A refused login is an answer. */
-const isMissed = (read: Read): boolean => read instanceof EtcdError && refusalIn(read.message) === undefined;
-
-function canElect(voters: readonly Voter[], observation: Observation): boolean {
-  const listed = freshest(observation)?.members.filter(({ isLearner }) => !isLearner);
-  return listed !== undefined && voters.length >= quorumOf(listed.length);
-}
-
-const withNewStatuses = (voters: readonly Voter[], cluster: Cluster, deadline: number): Promise<Voter[]> =>
-  Promise.all(
-    voters.map(async (voter) => {
-      const now = await cluster.member(voter.client.url).status(deadline).catch(ifEtcdFails(undefined));
-      if (now?.memberId !== voter.status.memberId) return voter;
-      // The sizes may have been completed from the metrics.
-      const { dbSizeQuota, dbSizeInUse } = voter.status;
-      return { ...voter, status: { ...now, dbSizeQuota, dbSizeInUse } };
-    }),
-  );
-
-/** etcd passes over entries whose index its database has already, and nobody gets an answer for them. */
-function skipsEntries({ name, status }: Voter, earlier: readonly Voter[], reads: Record<string, Read>): boolean {
-  const before = earlier.find((voter) => voter.name === name)?.status;
-  if (before === undefined || !(reads[name] instanceof ProposalFailed)) return false;
-  const hasApplied = status.raftAppliedIndex > before.raftAppliedIndex && status.raftAppliedIndex === status.raftIndex;
-  return hasApplied && status.revision === before.revision && status.raftIndex < status.revision;
-}
-
 /** Many releases report their status to anyone, so that only the read shows a missing or refused login. */
-function withAnswers(observation: Observation, voters: readonly Voter[], reads: Record<string, Read>): Observation {
+function withAnswers(observation: Observation, voters: Proposals["voters"], reads: Proposals["reads"]): Observation {
   const etcd: Record<string, EndpointObservation> = { ...observation.etcd };
   for (const { name, status } of voters) {
     const endpoint = etcd[name];

@@ -12,6 +12,7 @@ const defaults = `By default, a file must be over ${formatSize(sizeBytes)} (--si
 /** No database file holds much free space. */
 export const defragmented: GoalKind<"defragmented", Connection> = {
   goal: "defragmented",
+  provesVoters: "unless-full",
   rules: [defragment],
   hazards: [accessHazards, soundHazards, pauseHazards, defragmentRoomHazards],
   nothingToDo: (cluster, but) =>

@@ -62,6 +62,7 @@ export const hasSpare: HazardCheck = ({ spec, request }) => {
 /** One member has had one fault. It serves again, or after a loss is left to healing. */
 export const drilled: GoalKind<"drilled"> = {
   goal: "drilled",
+  provesVoters: "always",
   rules: [inflictFault, loseMember],
   hazards: [unitHazards, occupiedHazards, accessHazards, onlyFault, comesBack, hasSpare],
   unmetGoals(request, _after, begun) {

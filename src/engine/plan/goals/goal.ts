@@ -39,6 +39,11 @@ export interface GoalKind<N extends string = string, C extends Connection = Spec
   readonly fulfilsFile?: true;
   /** Its steps only send requests to etcd, so it does not matter who owns the members on their hosts. */
   readonly changesNoHost?: true;
+  /**
+   * A step may take a serving voter away, so only voters that have just applied a proposal count for the quorum. No
+   * goal of an emergency has this. "unless-full": under NOSPACE the goal frees space, and no write is left to protect.
+   */
+  readonly provesVoters?: "always" | "unless-full";
   /** All members stop, also those whose hosts are unknown and that no member lists any more. */
   readonly stopsMembers?: true;
   /** Members are stopped and fenced on the way, so the quorum is not watched, and fenced members are no hazard. */

@@ -58,6 +58,7 @@ const keepsSoundQuorum: HazardCheck = ({ spec, facts, observation, request: { on
 /** One member, the first of `only`, does not run, and the hosts have a record of that. The others serve. */
 export const memberStopped: GoalKind<"member-stopped"> = {
   goal: "member-stopped",
+  provesVoters: "always",
   rules: [noteStopFirst, stopNamed],
   hazards: [unitHazards, occupiedHazards, accessHazards, keepsQuorum, keepsSoundQuorum],
   nothingToDo: (cluster, but) => `Nothing to do: no member of ${cluster} is to be stopped${but}.`,

@@ -17,6 +17,7 @@ import type { GoalKind } from "./goal.js";
 /** The data of one member is replaced by a copy of the others' data. */
 export const rebuilt: GoalKind<"rebuilt"> = {
   goal: "rebuilt",
+  provesVoters: "always",
   rules: [removeCorruptMember, disarmCorrupt, ...[setAside, prepare, startRest, join, mark].map(ofRebuilt)],
   hazards: [
     unitHazards,

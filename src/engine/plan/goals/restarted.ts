@@ -81,6 +81,7 @@ export const asItIs: HazardCheck = (context) =>
 /** Members have been restarted with the unit and settings that they had. */
 export const restarted: GoalKind<"restarted"> = {
   goal: "restarted",
+  provesVoters: "always",
   rules: [restart],
   hazards: [unitHazards, occupiedHazards, accessHazards, misplacedHazards, asItIs],
   unmetGoals: (request, after, begun) =>

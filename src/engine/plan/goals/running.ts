@@ -43,6 +43,7 @@ import { unenforcedCrl } from "../unenforced-crl.js";
 /** The cluster runs as the file says. */
 export const running: GoalKind<"running"> = {
   goal: "running",
+  provesVoters: "always",
   rules: [
     moveForeignData,
     proveTrust,

@@ -31,8 +31,11 @@ export function transferFirst<M extends MemberEndpoint>(
   why: string,
   isReady: (member: M) => boolean,
 ): ProposedStage | undefined {
-  const heir = members.find((member) => isFit(now, member.name) && isReady(member));
-  return leads(now, name) && heir !== undefined ? transferLeadership(now, name, heir.name, why) : undefined;
+  const applies = (one: string): boolean => now.members[one]?.stalled !== true;
+  const heir = members.find((member) => isFit(now, member.name) && applies(member.name) && isReady(member));
+  return leads(now, name) && applies(name) && heir !== undefined
+    ? transferLeadership(now, name, heir.name, why)
+    : undefined;
 }
 
 /** A member has reached its quota: writes are rejected, or the next write will be. */

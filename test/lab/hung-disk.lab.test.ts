@@ -1,0 +1,76 @@
+/** The disk of one voter is frozen while the cluster is idle, so that it lags by nothing. etcdctl judges. */
+import { join } from "node:path";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { leadBy } from "./change.js";
+import { execute, must } from "./execute.js";
+import { createLab, type Lab } from "./lab.js";
+import { Operator, said } from "./operator.js";
+
+const hung = "etcd-host2";
+
+let lab: Lab;
+let operator: Operator;
+let disk = "";
+
+async function quorate(code: number, ...words: string[]): Promise<string> {
+  const ended = await operator.quorate(words);
+  expect(ended.code, said(ended)).toBe(code);
+  return said(ended).replaceAll(/\s+/g, " ");
+}
+
+async function whileFrozen(work: () => Promise<void>): Promise<void> {
+  await must(["fsfreeze", "--freeze", disk]);
+  await work().finally(() => must(["fsfreeze", "--unfreeze", disk]));
+  await expect.poll(async () => (await operator.quorate(["status"])).code, { timeout: 60_000 }).toBe(0);
+}
+
+const pids = (): Promise<string[]> =>
+  Promise.all(lab.hosts.map((host) => host.must("systemctl show --value -p MainPID etcd")));
+
+async function expectWrite(): Promise<void> {
+  const written = await operator.etcdctl(["put", "key", "value"], {
+    ETCDCTL_ENDPOINTS: `https://${lab.host("etcd-host1").address}:2379`,
+  });
+  expect(written.code, said(written)).toBe(0);
+}
+
+beforeAll(async () => {
+  lab = await createLab({ startsOff: true });
+  const { folder, root } = lab.host(hung);
+  const make = 'truncate -s 1G "$1" && mkfs.ext4 -q "$1" && mkdir -p "$2" && mount -o loop "$1" "$2"';
+  await must(["sh", "-c", make, "sh", join(folder, "data.img"), join(root, "var/lib/etcd")]);
+  disk = join(root, "var/lib/etcd");
+  await Promise.all(lab.hosts.map((host) => host.boot()));
+  operator = await Operator.of(lab);
+  await quorate(0, "up", "--yes");
+}, 300_000);
+afterAll(async () => {
+  // A process that waits for a frozen disk cannot be killed.
+  if (disk !== "") await execute(["fsfreeze", "--unfreeze", disk]);
+  await lab?.destroy();
+});
+
+test.each([
+  ["a follower", "etcd-host0"],
+  ["the leader", hung],
+])(
+  "while the disk of %s hangs, no other voter is stopped or restarted",
+  async (_role, leader) => {
+    await leadBy(operator, leader);
+    const before = await pids();
+    await whileFrozen(async () => {
+      const refused = await quorate(1, "stop", "etcd-host1", "--yes");
+      expect(refused).toMatch(/E_NO_SPARE/);
+      expect(refused).toContain(hung);
+      expect(await quorate(1, "restart", "etcd-host1", "--yes")).toMatch(/E_NO_SPARE/);
+      await expectWrite();
+    });
+    expect(await pids()).toEqual(before);
+  },
+  300_000,
+);
+
+test("after the thaw, the stop is done", async () => {
+  await quorate(0, "stop", "etcd-host1", "--yes");
+  expect((await pids())[1]).toBe("0\n");
+}, 120_000);
