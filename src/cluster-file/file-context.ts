@@ -13,6 +13,8 @@ export interface FileContext {
   readonly user: string;
   readonly group: string;
   readonly inspect: (path: string) => FileState;
+  /** The fields with a `${NAME}`, as `pathText` writes them. */
+  readonly substituted?: readonly string[];
 }
 
 /** A file on the operator's machine. `worldWritable` is about the file itself, not its folder. */
@@ -21,7 +23,7 @@ export type FileState =
   | { readonly kind: "unreadable"; readonly why: string }
   | { readonly kind: "file" | "folder"; readonly worldWritable: boolean };
 
-export interface ReadOptions extends Partial<Omit<FileContext, "file">> {
+export interface ReadOptions extends Partial<Omit<FileContext, "file" | "substituted">> {
   /** Path of the cluster file, for problems. Relative paths in the text start in its folder. */
   readonly file: string;
   /** Default: the current directory. */

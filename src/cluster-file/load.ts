@@ -65,8 +65,9 @@ export interface ParsedFile {
 export function parseFile(text: string, options: ReadOptions): ParsedFile {
   const document = readDocument(text, options.file);
   if (Array.isArray(document)) throw new QuorateErrors(document);
-  const context = fileContextOf(options);
-  const { value, problems: unread, valueless } = plainValue(document.document, context.env);
+  const outside = fileContextOf(options);
+  const { value, problems: unread, valueless, substituted } = plainValue(document.document, outside.env);
+  const context = { ...outside, substituted: substituted.map(pathText) };
   const locate = (problems: readonly Problem[]): QuorateError[] => locatedErrors(problems, document, options.file);
   if (unread.some((problem) => problem.code === "E_SPEC_TOO_LARGE")) throw new QuorateErrors(locate(unread));
   if (value === undefined) throw new QuorateErrors(locate([...unread, nothingHere]));

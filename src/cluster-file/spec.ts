@@ -3,6 +3,7 @@
  * cluster.yaml.
  */
 import { invariant } from "../base/errors/errors.js";
+import type { Secret } from "../base/errors/secret.js";
 import type { ReleaseSpec } from "./release-spec.js";
 import type { MaintenanceSpec } from "./maintenance.js";
 import type { AuthSpec } from "./auth-spec.js";
@@ -283,8 +284,8 @@ export interface ServiceSpec {
   readonly openFiles: number;
   /** MemoryMax in bytes; undefined: no limit. */
   readonly memoryMax: number | undefined;
-  /** Additional environment variables for etcd's process. */
-  readonly environment?: Readonly<Record<string, string>>;
+  /** Additional environment variables for etcd's process. A value with a `${NAME}` is a secret. */
+  readonly environment?: Readonly<Record<string, string | Secret>>;
 }
 
 export interface ConsumersSpec {

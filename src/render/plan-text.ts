@@ -12,6 +12,7 @@ import { problemBlocks, type TextLayout } from "./error-text.js";
 import { settingLines } from "./setting-lines.js";
 import { spreadLines } from "./table.js";
 import { hanging, wrap } from "./wrap.js";
+import { withHiddenVariables } from "../engine/observe/secret-variables.js";
 
 export interface PlanLayout extends TextLayout {
   /** Where the version comes from, in words. */
@@ -111,7 +112,12 @@ function groupLines(group: EqualSteps, layout: PlanLayout, diffs: MemberDiffs): 
 /** @param textOf gives the present text of a file; without it, the files of members are left out */
 export function editsOf(step: Step, textOf: ((path: string) => string | undefined) | undefined): TextEdit[] {
   const { writes, edits } = kindOf(step);
-  const written = textOf && writes?.(step).map(({ path, text }) => ({ path, before: textOf(path), after: text }));
+  const written =
+    textOf &&
+    writes?.(step).map(({ path, text }) => {
+      const present = textOf(path);
+      return { path, before: present && withHiddenVariables(present, text), after: text };
+    });
   return [...(written ?? []), ...(edits?.(step) ?? [])];
 }
 

@@ -3,6 +3,7 @@ import type { AuthSpec } from "../../src/cluster-file/auth-spec.js";
 import type { Draft, DraftMember, DraftTls } from "../../src/cluster-file/draft.js";
 import { formatDays } from "../../src/cluster-file/quantities.js";
 import type { Endpoint, HostSpec, MemberSpec, PathsSpec, Spec, TlsSpec } from "../../src/cluster-file/spec.js";
+import { revealed } from "../../src/engine/observe/secret-variables.js";
 
 /** The cluster file with every value of the spec, defaults included. Reading it returns the same spec. */
 export function draftOf(spec: Spec): Draft {
@@ -69,7 +70,8 @@ const pathsOf = ({ wal, walDir, ...rest }: PathsSpec): NonNullable<DraftMember["
 
 function serviceOf({ service }: Spec): NonNullable<Draft["service"]> {
   const memory = service.memoryMax === undefined ? {} : { "memory-max": String(service.memoryMax) };
-  const environment = service.environment === undefined ? {} : { environment: { ...service.environment } };
+  const variables = Object.entries(service.environment ?? {}).map(([name, value]) => [name, revealed(value)] as const);
+  const environment = service.environment === undefined ? {} : { environment: Object.fromEntries(variables) };
   const shared = { "open-files": String(service.openFiles), ...memory, ...environment };
   return service.kind === "process" ? shared : { user: service.user, group: service.group, ...shared };
 }

@@ -43,4 +43,37 @@ describe("hosts whose systemd sets a proxy and ETCD_NAME for every service", () 
       expect(seen).not.toMatch(/proxy|ETCD_NAME/i);
     }
   }, 300_000);
+
+  test("give a secret variable to the process alone, move it out of the unit without a restart, and undo an edit", async () => {
+    const TOKEN = 'hunter2 "$HOME" `id` \\ %H';
+    const plain = await readFile(operator.file, "utf8");
+    const run = async (value: string | undefined, ...words: string[]): Promise<string> => {
+      if (value !== undefined) await writeFile(operator.file, `${plain}service: { environment: ${value} }\n`);
+      const ended = await operator.quorate(words, { env: { TOKEN } });
+      expect(ended.code, said(ended)).toBe(words[0] === "plan" ? 2 : 0);
+      return said(ended);
+    };
+    const onHosts = (script: string): Promise<string[]> => Promise.all(lab.hosts.map((host) => host.must(script)));
+    const pid = "systemctl show --value -p MainPID etcd";
+    const variables = `tr "\\000" "\\n" </proc/$(${pid})/environ`;
+
+    // As 0.4.0 has written the unit.
+    await run(`{ TOKEN: '${TOKEN}' }`, "up", "--yes");
+    await onHosts("find /var/lib/quorate -name '*.jsonl' -delete");
+    const before = await onHosts(pid);
+    expect(await run("{ TOKEN: '${TOKEN}' }", "plan", "--verbose")).not.toContain("hunter2");
+    expect(await run(undefined, "up", "--yes")).not.toContain("hunter2");
+    expect(await onHosts(pid)).toEqual(before);
+    for (const shown of await onHosts("systemctl show etcd; systemctl cat etcd"))
+      expect(shown).not.toContain("hunter2");
+    const holders = "grep -rl hunter2 /var/lib/quorate /etc/systemd | xargs stat -c '%a %U'";
+    expect(await onHosts(holders)).toEqual(Array(3).fill("600 root\n"));
+
+    await run("{ TOKEN: '${TOKEN}', GOGC: 80 }", "up", "--yes");
+    await run(undefined, "undo", "--yes");
+    for (const seen of await onHosts(variables)) {
+      expect(seen.split("\n")).toContain(`TOKEN=${TOKEN}`);
+      expect(seen).not.toContain("GOGC");
+    }
+  }, 400_000);
 });

@@ -1,4 +1,6 @@
 /** A file of the right shape → the spec. Never fails: invalid values are kept for the rules to report. */
+import { Secret } from "../../base/errors/secret.js";
+import { pathText } from "../problem.js";
 import { settingValue } from "../flags/kinds.js";
 import { resolveHeal } from "../heal.js";
 import { resolveMaintenance } from "../maintenance.js";
@@ -98,8 +100,21 @@ function resolveService(file: ClusterFile, context: FileContext): ServiceSpec {
     group: local ? context.group : group,
     openFiles: Number(file.service?.["open-files"] ?? "65536"),
     memoryMax: memory === undefined ? undefined : parseSize(memory),
-    ...(file.service?.environment !== undefined && { environment: file.service.environment }),
+    ...(file.service?.environment !== undefined && {
+      environment: resolveEnvironment(file.service.environment, context),
+    }),
   };
+}
+
+/** A value that the operator keeps out of the file may be a secret. */
+function resolveEnvironment(
+  written: Readonly<Record<string, string>>,
+  { substituted = [] }: FileContext,
+): Record<string, string | Secret> {
+  const isSecret = (name: string): boolean => substituted.includes(pathText(["service", "environment", name]));
+  return Object.fromEntries(
+    Object.entries(written).map(([name, value]) => [name, isSecret(name) ? new Secret(value) : value]),
+  );
 }
 
 export function resolveRelease(written: ClusterFile["release"], context: FileContext): ReleaseSpec {

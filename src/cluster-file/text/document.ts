@@ -122,6 +122,8 @@ export interface PlainValue {
   readonly problems: readonly Problem[];
   /** The keys that were omitted because they have no value. */
   readonly valueless: readonly YamlPath[];
+  /** The values that have a part from the environment. */
+  readonly substituted: readonly YamlPath[];
 }
 
 /**
@@ -131,6 +133,7 @@ export interface PlainValue {
 export function plainValue(document: Document, env: Environment): PlainValue {
   const problems: Problem[] = [];
   const valueless: YamlPath[] = [];
+  const substituted: YamlPath[] = [];
   const targets = aliasTargets(document);
   let count = 0;
   const convert = (node: Node | null | undefined, path: YamlPath): Plain | undefined => {
@@ -154,20 +157,23 @@ export function plainValue(document: Document, env: Environment): PlainValue {
       return Object.fromEntries(entries.filter((entry): entry is readonly [string, Plain] => entry[1] !== undefined));
     }
     if (isSeq(node)) return node.items.map((item, index) => convert(item as Node, [...path, index]) ?? "");
-    if (isScalar(node) && !(node.type === "PLAIN" && nothing.has(String(node.value))))
+    if (isScalar(node) && !(node.type === "PLAIN" && nothing.has(String(node.value)))) {
+      if (hasReference(String(node.value))) substituted.push(path);
       return substitute(String(node.value), path, env, problems);
+    }
     if (isMember(path)) return {};
     if (typeof path.at(-1) === "string") valueless.push(path);
     return undefined;
   };
   try {
-    return { value: convert(document.contents, []), problems, valueless };
+    return { value: convert(document.contents, []), problems, valueless, substituted };
   } catch (error) {
     if (!(error instanceof Bomb)) throw error;
     const message = `the file unfolds to more than ${mostValues} values or ${deepest} levels`;
     return {
       value: undefined,
       valueless: [],
+      substituted: [],
       problems: [
         {
           code: "E_SPEC_TOO_LARGE",
@@ -187,9 +193,13 @@ const nothing = new Set(["", "~", "null"]);
 /** `members: {a: , b: , c: }` names three members that have only default values. */
 const isMember = (path: YamlPath): boolean => path.length === 2 && path[0] === "members" && typeof path[1] === "string";
 
+const reference = /(\$?)\$\{([^}]*)\}/g;
+
+const hasReference = (text: string): boolean => [...text.matchAll(reference)].some(([, escape]) => escape === "");
+
 /** `${NAME}` becomes the variable's value, and `$${NAME}` the text `${NAME}`. */
 function substitute(text: string, path: YamlPath, env: Environment, problems: Problem[]): string {
-  return text.replace(/(\$?)\$\{([^}]*)\}/g, (whole, escape: string, name: string) => {
+  return text.replace(reference, (whole, escape: string, name: string) => {
     if (escape !== "") return whole.slice(1);
     const value = env[name];
     if (value !== undefined && value !== "") return value;

@@ -129,7 +129,7 @@ async function startAsBefore(
       ...bringBack(file.path, file.dropIns ?? []),
       ...(text === undefined
         ? ([{ do: "remove", path: file.path }, { do: "reload-units" }] as const)
-        : installing(unit, { ...file, text, dropIns: [] })),
+        : installing(unit, { ...file, text, dropIns: [] }, stageContext.spec)),
       ...stopAndStart(unit, stageContext.spec),
     ]);
 }

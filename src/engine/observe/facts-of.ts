@@ -33,6 +33,7 @@ import { startIn } from "./member-start.js";
 import { clientFactsOf } from "./clients/client-facts-of.js";
 import { stopsOn } from "./stop-record.js";
 import { canWriteState, isCramped } from "./writable-disks.js";
+import { lacksVariableFile } from "./secret-variables.js";
 
 /** The cluster ID that etcd will derive from this spec at its first start. */
 export function plannedClusterId(spec: Spec): string {
@@ -227,7 +228,7 @@ function reachableFacts(context: FactsContext, member: MemberSpec, host: Reachab
     ...(certificates?.trustedCas !== undefined && { trustedCas: joinCas(certificates.trustedCas) }),
     ...(certificates?.issuers !== undefined && { issuer: issuerFact(certificates.issuers, observation) }),
     list: observation.lists?.[member.name],
-    unit: unitText === undefined ? "absent" : digestOf(unitText),
+    unit: unitFact(unitText, lacksVariableFile(spec, member, host)),
     enabled: host.service.enabled && !host.service.needsReload ? "yes" : "no",
     process: up ? "up" : host.service.state === "failed" ? "failed" : "stopped",
     ...configFacts(context, member, host, up),
@@ -242,6 +243,11 @@ function reachableFacts(context: FactsContext, member: MemberSpec, host: Reachab
     marker: readMarker(host.marker) === undefined ? "no" : "yes",
     ...(isMarkedElsewhere(member, host) && { markedElsewhere: true }),
   };
+}
+
+function unitFact(text: string | undefined, isIncomplete: boolean): string {
+  if (text === undefined) return "absent";
+  return isIncomplete ? "incomplete" : digestOf(text);
 }
 
 /** What a member that quorate did not start runs with is compared with the cluster file, if the member is its own. */

@@ -140,7 +140,7 @@ export interface MemberFacts {
   readonly links?: Readonly<Record<string, string>> | undefined;
   /** Paths of `paths.links` and `paths.ca-copy` that quorate may not write, sorted; absent when there are none. */
   readonly taken?: readonly string[] | undefined;
-  /** Digest of the unit file on disk; "absent" or "unknown". */
+  /** Digest of the unit file on disk; "absent", "unknown", or "incomplete" when a file of its variables is amiss. */
   readonly unit: string;
   /** Whether the supervisor starts the member at boot and has loaded the current unit file. */
   readonly enabled: TriState;

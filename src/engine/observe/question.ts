@@ -11,6 +11,7 @@ import { restoreRecordPath, stagedPath } from "./restore-record.js";
 import { recoveryPath } from "./recovery-record.js";
 import { startIn, startOf } from "./member-start.js";
 import { stopsPath } from "./stop-record.js";
+import { variableFilesOf } from "./secret-variables.js";
 
 /** The cluster's own folder for certificates: the parent folder may be shared, such as /etc/kubernetes/ssl. */
 export const trustRoot = (spec: Spec, member: MemberSpec): string => join(member.paths.certificates, spec.name);
@@ -114,6 +115,7 @@ export function questionAbout(
 export function questionFor(spec: Spec, member: MemberSpec, versions: readonly string[]): HostQuestion {
   const { paths } = member;
   const trust = trustPaths(spec, member);
+  const variableFiles = variableFilesOf(spec, member).map(({ path }) => path);
   return {
     ...questionAbout(member, spec.service, machinePlaceOf(spec, member)),
     texts: [
@@ -135,10 +137,11 @@ export function questionFor(spec: Spec, member: MemberSpec, versions: readonly s
       paths.state,
       ...(spec.tls === undefined ? [] : [trustRoot(spec, member), trust.live, ...trust.keys]),
       ...sharedPathsToObserve(member),
+      ...variableFiles,
     ],
     ...(!platformKeeps(spec, "settings") && { disks: [dirname(paths.unit)] }),
     ...(paths.caCopy !== undefined && { certificates: [paths.caCopy] }),
-    digests: spec.tls === undefined ? [] : [...trust.keys, trust.list],
+    digests: [...(spec.tls === undefined ? [] : [...trust.keys, trust.list]), ...variableFiles],
     releases: versions.map((version) => releasePath(member, version)),
     binaries: paths.binaries,
   };

@@ -11,6 +11,7 @@ import {
 import { variableOf } from "../../cluster-file/flags/lines.js";
 import { flagsInForce, type Command } from "./flags.js";
 import { commandOfRunScript, withoutLauncher } from "./unit-command.js";
+import { variableFilesIn } from "./secret-variables.js";
 
 /**
  * Values by the name of a setting, which is one of: `program`; a flag, as `--name`; a variable, as `$GOGC`; a directive
@@ -51,7 +52,7 @@ export function settingsOfUnit({ name, text, dropIns, textOf }: UnitFiles): Unit
   const own = serviceSection([text]);
   const section = serviceSection([text, ...dropIns], specifiersOf(name));
   const ownFiles = environmentFilesOf(own);
-  const command = commandOf(section, (path) => (ownFiles.includes(path) ? bootstrapText : textOf(path)));
+  const command = commandOf(section, (path) => (ownFiles.includes(path) ? ownText(path) : textOf(path)));
   const settings: Record<string, string> = { ...settingsOfCommand(command), ...variablesOf(command) };
   for (const directive of directives) {
     const value = section[directive]?.at(-1);
@@ -67,7 +68,14 @@ export function settingsOfUnit({ name, text, dropIns, textOf }: UnitFiles): Unit
 
 export function settingsOfRunScript(text: string): UnitSettings {
   const command = commandOfRunScript(text);
-  return { ...settingsOfCommand(command), ...variablesOf(command) };
+  const secrets = variableFilesIn(text).map(({ name, digest }) => [`$${name}`, digest] as const);
+  return { ...settingsOfCommand(command), ...variablesOf(command), ...Object.fromEntries(secrets) };
+}
+
+/** What stands for one of quorate's own environment files. The digest stands for a secret value. */
+function ownText(path: string): string {
+  const [secret] = variableFilesIn(path);
+  return secret === undefined ? bootstrapText : `${secret.name}=${secret.digest}`;
 }
 
 const variablesOf = ({ environment }: Command): UnitSettings =>

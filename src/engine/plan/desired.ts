@@ -5,6 +5,7 @@ import { platformKeeps } from "../../platforms/of-cluster.js";
 import type { Observation } from "../observe/observation.js";
 import { observedForUnits } from "../observe/present-configs.js";
 import { bootstrapPath, dataFolders, trustRoot } from "../observe/question.js";
+import { revealed, variableFilesOf, type VariableFile } from "../observe/secret-variables.js";
 import { joinCas } from "../observe/trusted-cas.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import { bootstrapVariables, formingText } from "./bootstrap.js";
@@ -13,7 +14,12 @@ import { settingsDigest } from "./settings-digest.js";
 
 export interface Desired {
   readonly directories: readonly OwnedPath[];
-  readonly unit: { readonly path: string; readonly mode: string; readonly text: string };
+  readonly unit: {
+    readonly path: string;
+    readonly mode: string;
+    readonly text: string;
+    readonly variableFiles?: readonly VariableFile[];
+  };
   /** Digest of everything that determines how the process is started. */
   readonly config: string;
   readonly bootstrap: { readonly path: string; readonly text: string };
@@ -69,7 +75,11 @@ function makeDesired(spec: Spec, member: MemberSpec, version: string, arch: stri
       owner,
     };
   const argv = etcdArguments(spec, member, version);
-  const environment = { ...service.environment, ...unsupportedArch(version, arch) };
+  const variables = Object.entries({ ...service.environment, ...unsupportedArch(version, arch) });
+  // The digest has every value, wherever it is stored, so that no process differs for that.
+  const environment = Object.fromEntries(variables.map(([name, value]) => [name, revealed(value)]));
+  const variableFiles = variableFilesOf(spec, member);
+  const open = Object.entries(environment).filter(([name]) => variableFiles.every((file) => file.name !== name));
   const settings = settingsDigest(
     { argv, environment, user: own, files: service.openFiles, memory: service.memoryMax },
     spec.presentConfigs?.[member.name],
@@ -83,7 +93,8 @@ function makeDesired(spec: Spec, member: MemberSpec, version: string, arch: stri
     spec,
     member,
     argv,
-    environment: { ...environment, QUORATE_CONFIG: config },
+    environment: { ...Object.fromEntries(open), QUORATE_CONFIG: config },
+    variableFiles: variableFiles.map(({ path }) => path),
     bootstrapFile: bootstrapPath(member),
     bootstrapVariables,
   });
@@ -95,7 +106,7 @@ function makeDesired(spec: Spec, member: MemberSpec, version: string, arch: stri
       { path: paths.data, mode: "0700", ...own },
       ...(paths.wal === undefined ? [] : [{ path: paths.wal, mode: "0700", ...own }]),
     ],
-    unit: { path: paths.unit, mode, text },
+    unit: { path: paths.unit, mode, text, ...(variableFiles.length > 0 && { variableFiles }) },
     config,
     bootstrap: { path: bootstrapPath(member), text: formingText(spec, member) },
     owner,

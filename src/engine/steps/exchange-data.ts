@@ -33,7 +33,7 @@ export const exchangeData: StepKind<ExchangeData> = {
     ...writable("data"),
     peerName,
   ],
-  changes: () => ["process", "data"],
+  changes: ({ file }) => (file.variableFiles === undefined ? ["process", "data"] : undefined),
   guardedBy: ["host"],
   timeoutMs: 30_000,
   writes: ({ file, keepsUnit }) => (keepsUnit === true ? [] : [file]),
@@ -66,7 +66,7 @@ export const exchangeData: StepKind<ExchangeData> = {
       .act([
         ...step.remove.map((path) => ({ do: "remove" as const, path })),
         ...step.folders.map((folder) => ({ do: "exchange-data" as const, ...folder })),
-        ...(step.keepsUnit === true ? [] : installing(step.unit, step.file)),
+        ...(step.keepsUnit === true ? [] : installing(step.unit, step.file, spec)),
         putText({ ...step, path: markerPath(step.state), mode: "0644", text: marker }),
         putRecord(step),
       ]);

@@ -5,8 +5,10 @@ import { setAside } from "./drop-ins.js";
 import { putText, type TextFile } from "./put-text.js";
 import type { StepBase, StepKind } from "./step.js";
 import { filesIn, machine, trust } from "./needs.js";
+import { putVariables, type WithVariables } from "./put-variables.js";
+import type { Spec } from "../../cluster-file/spec.js";
 
-export interface UnitFile extends TextFile {
+export interface UnitFile extends TextFile, WithVariables {
   /** Drop-ins of the unit that this file replaces; they are set aside. */
   readonly dropIns?: readonly string[] | undefined;
   /** The unit that it replaces may be the owner's, so a copy is kept beside it. */
@@ -29,13 +31,14 @@ export const installUnit: StepKind<InstallUnit> = {
   risk: "none",
   actsOn: "host",
   needs: () => [machine, trust, ...filesIn("unit")],
-  changes: () => ["process"],
+  // No part of a host has the digests of files.
+  changes: ({ variableFiles }) => (variableFiles === undefined ? ["process"] : undefined),
   writes: ({ path, text }) => [{ path, text }],
   removes: ({ dropIns = [] }) => dropIns,
   timeoutMs: 20_000,
   title: ({ path, dropIns = [] }) => `write ${path} and enable it${dropIns.length > 0 ? " (drop-ins set aside)" : ""}`,
   effect: (step, now) => withUnit(step.member, step, now),
-  run: (step, { world }) => world.host(step.member).act(installing(step.unit, step)),
+  run: (step, { spec, world }) => world.host(step.member).act(installing(step.unit, step, spec)),
 };
 
 /** The facts with this unit on the member's host. Every observation calls this, so the digest of a unit is cached. */
@@ -47,7 +50,8 @@ export function withUnit(member: string, file: UnitFile, now: Facts): Facts {
 const digests = new WeakMap<UnitFile, string>();
 
 /** Actions that write the unit and make the supervisor read it. */
-export const installing = (unit: string, file: UnitFile): HostAction[] => [
+export const installing = (unit: string, file: UnitFile, spec: Spec): HostAction[] => [
+  ...putVariables(file, spec),
   ...(file.keepsCopy === true
     ? [{ do: "keep-unit", path: file.path, to: `${file.path}.before-quorate` } as const]
     : []),

@@ -32,6 +32,6 @@ export const moveData: StepKind<MoveData> = {
     // A member that crash-loops is between two starts.
     const stop = { do: "stop", unit: step.unit, graceSeconds: 30, clientUnits: clientUnitsOf(context.spec) } as const;
     await relocate(step, context, { stop: [stop], resume: [] });
-    await context.world.host(step.member).act(installing(step.unit, step.file));
+    await context.world.host(step.member).act(installing(step.unit, step.file, context.spec));
   },
 };

@@ -1,3 +1,4 @@
+import { dirname, join } from "node:path";
 import type { HostAction, HostObservation } from "../../adapters/host/host.js";
 import { silent, withFindings, withMember, type Facts } from "../observe/facts.js";
 import { digestOf } from "../../base/files/digest.js";
@@ -11,6 +12,7 @@ import { clientUnitsOf } from "../../cluster-file/clients/listed-client.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { filesIn, machine, room, trust, type StepNeed } from "./needs.js";
 import { refusalToSpare } from "./spare-guard.js";
+import { variableFilesIn, variablesFolder } from "../observe/secret-variables.js";
 
 /** How the member ran before the restart. */
 export interface Before {
@@ -115,13 +117,13 @@ export const restartMember: StepKind<RestartMember> = {
     if (file !== undefined && relocation !== undefined) {
       const start = { do: "start", unit } as const;
       await relocate({ member, file, relocation }, context, { stop: [briefStop(unit, spec)], resume: [start] });
-      return world.host(member).act([...installing(unit, file), start]);
+      return world.host(member).act([...installing(unit, file, spec), start]);
     }
     return world
       .host(step.member)
       .act([
         ...keepUnit(step, hostOf(step.member)),
-        ...(step.file === undefined ? [] : installing(step.unit, step.file)),
+        ...(step.file === undefined ? [] : installing(step.unit, step.file, spec)),
         ...(step.withControlPlane === true ? [{ do: "stop-control-plane" as const }] : []),
         ...stopAndStart(step.unit, spec),
         ...(step.withControlPlane === true ? [{ do: "start-control-plane" as const }] : []),
@@ -155,13 +157,19 @@ function renewed({ member, file, keepsDigest, relocation }: RestartMember, now: 
   return withFindings(installed, { restarted: [...new Set([...(now.found?.restarted ?? []), member])].sort() });
 }
 
-/** Keep the unit that the member runs with, so that the member can be restored if it fails with the new one. */
+/**
+ * Keep the unit that the member runs with, so that the member can be restored if it fails with the new one. The secret
+ * values that only the unit before it has read are removed.
+ */
 function keepUnit({ before, file }: RestartMember, host: HostObservation | undefined): HostAction[] {
   if (before === undefined || file === undefined || host?.reach !== "reachable") return [];
   const text = host.texts[file.path];
   // After a killed run, the unit on disk may be newer than the process. The unit of the process has been kept already.
   if (text === undefined || !isUnitOf(text, before)) return [];
-  return [putText({ ...file, path: before.kept, mode: "0600", text })];
+  const unused = variableFilesIn(host.texts[before.kept] ?? "")
+    .filter((old) => !text.includes(old.file) && !file.text.includes(old.file))
+    .map((old): HostAction => ({ do: "remove", path: join(variablesFolder(dirname(before.kept)), old.file) }));
+  return [...unused, putText({ ...file, path: before.kept, mode: "0600", text })];
 }
 
 /** Whether a process was started with this unit. Only units that quorate wrote name their configuration's digest. */

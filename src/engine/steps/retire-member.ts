@@ -9,6 +9,7 @@ import { clientUnitsOf } from "../../cluster-file/clients/listed-client.js";
 import { notice } from "../../base/files/notice.js";
 import { putText } from "./put-text.js";
 import { filesIn, writable } from "./needs.js";
+import { variablesFolder } from "../observe/secret-variables.js";
 
 /**
  * Clean up the host of a removed member: stop and disable its unit, delete the keys that quorate has installed, and keep
@@ -86,6 +87,7 @@ export const retireMember: StepKind<RetireMember> = {
       ...moves.map(({ path, to }): HostAction => ({ do: "move-aside", path, to })),
       ...unlinking(links),
       { do: "remove", path: trust },
+      { do: "remove", path: variablesFolder(state) },
       { do: "remove", path: markerPath(state) },
       // systemd skips the unit now, so this starts only what has stopped with it.
       ...(keepsUnit === undefined ? [] : [{ do: "start", unit } as const]),

@@ -1,6 +1,6 @@
 import { memberNamed, type MemberSpec } from "../../cluster-file/spec.js";
 import { QuorateError } from "../../base/errors/errors.js";
-import type { HostAction, OwnedPath, Reachable } from "../../adapters/host/host.js";
+import type { HostAction, OwnedPath, Owner, Reachable } from "../../adapters/host/host.js";
 import { failureIn } from "../diagnosis/etcd-failure.js";
 import { withFindings } from "../observe/facts.js";
 import { howToName, namesIn, observePeerRoutes, type Peer, type PeerRoute } from "../observe/peer-routes.js";
@@ -10,6 +10,7 @@ import { renewTrust, type RenewTrust } from "./renew-trust.js";
 import type { StepBase, StepContext, StepKind } from "./step.js";
 import { trustCas, type TrustCas } from "./trust-cas.js";
 import { settingOf } from "../observe/member-start.js";
+import { putVariables, type WithVariables } from "./put-variables.js";
 
 export type TrustStep = InstallTrust | RenewTrust | TrustCas;
 
@@ -21,6 +22,7 @@ export interface TryHost extends StepBase<"try-host"> {
   readonly unit: Omit<Extract<HostAction, { do: "try-unit" }>, "do" | "answer">;
   readonly folders: readonly OwnedPath[];
   readonly bootstrap?: TextFile;
+  readonly variables?: (WithVariables & Owner) | undefined;
   /** Removed before and after the trial. */
   readonly temporary: readonly string[];
   /** The certificates in use, when `trust` changes a copy of them. */
@@ -47,6 +49,7 @@ export const tryHost: StepKind<TryHost> = {
         ...cleanUp,
         ...step.folders.map((folder): HostAction => ({ do: "make-directory", ...folder })),
         ...(step.bootstrap === undefined ? [] : [putText(step.bootstrap)]),
+        ...(step.variables === undefined ? [] : putVariables(step.variables, context.spec)),
         ...(step.copy === undefined ? [] : [{ do: "copy-folder" as const, ...step.copy }]),
       ]);
       for (const change of step.trust) await changeTrust(change, context);

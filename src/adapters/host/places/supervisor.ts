@@ -62,6 +62,8 @@ export interface Launch {
   /** The executable's absolute path and its arguments, unquoted. */
   readonly argv: readonly string[];
   readonly environment: Readonly<Record<string, string>>;
+  /** Paths of files with secret variables, one NAME="VALUE" in each. A start fails without them. */
+  readonly variableFiles: readonly string[];
   /** Path of the settings (NAME=VALUE per line) for a start without data. The file may be absent. */
   readonly bootstrapFile: string;
   /** The names that this file may set. */

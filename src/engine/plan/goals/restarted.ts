@@ -59,7 +59,7 @@ export const asItIs: HazardCheck = (context) =>
     if (moved.length > 0) return moved;
     const isEdited = config === drifted || (host !== undefined && pendingChanges(host, context.version).length > 0);
     const isSameUnit = adopted === undefined ? configIn(text) === config : adopted.unit === unit;
-    const isSame = config !== "" && isSameUnit && !isEdited;
+    const isSame = config !== "" && isSameUnit && unit !== "incomplete" && !isEdited;
     if (process === "up" && isSame && !isBehind(inPhase(request, facts), facts, member)) return [];
     const [code, severity, what] =
       process !== "up"

@@ -47,6 +47,7 @@ function trialOf(request: PlanRequest, now: Facts, member: MemberSpec): TryHost 
       { path: data, mode: "0700", owner: spec.service.user, group: spec.service.group },
     ],
     bootstrap: { ...bootstrap, mode: "0644", ...owner },
+    ...(unit.variableFiles !== undefined && { variables: { variableFiles: unit.variableFiles, ...owner } }),
     temporary: [state, data],
     copy: keepsKeys ? { path: trustPaths(spec, member).live, to: liveSet(root) } : undefined,
     trust: trust.map((step) => ({ ...step, path: root })),

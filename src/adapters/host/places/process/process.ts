@@ -13,11 +13,12 @@ export const plainProcess: Supervisor = {
   switchesUser: false,
   startsAtBoot: false,
   knowsReadiness: false,
-  render: ({ member, argv, environment, bootstrapFile }) => ({
+  render: ({ member, argv, environment, variableFiles, bootstrapFile }) => ({
     mode: "0755",
     text: renderRunScript({
       execStart: argv,
       environment,
+      variableFiles,
       environmentFile: bootstrapFile,
       workingDirectory: dirname(member.paths.data),
     }),

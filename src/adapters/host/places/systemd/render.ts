@@ -5,7 +5,8 @@ import type { Spec } from "../../../../cluster-file/spec.js";
 import type { Launch } from "../supervisor.js";
 import { renderUnit } from "./unit.js";
 
-export function unitText({ spec, member, argv, environment, bootstrapFile, bootstrapVariables }: Launch): string {
+export function unitText(launch: Launch): string {
+  const { spec, member, argv, environment, variableFiles, bootstrapFile, bootstrapVariables } = launch;
   const { service } = spec;
   const { paths } = member;
   return renderUnit({
@@ -14,6 +15,7 @@ export function unitText({ spec, member, argv, environment, bootstrapFile, boots
     group: service.group,
     execStart: argv,
     environment,
+    variableFiles,
     bootstrapFile,
     logFolder: paths.walDir ?? join(paths.data, "member", "wal"),
     unsetEnvironment: notToInherit([...Object.keys(environment), ...bootstrapVariables]),

@@ -8,6 +8,8 @@ export interface UnitValue {
   /** The executable's absolute path and its arguments, unquoted. */
   readonly execStart: readonly string[];
   readonly environment: Readonly<Record<string, string>>;
+  /** Paths of files with further variables, which systemd shows to nobody. */
+  readonly variableFiles?: readonly string[];
   /** Path of the bootstrap settings (NAME=VALUE per line) for a member without data; removed once it is ready. */
   readonly bootstrapFile: string;
   /** The folder of the member's write-ahead log. */
@@ -58,6 +60,7 @@ export function renderUnit(unit: UnitValue): string {
     `Group=${unit.group}`,
     `WorkingDirectory=-${unitLine(unit.workingDirectory)}`,
     ...environment,
+    ...(unit.variableFiles ?? []).map((path) => `EnvironmentFile=${unitLine(path)}`),
     `EnvironmentFile=-${unitLine(unit.bootstrapFile)}`,
     ...unsetLines(unit.unsetEnvironment),
     // From systemd 254 on, an automatic restart skips the conditions above. Before 243, systemd ignores this line.
