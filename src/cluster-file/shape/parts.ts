@@ -118,7 +118,7 @@ export const service = (description: string) =>
       "memory-max": text("size", "MemoryMax. Default: none."),
       environment: optional(
         z.record(z.string(), one("setting", "")),
-        "Variables of etcd's process besides its own, such as GOMAXPROCS.",
+        "Variables of etcd's process besides its own, such as GOMAXPROCS. A value with a `${NAME}` is kept secret.",
       ),
     }),
     description,
