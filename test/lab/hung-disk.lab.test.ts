@@ -1,9 +1,9 @@
 /** The disk of one voter is frozen while the cluster is idle, so that it lags by nothing. etcdctl judges. */
-import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { leadBy } from "./change.js";
 import { execute, must } from "./execute.js";
 import { createLab, type Lab } from "./lab.js";
+import { mountLoopDisk } from "./loop-disk.js";
 import { Operator, said } from "./operator.js";
 
 const hung = "etcd-host2";
@@ -36,10 +36,7 @@ async function expectWrite(): Promise<void> {
 
 beforeAll(async () => {
   lab = await createLab({ startsOff: true });
-  const { folder, root } = lab.host(hung);
-  const make = 'truncate -s 1G "$1" && mkfs.ext4 -q "$1" && mkdir -p "$2" && mount -o loop "$1" "$2"';
-  await must(["sh", "-c", make, "sh", join(folder, "data.img"), join(root, "var/lib/etcd")]);
-  disk = join(root, "var/lib/etcd");
+  disk = await mountLoopDisk(lab.host(hung), "/var/lib/etcd");
   await Promise.all(lab.hosts.map((host) => host.boot()));
   operator = await Operator.of(lab);
   await quorate(0, "up", "--yes");
