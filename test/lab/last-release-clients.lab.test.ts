@@ -32,7 +32,9 @@ function deliveredClientOf({ folder }: Release): void {
     await node.must("systemctl daemon-reload && systemctl start flanneld && sleep 3");
     // This run records what the running client uses.
     await upByRelease();
-    expect(await operator.json(["plan"])).toMatchObject({ stages: [] });
+    // Only the member's unit is newer today.
+    const planned: unknown = JSON.parse((await operator.quorate(["plan", "--json"])).stdout);
+    expect(planned).toMatchObject({ stages: [{ steps: [{ kind: "install-unit", member: "a" }] }] });
 
     await node.powerLoss();
     const records = await openLedger(join(operator.folder, ".quorate/lab")).clients!();
