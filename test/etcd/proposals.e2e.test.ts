@@ -1,5 +1,6 @@
 /** The proof that a voter applies a proposal, on every minor version, with authentication and under NOSPACE. */
 import { expect, onTestFinished, test } from "vitest";
+import type { Cluster } from "../../src/adapters/etcd/cluster.js";
 import { openCluster } from "../../src/adapters/etcd/grpc-cluster.js";
 import { Secret } from "../../src/base/errors/secret.js";
 import type { Observation } from "../../src/engine/observe/observation.js";
@@ -18,12 +19,17 @@ test.each(["3.4.23", "3.5.30", "3.5.35", "3.6.16", "3.7.3"])(
     const refused = await hand.etcdctl("put", "large", "x".repeat(110_000), "--user=root:secret");
     expect(refused.stderr).toContain("database space exceeded");
 
-    for (const name of ["root", "reader"]) {
+    function openAs(name: string): Cluster {
       const cluster = openCluster({ tls: async () => undefined, userLogin: { name, password: new Secret("secret") } });
       onTestFinished(() => cluster.close());
-      const member = cluster.member(url);
+      return cluster;
+    }
+    // Some versions give their status only to root.
+    const member = openAs("root").member(url);
+    for (const name of ["root", "reader"]) {
+      const cluster = openAs(name);
       // A login may be a proposal too.
-      await member.proveQuorum(5_000);
+      await cluster.member(url).proveQuorum(5_000);
       const etcd = { a: { ...(await observeEndpoint(member)), url } };
       const before = await member.status(5_000);
       const observation: Observation = { at: 0, hosts: {}, trust: {}, etcd };
