@@ -54,7 +54,7 @@ function chosenLines(deletion: Deletion, { width, brief }: TextLayout): string[]
     ...doubt("unsure", unconfirmed, "from a request that etcd may have refused"),
     ...doubt("missing", missing, "whose value no source shows"),
     ...(mayLackKeys ? field("missing?", "more keys may have been deleted, which no source names") : []),
-    ...doubt("newer", rewritten, "written again since, which the old value overwrites unless the plan leaves it out"),
+    ...doubt("newer", rewritten, "written again since, whose newer value stays unless you add --overwrite"),
     ...(isUndone ? field("undone", "the keys have had these values again since") : []),
     "",
   ];

@@ -65,7 +65,10 @@ describe("help", () => {
   it.each([
     ["Restore a file", ["--snapshot", "--skip-hash-check", "--revision", "--time"]],
     ["After a restore", ["--continue", "--anew", "--undo"]],
-    ["Older spellings", ["--into-live", "--prefix", "--delete-extra", "--missing-only", "--drop-leases", "--from"]],
+    [
+      "Older spellings",
+      ["--into-live", "--prefix", "--delete-extra", "--missing-only", "--drop-leases", "--overwrite", "--from"],
+    ],
     ["Write data directories", ["--to-dir", "--initial-cluster", "--initial-cluster-token", "--name"]],
   ])("of restore groups options by job: %s", async (heading, flags) => {
     const group = (await helpOf("restore", "--help-all")).split("\n\n").find((one) => one.startsWith(heading));

@@ -27,7 +27,7 @@ export const coordination = z.strictObject({
 const skippedKey = z.strictObject({
   key: text.optional(),
   keyBase64: text.optional(),
-  cause: z.enum(["exists", "patroni", "live-lease", "live-lock", "past-holder"]),
+  cause: z.enum(["exists", "written-anew", "patroni", "live-lease", "live-lock", "past-holder"]),
   reason: text,
 });
 

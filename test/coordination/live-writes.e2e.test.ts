@@ -99,7 +99,24 @@ test("--missing-only overwrites nothing, and without it the question says what i
   expect(said(await etcd.quorate(...intoLive("/missing/"), "--missing-only", "--delete-extra"))).toContain("E_USAGE");
 });
 
+test("an undo keeps and names a key that was written anew, and overwrites it only on request", async () => {
+  for (const key of ["/anew/a", "/anew/b"]) await etcd.etcdctl("put", key, "old");
+  await etcd.etcdctl("del", "--prefix", "/anew/");
+  await etcd.etcdctl("put", "/anew/a", "new");
+  const undelete = ["keys", "undelete", "--prefix", "/anew/", "--yes"];
+  const values = (): Promise<string> => etcd.etcdctl("get", "--prefix", "/anew/", "--print-value-only");
+  for (const run of ["the first run", "one with nothing left to write"]) {
+    const ended = await etcd.quorate(...undelete);
+    expect([ended.code, await values()], run).toEqual([3, "new\nold\n"]);
+    expect(said(ended), run).toMatch(/E_KEYS_KEPT[^]*\/anew\/a[^]*--overwrite/);
+  }
+  await etcd.must(...undelete, "--missing-only");
+  await etcd.must(...undelete, "--overwrite");
+  expect(await values()).toBe("old\nold\n");
+});
+
 test.each([
+  { prefix: "/race-overwrite/", beforeDeletion: true, overwrite: true },
   { prefix: "/race-undo/", beforeDeletion: true },
   { prefix: "/race-missing/", beforeDeletion: true, missingOnly: true },
 ])("a key that a client takes between the plan and the write stays: $prefix", async (options) => {

@@ -221,6 +221,7 @@ export const catalogue = define({
   E_KEYS_READ: { title: "the keys of the cluster could not be read", next: "read etcd's message, and run the same command again" },
   E_KEYS_WRITE: { title: "keys could not be written", next: "read etcd's message, and run the same command again: it plans only what still differs" },
   E_KEYS_CHANGED: { title: "a key changed after the plan was made", next: "run the same command again and check the new plan" },
+  E_KEYS_KEPT: { title: "keys that were written anew keep their values", next: "to replace the newer values by the deleted ones, run the same command with --overwrite" },
   E_KEYS_FILE: { title: "the file is not a complete export of keys", next: "export the keys again; for a file that you shortened yourself, add --partial" },
   E_NAMESPACE: { title: "the namespace cannot be restored with these options", next: "correct what the message names, and run the same command again" },
   E_NO_DELETION: { title: "no deletion was found that can be undone", next: "check the prefix or the namespace; name an older backup, or a file with --snapshot" },

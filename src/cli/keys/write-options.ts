@@ -16,5 +16,8 @@ export const declareWriting = (command: Command): Command =>
     .option("--missing-only", "write only the keys that the cluster lacks; overwrite nothing")
     .option("--drop-leases", "write keys without their leases, so that they do not expire");
 
+export const declareOverwrite = (command: Command): Command =>
+  command.option("--overwrite", "when a deletion is undone: also replace keys that were written since");
+
 export const declareExact = (command: Command): Command =>
   command.option("--exact", "give the data as it was, even old leaders and locks; Patroni may promote a stale node");

@@ -40,7 +40,7 @@ export async function followKeys(
   job: (context: Context, chosen: RestoreKeysOptions) => Promise<ChangeResult>,
 ): Promise<number> {
   const context = contextOf(session, options);
-  const { deleteExtra, dropLeases, missingOnly, exact, names, toPrefix, prefix = "" } = options;
+  const { deleteExtra, dropLeases, missingOnly, overwrite, exact, names, toPrefix, prefix = "" } = options;
   const following = followChange(session, context, {
     ...options,
     preview: `${session.command} --dry-run`,
@@ -55,6 +55,7 @@ export async function followKeys(
     deleteExtra,
     dropLeases,
     missingOnly,
+    overwrite,
     exact,
     prefix: parseKey(prefix),
     names: names?.map(parseKey),

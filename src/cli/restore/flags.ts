@@ -2,7 +2,7 @@
 import { Option, type Command } from "commander";
 import type { ConnectionFlags } from "../connection/flags.js";
 import { declareEtcdPrefix } from "../keys/object-options.js";
-import { declareExact, declareKeyChoice } from "../keys/write-options.js";
+import { declareExact, declareKeyChoice, declareOverwrite } from "../keys/write-options.js";
 import { declareMoment, type MomentOptions } from "../moment-options.js";
 import { declareTrials } from "../rehearse.js";
 import type { SecretOptions } from "../secrets.js";
@@ -35,6 +35,7 @@ export interface JobFlags extends ChangeOptions, MomentOptions {
   readonly prefix?: string;
   readonly deleteExtra?: boolean;
   readonly missingOnly?: boolean;
+  readonly overwrite?: boolean;
   readonly dropLeases?: boolean;
   readonly namespace?: string;
   readonly keepUids?: boolean;
@@ -100,7 +101,7 @@ function declareUnfinished(command: Command): void {
 
 function declareKeys(command: Command): void {
   command.option("--into-live, --into-living", "as `keys restore`; with --before-deletion, as `keys undelete`");
-  declareKeyChoice(command);
+  declareOverwrite(declareKeyChoice(command));
 }
 
 function declareNamespace(command: Command): void {

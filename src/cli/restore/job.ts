@@ -39,7 +39,7 @@ export interface DirectoriesJob {
 export interface KeysJob extends ChangingJob {
   readonly kind: "keys";
   readonly source: SourceChoice & DeletionChoice;
-  readonly options: Pick<JobFlags, "deleteExtra" | "dropLeases" | "missingOnly" | "exact"> & {
+  readonly options: Pick<JobFlags, "deleteExtra" | "dropLeases" | "missingOnly" | "overwrite" | "exact"> & {
     readonly prefix: string;
     readonly names?: readonly string[] | undefined;
     readonly toPrefix?: string | undefined;
@@ -115,7 +115,7 @@ function keyOptions(flags: RestoreFlags): KeysJob["options"] {
     throw new QuorateError("E_USAGE", "restoring chosen keys needs both --into-live and --prefix", {
       next: 'add the missing one; the prefix "" chooses all keys',
     });
-  return { prefix, ...pick(flags, "deleteExtra", "dropLeases", "missingOnly", "exact") };
+  return { prefix, ...pick(flags, "deleteExtra", "dropLeases", "missingOnly", "overwrite", "exact") };
 }
 
 function namespaceOptions(flags: RestoreFlags): NamespaceJob["options"] {

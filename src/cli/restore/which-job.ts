@@ -48,7 +48,7 @@ const rules: Readonly<Record<JobKind, Rule>> = {
     ignores: ["skipHashCheck", "dropV2", "fence", "skipHostChecks", "moveAside", "deleteExtra", "dropLeases"],
   },
   keys: {
-    chosenBy: ["intoLiving", "prefix", "deleteExtra", "dropLeases", "missingOnly", ...ofDeletion],
+    chosenBy: ["intoLiving", "prefix", "deleteExtra", "dropLeases", "missingOnly", "overwrite", ...ofDeletion],
     takes: [...ofChange, ...ofSource, "exact"],
     ignores: ["dropV2", "skipHostChecks"],
   },

@@ -3,7 +3,13 @@ import type { Command } from "commander";
 import { declareConnection } from "../connection/flags.js";
 import { declareSnapshot } from "../keys/snapshot-options.js";
 import { diff, get, history, ls } from "../keys/subcommands.js";
-import { declareExact, declareKeyChoice, declareToPrefix, declareWriting } from "../keys/write-options.js";
+import {
+  declareExact,
+  declareKeyChoice,
+  declareOverwrite,
+  declareToPrefix,
+  declareWriting,
+} from "../keys/write-options.js";
 import { declareMoment } from "../moment-options.js";
 import { declareSecrets } from "../secrets.js";
 import { declareVault } from "../vault-options.js";
@@ -23,7 +29,7 @@ function declarePuttingBack(command: Command): void {
   command.argument("[key...]", "exactly these keys, in place of --prefix");
   declareSnapshot(declareExact(command));
   underHeading(command, "Consent", () =>
-    declareChange(command)
+    declareOverwrite(declareChange(command))
       .option("--dry-run", "only show the keys that would be written")
       .option("--name <cluster>", "name of the cluster, as a safeguard"),
   );

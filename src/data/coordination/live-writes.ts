@@ -6,7 +6,7 @@ import { harmOfOld, type PatroniRole } from "./patroni.js";
 /** A key that differs from the source, and stays as the cluster has it: present or absent. */
 export interface SkippedKey {
   readonly key: Uint8Array;
-  readonly cause: "exists" | "patroni" | "live-lease" | "live-lock" | "past-holder";
+  readonly cause: "exists" | "written-anew" | "patroni" | "live-lease" | "live-lock" | "past-holder";
   readonly reason: string;
 }
 

@@ -35,8 +35,16 @@ export interface Upkeep {
   readonly removal?: Removal | undefined;
   /** The keys to write; absent when none differs. */
   readonly keys?: KeySummary | undefined;
-  /** What will still be missing from a namespace once the keys are written. */
-  readonly shortfalls?: readonly { readonly message: string; readonly next: string; readonly remedy?: ByHand }[];
+  /** What will still be missing once the keys are written. */
+  readonly shortfalls?: readonly Shortfall[];
+}
+
+interface Shortfall {
+  /** Absent: it is of a namespace. */
+  readonly code?: "E_KEYS_KEPT";
+  readonly message: string;
+  readonly next: string;
+  readonly remedy?: ByHand;
 }
 
 /** A rewrite is a revision that deletes a key and writes it again. No compaction may be at one. */

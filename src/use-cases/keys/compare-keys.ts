@@ -34,6 +34,8 @@ export interface KeyChoice extends SelectionChoice {
   readonly dropLeases?: boolean | undefined;
   /** Write only the keys that the cluster lacks. */
   readonly missingOnly?: boolean | undefined;
+  /** When a deletion is undone: give a key that was written anew its old value too. `exact` implies it. */
+  readonly overwrite?: boolean | undefined;
   /** Write and delete the keys of leaders and locks like any others. Patroni may then promote a stale node. */
   readonly exact?: boolean | undefined;
 }
@@ -95,6 +97,10 @@ export async function compareKeys(
 export function checkedSelection(choice: KeyChoice): KeySelection {
   if (choice.missingOnly === true && choice.deleteExtra === true)
     throw new QuorateError("E_USAGE", "--missing-only changes no key that exists, and --delete-extra deletes some", {
+      next: "leave out one of them",
+    });
+  if (choice.missingOnly === true && choice.overwrite === true)
+    throw new QuorateError("E_USAGE", "--missing-only and --overwrite exclude each other", {
       next: "leave out one of them",
     });
   if (choice.names !== undefined && choice.deleteExtra === true)

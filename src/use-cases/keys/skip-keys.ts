@@ -23,7 +23,7 @@ export interface ComparedSets extends KeySelection {
 export async function skippedAmong(
   differences: readonly KeyDifference[],
   sets: ComparedSets,
-  { exact = false, missingOnly = false, dropLeases = false }: KeyChoice,
+  { exact = false, missingOnly = false, overwrite = false, dropLeases = false }: KeyChoice,
 ): Promise<Map<KeyDifference, SkippedKey>> {
   const skipped = new Map<KeyDifference, SkippedKey>();
   if (missingOnly)
@@ -45,6 +45,9 @@ export async function skippedAmong(
   for (const one of differences) {
     const why = whySkipped(dropLeases ? await withOldLease(one, sets.source) : one, situation);
     if (why !== undefined && !isAskedFor(why)) skipped.set(one, why);
+    // An undo has only deleted keys, so one that exists is a later write, which a client was told has succeeded.
+    else if (situation.isUndo && !overwrite && one.before !== undefined && !skipped.has(one))
+      skipped.set(one, { key: one.key, cause: "written-anew", reason: "a client has written it since the deletion" });
   }
   return skipped;
 }

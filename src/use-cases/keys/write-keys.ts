@@ -1,10 +1,14 @@
 /** Put keys of a backup or an export into a running cluster: `surveyKeys`, a plan for "keys-written", `applyKeys`. */
+import { catalogue } from "../../base/errors/catalogue.js";
+import { count } from "../../base/errors/count.js";
 import type { Connection } from "../../cluster-file/connection.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import type { Report } from "../../engine/apply/apply.js";
+import type { SkippedKey } from "../../data/coordination/live-writes.js";
+import { keyText } from "../../data/keys/key-text.js";
 import type { KeySet } from "../../data/keys/key-set.js";
 import { commitKeys, unwrittenKeys, type KeyGroup, type KeyWrites } from "../../data/keys/key-writes.js";
-import { noUpkeep } from "../../engine/plan/upkeep.js";
+import { noUpkeep, type Upkeep } from "../../engine/plan/upkeep.js";
 import type { KeyWriter, World } from "../../world/world.js";
 import { applyPlan, type ApplyPlanOptions } from "../change/apply-plan.js";
 import { compareKeys, type KeyChoice, type KeyComparison } from "./compare-keys.js";
@@ -27,7 +31,19 @@ export async function surveyKeys<C extends Connection = Spec>(
 ): Promise<KeySurvey<C>> {
   const { writes, summary, extra, skipped, locks } = await compareKeys(surveyed.spec, world, from, choice);
   const upkeep = writes.differences.length === 0 ? noUpkeep : { ...noUpkeep, keys: summary };
-  return { ...surveyed, upkeep, writes, extra, skipped, locks };
+  const shortfalls = keptAmong(skipped ?? []);
+  return { ...surveyed, upkeep: { ...upkeep, ...(shortfalls && { shortfalls }) }, writes, extra, skipped, locks };
+}
+
+const mostNamed = 20;
+
+function keptAmong(skipped: readonly SkippedKey[]): Upkeep["shortfalls"] {
+  const kept = skipped.filter(({ cause }) => cause === "written-anew");
+  if (kept.length === 0) return undefined;
+  const names = kept.slice(0, mostNamed).map(({ key }) => keyText(key));
+  const more = kept.length > mostNamed ? `, and ${kept.length - mostNamed} more, which --json lists` : "";
+  const message = `the newer value stays in ${count(kept.length, "key")} written since the deletion: ${names.join(", ")}${more}`;
+  return [{ code: "E_KEYS_KEPT", message, next: catalogue.E_KEYS_KEPT.next }];
 }
 
 /** Like `apply`: under the lock, with a journal, and with a check of the keys at the end. */

@@ -2,7 +2,7 @@ import type { Connection } from "../../../cluster-file/connection.js";
 import { adviceFor } from "../../../platforms/of-cluster.js";
 import type { HazardCheck } from "../hazards.js";
 import { accessHazards, downMemberHazards, soundHazards } from "../hazards/upkeep.js";
-import { refuse } from "../plan.js";
+import { refuse, type Problem } from "../plan.js";
 import type { Rule } from "../request.js";
 import { fitMembers, isFull } from "../rules/reliable-members.js";
 import type { GoalKind } from "./goal.js";
@@ -20,8 +20,8 @@ const fullHazards: HazardCheck<Connection> = ({ spec, facts }) =>
     : [];
 
 const shortfallHazards: HazardCheck<Connection> = ({ request }) =>
-  (request.upkeep?.shortfalls ?? []).map(({ message, next, remedy }) => ({
-    code: "E_NAMESPACE",
+  (request.upkeep?.shortfalls ?? []).map(({ code, message, next, remedy }): Problem => ({
+    code: code ?? "E_NAMESPACE",
     member: undefined,
     message,
     severity: "degraded",
