@@ -2,6 +2,7 @@
 import type { Spec } from "../cluster-file/spec.js";
 import { longestSilenceMs } from "../engine/apply/silence.js";
 import type { RestoreRecord } from "../engine/observe/restore-record.js";
+import { hasEnded } from "../library/change/result.js";
 import { reachedLines } from "../render/archive-text.js";
 import { elapsed } from "../render/duration.js";
 import { keysAccessOf, restoredLines, restoreJson, restoreLines } from "../render/restore-text.js";
@@ -36,7 +37,7 @@ export function restoreView(session: Session, flags: ViewFlags): OnEvent {
       session.event({ type: "restore", ...restoreJson(event.spec, event.restore, access) });
       session.print(...restoreLines(event.spec, event.restore, session.layout.width, access));
     }
-    if (event.type === "result" && event.result.outcome === "done" && record !== undefined && !dryRun)
+    if (event.type === "result" && hasEnded(event.result) && record !== undefined && !dryRun)
       session.print(...fitted(restoredLines(record), session.layout.width));
   };
 }

@@ -18,6 +18,7 @@ export function foldersLines(restored: RestoredFolders, layout: TextLayout): str
   const head = [
     `Restored revision ${revision} of ${source}.`,
     `Cluster ${clusterId} continues at revision ${bumpedTo}${bumpedTo === revision ? ", without a bump" : ""}.`,
+    ...(restored.missing === undefined ? [] : [`! ${restored.missing}.`]),
   ];
   const next = [
     "1. If this replaces a cluster, stop every member of that one.",

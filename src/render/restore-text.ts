@@ -3,7 +3,7 @@ import { count } from "../base/errors/count.js";
 import { describeLoss } from "../engine/copies/reverting.js";
 import type { Spec } from "../cluster-file/spec.js";
 import type { RestoreRecord } from "../engine/observe/restore-record.js";
-import type { PreparedRestore } from "../engine/plan/restoration.js";
+import type { AuthOutcome, PreparedRestore } from "../engine/plan/restoration.js";
 import { platformOfCluster } from "../platforms/of-cluster.js";
 import { commandForOld, coordinationLines, type KeysAccess } from "./coordination-text.js";
 import { elapsed } from "./duration.js";
@@ -31,6 +31,14 @@ export function keysAccessOf(
   return { invocation: spec, source: [...sourceWords, ...(allowsUnsigned ? ["--allow-unsigned"] : [])] };
 }
 
+const authTexts: Readonly<Record<AuthOutcome, string>> = {
+  "file-users": "on, with the users and roles of the cluster file",
+  "present-users": "on, with the present users and roles, since this data is from before it was enabled",
+  "off-by-file": "off, as the cluster file says",
+  "off-accepted": "switched off, so every client gets full access",
+  "off-unknown": "off, as in this data; no member is left to tell whether it was enabled since",
+};
+
 export function restoreLines(spec: Spec, prepared: PreparedRestore, width: number, access?: KeysAccess): string[] {
   const { record, snapshot, measuredMs, oldRevision } = prepared;
   const { revision, bumpedTo } = record;
@@ -46,6 +54,7 @@ export function restoreLines(spec: Spec, prepared: PreparedRestore, width: numbe
     data: `revision ${revision}, ${count(record.keys, "key")}${snapshot ? `, ${size(snapshot.length)}` : ""}`,
     ...(prepared.v2Outcome !== undefined && { "v2 keys": prepared.v2Outcome }),
     ...(peers.length > 0 && { peers: peers.join("; ") }),
+    ...(prepared.auth !== undefined && { auth: authTexts[prepared.auth] }),
     lost:
       prepared.isInPlace === true
         ? "nothing more: the restored data is in place, and stays"
@@ -98,5 +107,7 @@ export function restoreJson(spec: Spec, prepared: PreparedRestore, access?: Keys
     ...times,
     coordination,
     changedPeerUrls,
+    auth: prepared.auth,
+    missing: prepared.record.missing,
   };
 }

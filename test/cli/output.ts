@@ -331,6 +331,8 @@ export const events = [
     ...{ measuredMs: z.number().optional(), expectedMs: z.number().optional() },
     coordination: coordination.optional(),
     changedPeerUrls: z.array(z.object({ member: text, inBackup: z.array(text), restored: text })).optional(),
+    auth: z.enum(["file-users", "present-users", "off-by-file", "off-accepted", "off-unknown"]).optional(),
+    missing: text.optional(),
   }),
   answer(keysCoordination),
   answer({ type: z.literal("restore-plan"), ...plan }),

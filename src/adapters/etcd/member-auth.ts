@@ -16,6 +16,8 @@ export const grantOf = ({ permType, key, rangeEnd }: Permission): Grant => ({
   end: Buffer.from(rangeEnd).toString("latin1"),
 });
 
+export const permissionOf = (grant: Grant): Permission => ({ permType: kinds.indexOf(grant.kind), ...rangeOf(grant) });
+
 const authOf = (caller: Caller) => serviceOf(caller, AuthDefinition);
 type Auth = ReturnType<typeof authOf>;
 
@@ -59,10 +61,8 @@ function request(auth: Auth, change: AuthChange, deadline: number): Promise<unkn
       return auth(methods.roleAdd, { name: change.role }, deadline);
     case "drop-role":
       return auth(methods.roleDelete, { role: change.role }, deadline);
-    case "grant": {
-      const perm = { permType: kinds.indexOf(change.grant.kind), ...rangeOf(change.grant) };
-      return auth(methods.roleGrantPermission, { name: change.role, perm }, deadline);
-    }
+    case "grant":
+      return auth(methods.roleGrantPermission, { name: change.role, perm: permissionOf(change.grant) }, deadline);
     case "revoke":
       return auth(methods.roleRevokePermission, { role: change.role, ...rangeOf(change.grant) }, deadline);
     case "add-user": {

@@ -152,6 +152,7 @@ export const catalogue = define({
   E_AUTH_UNSEEN: { title: "users and roles could not be read yet", next: "run the same command again when a member serves" },
   E_AUTH_EXTRA: { title: "etcd has users or roles that are not in the cluster file", next: "name them in the file, or write `exclusive: true` under `auth` to have them removed" },
   E_AUTH_PASSWORD: { title: "invalid password", next: "correct the file or the environment variable that holds the password, and run the same command again" },
+  E_AUTH_OFF: { title: "the restore would switch authentication off", next: "name the users under `auth` in the cluster file; to give every client full access instead, add --accept-no-auth" },
   E_AUTH: { title: "etcd rejected a change of users or roles", next: "read etcd's message, and run the same command again" },
 
   // the command line
@@ -228,6 +229,8 @@ export const catalogue = define({
   E_WHICH_DELETION: { title: "the deletion to undo must be chosen", next: "run the same command with --deletion ID" },
   E_HISTORY_SIZE: { title: "the history of the keys is too large", next: "choose a longer prefix, or restore a point in time with --revision" },
   E_NOT_ARCHIVED: { title: "no backup or archive contains this point in time", ...step(byHand`choose a revision that the message names; ${quorate("archive", "status")} lists them`) },
+  E_NOT_REPLAYED: { title: "later writes could not be restored", next: "have the applications repeat these writes; if the cause can be corrected, do that and restore again before clients write" },
+  E_WHICH_POINT: { title: "the point in time to restore must be chosen", next: "name a backup, or give --time or --revision" },
   E_ARCHIVE_BROKEN: { title: "a segment of the archive cannot be used", next: "choose a revision before this segment, or a later backup" },
   E_ARCHIVE_WATCH: { title: "the archive could not follow the cluster", ...step(seeStatus, again) },
   E_COMPACT: { title: "a compaction is not safe, or has failed", next: "read etcd's message, and run the same command again" },

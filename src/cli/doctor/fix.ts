@@ -25,6 +25,7 @@ import { contextOf } from "../world.js";
 export interface FixFlags extends SecretOptions, ConnectionFlags, VaultOptions, ChangeOptions, NameOptions {
   readonly dryRun?: boolean;
   readonly acceptDowntime?: boolean;
+  readonly acceptNoAuth?: boolean;
   /** Seconds. */
   readonly sample?: number;
 }
@@ -36,10 +37,16 @@ export async function fixCluster(given: Session, flags: FixFlags): Promise<FixRe
   const session = await forRepair(named);
   const context = contextOf(session, flags);
   const onEvent = fixView(session, flags);
-  const { name, acceptDowntime, sample } = flags;
+  const { name, acceptDowntime, acceptNoAuth, sample } = flags;
   const following = { ...flags, preview: `${session.command} --dry-run`, onEvent };
   const change = followChange(session, context, following);
-  const result = await fix(context, { ...change, name, acceptDowntime, sampleMs: sample && sample * 1000 });
+  const result = await fix(context, {
+    ...change,
+    name,
+    acceptDowntime,
+    acceptNoAuth,
+    sampleMs: sample && sample * 1000,
+  });
   printEnd(session, result, flags);
   return result;
 }

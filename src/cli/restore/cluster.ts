@@ -27,7 +27,8 @@ export async function restoreCluster(
     preview: `${session.command} --dry-run`,
     onEvent: restoreView(session, { ...access, ...consent }),
   };
-  const result = await restore(context, { ...source, ...options, ...followChange(session, context, following) });
+  const change = { ...followChange(session, context, following), unattended: consent.yes === true };
+  const result = await restore(context, { ...source, ...options, ...change });
   if (consent.dryRun === true) return printRestorePlan(session, result);
   // Clients may be writing to members that commit, and the way back would set those writes aside.
   const isInUse = result.report?.rest !== undefined && result.health?.members.some(({ healthy }) => healthy);

@@ -13,5 +13,5 @@ export async function toDirectories(session: Session, { access, source, options 
   const restored = await restoreToFolder(contextOf(session, access), { ...source, ...options, ...following });
   session.event({ type: "restored-folders", ...foldersJson(restored) });
   session.print(...foldersLines(restored, session.layout));
-  return exit.done;
+  return restored.missing === undefined ? exit.done : exit.degraded;
 }

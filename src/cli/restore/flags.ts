@@ -23,6 +23,7 @@ export interface JobFlags extends ChangeOptions, MomentOptions {
   readonly skipHashCheck?: boolean;
   readonly exact?: boolean;
   readonly dropV2?: boolean;
+  readonly acceptNoAuth?: boolean;
   readonly bumpRevision?: bigint;
   readonly fence?: boolean;
   readonly skipHostChecks?: boolean;
@@ -62,7 +63,16 @@ export function declareJobs(command: Command): void {
   underHeading(command, "Write data directories, to start etcd yourself", declareDirectories);
   underHeading(command, headings.older, declareKeys);
   rarely(command, "--steal-lock", "--exact", "--skip-hash-check", "--skip-host-checks");
-  rarely(command, "--drop-v2", "--bump-revision", "--fence", "--no-fence", "--move-aside", "--gone");
+  rarely(
+    command,
+    "--accept-no-auth",
+    "--drop-v2",
+    "--bump-revision",
+    "--fence",
+    "--no-fence",
+    "--move-aside",
+    "--gone",
+  );
   rarely(command, "--keep-uids", "--catch-up", "--accept-key", "--etcd-prefix", "--deletion");
   rarely(command, "--to-folder", "--initial-cluster", "--initial-cluster-token", "--name");
 }
@@ -80,6 +90,7 @@ function declareSource(command: Command): void {
 
 function declareWholeCluster(command: Command): void {
   command
+    .option("--accept-no-auth", "if the present users are unknown, let old data switch authentication off")
     .option("--drop-v2", "leave out the backup's keys of the v2 API")
     .option(
       "--bump-revision <number>",

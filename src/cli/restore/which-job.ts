@@ -20,6 +20,7 @@ const ofDeletion: readonly Flag[] = ["beforeDeletion", "deletion"];
 
 /** These flags are passed on to the restore of a whole cluster. */
 export const ofCluster = [
+  "acceptNoAuth",
   "dropV2",
   "exact",
   "bumpRevision",

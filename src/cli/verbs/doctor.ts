@@ -74,6 +74,7 @@ const onlyWithFix: Readonly<Partial<Record<keyof FixFlags, string>>> = {
   name: "--name",
   stealLock: "--steal-lock",
   acceptDowntime: "--accept-downtime",
+  acceptNoAuth: "--accept-no-auth",
 };
 
 function declareFix(command: Command): void {
@@ -81,7 +82,8 @@ function declareFix(command: Command): void {
     .addOption(new Option("--fix", "show the repair, ask, make it, and examine again").conflicts(notWithFix))
     .option("--dry-run", "only show the plan of the first repair")
     .option("--name <cluster>", "name of the cluster; --yes needs it where writes may be lost")
-    .option("--accept-downtime", "defragment although no other member serves meanwhile");
+    .option("--accept-downtime", "defragment although no other member serves meanwhile")
+    .option("--accept-no-auth", "if the present users are unknown, let a restore switch authentication off");
   declareChange(command);
 }
 
@@ -115,6 +117,7 @@ export const verb: Verb = {
     declareVault(command);
     declareConnection(command);
     rarely(command, "--unit", "--become", "--sample", "--accept-downtime", "--steal-lock", "--mask-keys");
+    rarely(command, "--accept-no-auth");
     examples(command, [
       ["quorate doctor", "the file's, or this machine's"],
       ["quorate doctor --fix", "and repair what is safe"],
@@ -141,7 +144,10 @@ export const verb: Verb = {
     }
     if (flags.fix === true) {
       const { diagnosis, repairs } = await (await import("../doctor/fix.js")).fixCluster(session, flags);
-      return repairs.at(-1)?.result.outcome === "interrupted" ? exit.interrupted : codes[diagnosis.state];
+      if (repairs.at(-1)?.result.outcome === "interrupted") return exit.interrupted;
+      // A healthy cluster does not show the writes that its restore has left out.
+      const lacksWrites = repairs.some(({ result }) => result.problems.some(({ code }) => code === "E_NOT_REPLAYED"));
+      return lacksWrites && codes[diagnosis.state] === exit.done ? exit.degraded : codes[diagnosis.state];
     }
     const html = flags.html === undefined ? undefined : resolve(session.terminal.cwd, flags.html);
     if (html !== undefined) await demandWritable(html, "html");

@@ -20,7 +20,10 @@ import { examples, headings, notes, underHeading, type Verb } from "../verb.js";
 
 export const verb: Verb = {
   declare(command) {
-    command.argument("[backup]", "its name, number or label, or `latest`; by default the latest restore-tested one");
+    command.argument(
+      "[backup]",
+      "its name, number or label, or `latest`; by default the latest restore-tested one, and for lost data its archive",
+    );
     declareJobs(command);
     declareVault(command);
     const from = new Option(

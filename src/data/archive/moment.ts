@@ -62,7 +62,7 @@ function candidates(catalogue: Catalogue, latest: Backup): Backup[] {
 }
 
 /** A writer stays with an older backup for a while. A chain that ended before the newer one is of another history. */
-async function furthest(store: Store, own: Chain, older: readonly Backup[]): Promise<Chain> {
+export async function furthest(store: Store, own: Chain, older: readonly Backup[]): Promise<Chain> {
   const { clusterId, takenAt } = own.backup.manifest;
   const other = await firstChain(older.filter(({ manifest }) => manifest.clusterId === clusterId));
   const last = other?.segments.newest;

@@ -18,11 +18,12 @@ const progressEveryMs = 100;
 
 type Work<T> = (replay: Replay, reached: Reached) => Promise<T>;
 
-/** @throws like `findMoment`, `fetchSnapshot` and `fromAnySegment`; E_NO_SPACE */
-export const withReplay = async <T>(store: Store, moment: Moment & Transfer, work: Work<T>): Promise<T> =>
-  replayTo(store, await findMoment(store, moment), moment, work);
+export interface Replaying extends Transfer {
+  readonly onApplied?: ((revision: bigint) => void) | undefined;
+}
 
-function replayTo<T>(store: Store, { chain, ...found }: Found, transfer: Transfer, work: Work<T>): Promise<T> {
+/** @throws like `fetchSnapshot` and `fromAnySegment`; E_NO_SPACE */
+export function replayTo<T>(store: Store, { chain, ...found }: Found, transfer: Replaying, work: Work<T>): Promise<T> {
   const { backup } = chain;
   const { revision } = found;
   const start = revision < BigInt(backup.manifest.revision) ? revision : BigInt(backup.manifest.revision);
@@ -44,6 +45,7 @@ function replayTo<T>(store: Store, { chain, ...found }: Found, transfer: Transfe
         )) {
           replay.apply(transaction);
           seenAt = transaction.seenAt;
+          transfer.onApplied?.(transaction.revision);
         }
       }
       return await work(replay, {
@@ -58,7 +60,7 @@ function replayTo<T>(store: Store, { chain, ...found }: Found, transfer: Transfe
   });
 }
 
-/** Call `work` with the keys of a backup or of the archive. No etcd is started. @throws like `withReplay` */
+/** Call `work` with the keys of a backup or of the archive. No etcd is started. @throws like `findMoment` and `replayTo` */
 export async function withBackupKeys<T>(
   store: Store,
   moment: Moment & Transfer,

@@ -6,18 +6,22 @@ import type { Store } from "../backup/store.js";
 import { withBoltFile } from "../../adapters/etcd/database/bolt-file.js";
 import { hashKvOf } from "../../adapters/etcd/database/hash-kv.js";
 import { storeState } from "../../adapters/etcd/database/mvcc.js";
-import type { Moment } from "./moment.js";
+import { findMoment, type Found, type Moment } from "./moment.js";
 import type { Reached } from "./events.js";
-import { withReplay } from "./replayed.js";
+import { replayTo, type Replaying } from "./replayed.js";
 
 export interface Replayed extends Reached {
   /** The backup's manifest with the revisions, the hash and the key count of the new file, for its proof. */
   readonly manifest: Manifest;
 }
 
-/** Write a snapshot of any moment to a new file with mode 0600. @throws like `withReplay` */
-export const snapshotAt = (store: Store, moment: Moment & Transfer, path: string): Promise<Replayed> =>
-  withReplay(store, moment, async (replay, reached) => {
+/** Write a snapshot of any moment to a new file with mode 0600. @throws like `findMoment` and `replayTo` */
+export const snapshotAt = async (store: Store, moment: Moment & Transfer, path: string): Promise<Replayed> =>
+  snapshotOf(store, await findMoment(store, moment), moment, path);
+
+/** The same for a moment that was found already. @throws like `replayTo` */
+export const snapshotOf = (store: Store, found: Found, transfer: Replaying, path: string): Promise<Replayed> =>
+  replayTo(store, found, transfer, async (replay, reached) => {
     demandScratchRoom(dirname(path), replay.keyBytes(), { code: "E_NO_SPACE", subject: "the replayed snapshot" });
     await replay.write(path);
     return withBoltFile(path, (file) => {

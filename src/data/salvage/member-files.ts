@@ -68,8 +68,8 @@ export class MemberFiles {
   }
 
   /** @param to path on this machine @throws RangeError as `writeOutline` */
-  writeOutline(name: string, to: string): Promise<BoltMeta> {
-    return writeOutline((parts) => partsOf(this.#host, this.#pathOf(name), parts), to);
+  writeOutline(name: string, to: string, buckets?: readonly string[]): Promise<BoltMeta> {
+    return writeOutline((parts) => partsOf(this.#host, this.#pathOf(name), parts), to, buckets);
   }
 
   /** @returns undefined when it is damaged */

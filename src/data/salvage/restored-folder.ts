@@ -5,6 +5,7 @@
 import { constants } from "node:fs";
 import { copyFile, rename } from "node:fs/promises";
 import type { ListedMember, V2Key } from "../../adapters/etcd/cluster.js";
+import { enabledBuckets, type AuthData } from "../../adapters/etcd/database/auth-data.js";
 import { patchBoltFile } from "../../adapters/etcd/database/bolt-patch.js";
 import { clusterIdOf } from "../../adapters/etcd/identity.js";
 import { v2StoreOf } from "../../adapters/etcd/v2/store-of-keys.js";
@@ -17,6 +18,8 @@ import { copyWithout } from "./leave-out.js";
 export interface RestoredCluster extends Pick<DatabaseState, "bumpTo" | "puts"> {
   /** The keys that are left out with their history, as `keyText` writes them. */
   readonly leftOut?: ReadonlySet<string>;
+  /** It replaces the users and roles of the snapshot, and is enabled. */
+  readonly auth?: AuthData | undefined;
   readonly members: readonly ListedMember[];
   readonly v2Keys: readonly V2Key[] | undefined;
   /** Milliseconds since the epoch, from which the TTLs of `v2Keys` run. */
@@ -30,10 +33,21 @@ export interface RestoredCluster extends Pick<DatabaseState, "bumpTo" | "puts"> 
 /** Nothing is synced. @param folders by member; they are replaced @throws DamagedDatabase */
 export async function writeRestoredFolders(
   snapshot: string,
-  { members, bumpTo, leftOut = new Set(), puts, v2Keys, now, hasOneDatabase, takesSnapshot = false }: RestoredCluster,
+  cluster: RestoredCluster,
   folders: ReadonlyMap<ListedMember, string>,
   progress?: Transfer["progress"],
 ): Promise<void> {
+  const {
+    members,
+    bumpTo,
+    leftOut = new Set(),
+    puts,
+    auth,
+    v2Keys,
+    now,
+    hasOneDatabase,
+    takesSnapshot = false,
+  } = cluster;
   const membership: Membership = { members, removed: [], clusterVersion: undefined };
   // As if each member had been added by one entry, and a snapshot had been taken then.
   const start = snapshotAt({ term: 1n, index: BigInt(members.length) }, membership, v2Keys && v2StoreOf(v2Keys, now));
@@ -46,7 +60,7 @@ export async function writeRestoredFolders(
       if (takesSnapshot && leftOut.size === 0) await rename(snapshot, database);
       else await copyWithout(snapshot, database, leftOut, { progress: onWritten });
       // A patch also cuts the snapshot's digest off.
-      patchBoltFile(database, { replaced: { cluster: [] } });
+      patchBoltFile(database, { replaced: { cluster: [], ...(auth && enabledBuckets(auth)) } });
       setDatabaseState(database, { ...start, membership, clearsAlarms: true, bumpTo, puts });
     } else if (hasOneDatabase !== true) {
       progress?.(0, undefined, `copying the database for ${name}`);

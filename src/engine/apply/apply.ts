@@ -9,6 +9,7 @@ import type { World } from "../../world/world.js";
 import { equal } from "../observe/facts.js";
 import type { Observation } from "../observe/observation.js";
 import { formatQuorum, observedQuorum } from "../observe/quorum.js";
+import { lacksOnlyWrites } from "../conformance/problems.js";
 import { isByDropIn, type Deviation } from "../conformance/deviation.js";
 import type { Expectation } from "../conformance/expectation.js";
 import { goals } from "../plan/goals/goals.js";
@@ -189,7 +190,9 @@ export async function apply(options: AnyRun): Promise<Report> {
     const { outcome, failure } = (await options.conclude?.({ ...ending, run, deviations })) ?? ending;
     // What a client lacks, or a drop-in overrides, does not change which cluster there is now.
     const harmless = shortfalls.length + deviations.filter(isByDropIn).length;
-    const isReached = outcome === "done" || (harmless > 0 && deviations.length === harmless);
+    const isOnlyHarmless =
+      (harmless > 0 || (outcome === "degraded" && lacksOnlyWrites(plan))) && deviations.length === harmless;
+    const isReached = outcome === "done" || isOnlyHarmless;
     if (isReached) await keeper.recordDone?.(watcher.facts(), watcher.observation());
     const milliseconds = world.clock.elapsed() - started;
     emit({

@@ -1,5 +1,5 @@
 /** Deviations as the problems of a plan that has no steps. */
-import { isOverride, type Problem } from "../plan/plan.js";
+import { isOverride, type Plan, type Problem } from "../plan/plan.js";
 import { isByDropIn, type Deviation } from "./deviation.js";
 
 /** @param planned problems of a plan without steps; they replace deviations of the same member */
@@ -21,6 +21,14 @@ export const problemsLeft = (deviations: readonly Deviation[], planned: readonly
 
 const isWait = ({ member, severity }: Problem): boolean => severity === "degraded" && member === undefined;
 
+const isOfWrites = ({ code }: Problem): boolean => code === "E_NOT_REPLAYED";
+
+const holdsBack = (problem: Problem): boolean => isWait(problem) && !isOfWrites(problem);
+
+/** Writes that a restore lacks do not keep it from its goal: the cluster is as it was planned. */
+export const lacksOnlyWrites = ({ problems }: Pick<Plan, "problems">): boolean =>
+  problems.some(isOfWrites) && problems.every((one) => one.severity !== "degraded" || isOfWrites(one));
+
 /**
  * Problems of the whole cluster, for example that clients must change first, explain why members are configured
  * differently; these deviations are left out. They do not explain a member that has stopped, or an alarm.
@@ -28,7 +36,7 @@ const isWait = ({ member, severity }: Problem): boolean => severity === "degrade
 const unexplained = (deviations: readonly Deviation[], planned: readonly Problem[]): readonly Deviation[] =>
   deviations.filter(
     ({ member, transient, unknown }) =>
-      member === undefined || transient === true || unknown === true || !planned.some(isWait),
+      member === undefined || transient === true || unknown === true || !planned.some(holdsBack),
   );
 
 export const problemOf = (deviation: Deviation): Problem => ({

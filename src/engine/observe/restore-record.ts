@@ -33,6 +33,10 @@ export interface RestoreRecord {
   readonly fenced?: true;
   /** The new data lacks keys or values of Patroni that the source has. */
   readonly leavesOutKeys?: true;
+  /** Later writes that the backup locations should have given, and why they could not. */
+  readonly missing?: string;
+  /** Users who were created without a valid password, since theirs could not be read. */
+  readonly unsetPasswords?: readonly string[] | undefined;
   /** The restore is being undone or, in the phase "done", was undone. */
   readonly undone?: true;
 }
@@ -51,7 +55,10 @@ export const stagedPath = ({ paths }: MemberSpec): string => join(paths.state, "
 /** Contains what a host had before an unfinished restore. */
 export const keptPath = ({ paths }: MemberSpec): string => join(paths.state, "restore.before.json");
 
-type RequiredField = Exclude<keyof PhasedRecord, "tried" | "fenced" | "leavesOutKeys" | "undone">;
+type RequiredField = Exclude<
+  keyof PhasedRecord,
+  "tried" | "fenced" | "leavesOutKeys" | "missing" | "unsetPasswords" | "undone"
+>;
 
 /** Some fields become parts of paths. */
 const forms: Readonly<Record<RequiredField, RegExp>> = {

@@ -89,12 +89,20 @@ export interface PreparedRestore
   readonly definitionsRead?: { readonly names: readonly DefinitionName[]; readonly digest: string } | undefined;
   /** The flags that name the restored data to `quorate keys restore`. */
   readonly sourceWords?: readonly string[] | undefined;
+  /** Absent when it is as in the restored data, and nothing says that it should be otherwise. */
+  readonly auth?: AuthOutcome | undefined;
   readonly hasLater?: boolean | undefined;
   /** The revision of the old cluster; absent when no member serves. */
   readonly oldRevision?: bigint | undefined;
   /** What the members that serve lose; absent when a restore continues. */
   readonly reverting?: Reverting | undefined;
 }
+
+/**
+ * What becomes of authentication. It is on with the users of the cluster file or of the present cluster. Or it is off:
+ * as the file says, as the operator has accepted, or because nothing is left that knows of a later state.
+ */
+export type AuthOutcome = "file-users" | "present-users" | "off-by-file" | "off-accepted" | "off-unknown";
 
 export interface ChangedPeerUrl {
   readonly member: string;

@@ -34,6 +34,8 @@ export const checkRestored: StepKind<CheckRestored> = {
     const compared = await compareHashes(spec, world.cluster, world.clock);
     const hashes = compared.members.map(({ name, hash, why }) => `${name}: ${why ?? `hash ${hash}`}`);
     const found = [...faults.flat(), ...(compared.verdict === "equal" ? [] : hashes)];
+    // Without their records, the passwords count as stale, and the next `up` sets them.
+    for (const user of record.unsetPasswords ?? []) await world.passwords.forget(user);
     if (found.length === 0) return comparePasswords(spec, world, world.cluster.member(urlOf(member)));
     throw new QuorateError("E_RESTORE_CHECK", "the members do not have the restored data", {
       expected: `cluster ${record.clusterId} with ${count(record.keys, "key")} at revision ${record.bumpedTo}, and one hash`,

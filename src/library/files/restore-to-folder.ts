@@ -15,7 +15,7 @@ import { sourceOf, type SourceChoice } from "../restore/source.js";
 import { demandOneSource } from "./snapshot-file.js";
 import { withUnpacked } from "./unpacked.js";
 
-/** By default from the latest proven backup. */
+/** By default from the latest proven backup, with all later writes that the backup locations can give. */
 export interface RestoreToFolderOptions extends FolderChoice, SourceChoice, JobOptions {}
 
 /** The members are by default those of the backup. */

@@ -20,7 +20,7 @@ export type RehearseOptions = JobOptions & RehearsedChoice;
 /** The options are those of the repair itself. */
 export type RehearsedChoice =
   | ({ readonly repair?: "restore" | undefined } & SourceChoice &
-      Pick<RestoreOptions, "dropV2" | "exact" | "bumpRevision" | "fence" | "moveAside">)
+      Pick<RestoreOptions, "acceptNoAuth" | "dropV2" | "exact" | "bumpRevision" | "fence" | "moveAside">)
   | ({ readonly repair: "recover" } & RecoveryOptions)
   | { readonly repair: "rebuild"; readonly member: string };
 

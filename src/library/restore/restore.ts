@@ -116,12 +116,14 @@ async function restoreIn(
       },
     );
   let chosen: PreparedRestore | undefined;
-  const { asked, fetch } = sourceOf(world, context, options);
+  const named = sourceOf(world, context, options);
   const source: RestoreSource = {
-    asked,
-    fetch: (folder) => inTransfer(options, (transfer) => fetch(folder, transfer)),
+    ...named,
+    fetch: (folder, _, isServed) => inTransfer(options, (transfer) => named.fetch(folder, transfer, isServed)),
   };
-  const choices = { ...options, source, defersTrial: options.dryRun !== true && options.isRehearsal !== true };
+  const isReal = options.dryRun !== true && options.isRehearsal !== true;
+  const { unattended = options.confirm === undefined } = options;
+  const choices = { ...options, source, defersTrial: isReal, unattended: unattended && isReal };
   const planning = { ...planningOf(spec, options), goal: "restored" } as const;
   const first = await inSurvey(options, spec, () => survey(spec, world, planning.goal));
   if (continuesBehindFence(first, choices)) return { kind: "fenced" };
@@ -145,7 +147,7 @@ async function restoreIn(
   };
   const result = await changeAndCheck(context, change, options, planned);
   const record = chosen?.record;
-  if (hasEnded(result) && options.dryRun !== true && options.isRehearsal !== true) {
+  if (hasEnded(result) && isReal) {
     try {
       if (wasFound(spec) && record !== undefined && record.replaces !== "no")
         await recordRestored(record.clusterId, { clusterId: record.replaces }, context.options.env);
@@ -167,5 +169,6 @@ function questionOf({ name, workload }: Spec, chosen: PreparedRestore | undefine
   const { record, reverting, isInPlace } = chosen;
   if (isInPlace === true)
     return `The data of ${record.source} is in place, and stays.\nFinish the restore of ${subject}?`;
-  return `This restores ${record.source}, and loses ${describeLoss(reverting)}.\n${question}`;
+  const opens = chosen.auth === "off-accepted" ? " It switches authentication off." : "";
+  return `This restores ${record.source}, and loses ${describeLoss(reverting)}.${opens}\n${question}`;
 }

@@ -1,7 +1,9 @@
 /** The choice of what is restored. */
 import { QuorateError } from "../../base/errors/errors.js";
+import type { Reached } from "../../data/archive/events.js";
 import type { Moment } from "../../data/archive/moment.js";
 import { inputAt } from "../../data/backup/unpack/input.js";
+import { defaultSource } from "../../use-cases/restore/default-source.js";
 import {
   backupSource,
   momentSource,
@@ -18,7 +20,10 @@ export interface BackupChoice extends Pick<Moment, "revision" | "time"> {
   readonly backup?: string | undefined;
 }
 
-/** By default the latest proven backup, or the restore that is unfinished. */
+/**
+ * By default the restore that is unfinished, or else the latest proven backup. Unless the cluster serves its own
+ * history, the default also has all later writes that the backup locations can give.
+ */
 export interface SourceChoice extends BackupChoice {
   /** In place of a backup: the path of a snapshot, a database or a data folder, also in a gz, zip or tar. */
   readonly snapshot?: string | undefined;
@@ -40,7 +45,7 @@ export function sourceOf(world: BackupWorld, reader: Reader, options: SourceChoi
     return snapshotSource(path, { skipHashCheck, ...inputAccessOf(reader) }, onNotes);
   }
   if (skipHashCheck === true) throw new QuorateError("E_USAGE", "--skip-hash-check is only for --snapshot");
-  if (!isMoment) return backupSource(world, backup, onNotes);
-  const moment = { name: backup, revision, time };
-  return momentSource(world, moment, (reached) => void onEvent?.({ type: "moment-reached", reached }));
+  const onReached = (reached: Reached): void => void onEvent?.({ type: "moment-reached", reached });
+  if (isMoment) return momentSource(world, { name: backup, revision, time }, onReached);
+  return backup === undefined ? defaultSource(world, { onNotes, onReached }) : backupSource(world, backup, onNotes);
 }

@@ -10,7 +10,7 @@ import { hasEnded, type ChangeResult } from "../change/result.js";
 import { obtainConsent, type NameOptions, type Question } from "../consent.js";
 import type { Context } from "../context.js";
 import { inTransfer } from "../job.js";
-import { restore } from "../restore/restore.js";
+import { restore, type RestoreOptions } from "../restore/restore.js";
 import { compact } from "./compact.js";
 import { defrag } from "./defrag.js";
 import { rebuild } from "./rebuild.js";
@@ -20,7 +20,8 @@ import { isAllWell } from "./recovery-case.js";
 import { removeGone } from "./remove-gone.js";
 
 /** `name` is needed only where writes may be lost. */
-export interface RepairOptions extends ChangeOptions, NameOptions, DowntimeOptions {
+export interface RepairOptions
+  extends ChangeOptions, NameOptions, DowntimeOptions, Pick<RestoreOptions, "acceptNoAuth"> {
   /** Before the first question, save a snapshot from the best member in this evidence. */
   readonly copyFrom?: ClusterEvidence | undefined;
 }
@@ -44,7 +45,8 @@ export async function runRepair(caller: Context, repair: Repair, given: RepairOp
     case "remove":
       return removeGone(context, { ...options, gone: repair.members });
     case "restore":
-      return restore(context, options);
+      // The diagnosis has found the data lost. If a cluster serves it by now, only a person can choose the point in time.
+      return restore(context, { ...options, unattended: true });
     case "recover-space":
       return recoverSpace(context, { ...options, keep: repair.keepsHistory ? wholeHistory : undefined });
     case "shrink": {

@@ -94,6 +94,7 @@ export async function writeFolders(
   });
   return {
     source: fetched.title,
+    ...(fetched.missing !== undefined && { missing: fetched.missing }),
     token,
     clusterId: clusterIdOf(members.map(({ id }) => id)),
     revision,

@@ -5,6 +5,8 @@ import type { Coordination } from "../../data/coordination/coordination.js";
 export interface RestoredFolders {
   /** In words: "the snapshot a.db". */
   readonly source: string;
+  /** Later writes that the backup locations should have given, and why they could not. */
+  readonly missing?: string;
   readonly token: string;
   readonly clusterId: string;
   /** Of the source, and the one at which the new cluster continues. */

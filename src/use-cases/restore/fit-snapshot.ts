@@ -1,6 +1,7 @@
 /** Checks on this machine that a snapshot gives a working cluster with the version that is to run it. */
 import { rm, stat } from "node:fs/promises";
 import { asEtcdError, type Member } from "../../adapters/etcd/cluster.js";
+import type { AuthData } from "../../adapters/etcd/database/auth-data.js";
 import { etcdErrorName } from "../../adapters/etcd/keys/error-names.js";
 import { awaitedLater } from "../../base/files/write-stream.js";
 import type { Spec } from "../../cluster-file/spec.js";
@@ -24,7 +25,9 @@ interface Fitting extends Pick<DatabaseState, "puts">, Pick<RestoreChoices, "onT
   readonly spec: Spec;
   readonly world: World;
   readonly fetched: FetchedSnapshot;
+  /** With the roots of `auth`. */
   readonly content: SnapshotContent;
+  readonly auth?: AuthData | undefined;
   readonly version: string;
   readonly bumpedTo: bigint;
   /** The keys of the v3 API that the new cluster must not have. */
@@ -41,7 +44,7 @@ const statusDeadlineMs = 60_000;
 const unfit = ({ title }: FetchedSnapshot, why: string, next?: string): QuorateError =>
   new QuorateError("E_RESTORE_SOURCE", `${title} cannot be restored: ${why}`, { next });
 
-const asUnfit =
+export const asUnfit =
   (fetched: FetchedSnapshot) =>
   (error: unknown): never => {
     throw error instanceof RangeError ? unfit(fetched, error.message) : error;
@@ -70,11 +73,11 @@ type Fitted = Tried & Pick<PreparedRestore, "snapshot" | "newData">;
  */
 export async function fitSnapshot(fitting: Fitting): Promise<Fitted> {
   await demandUsable(fitting);
-  const { spec, fetched, content, bumpedTo, leftOut, puts, v2Keys, folder, token, at } = fitting;
+  const { spec, fetched, content, bumpedTo, leftOut, puts, auth, v2Keys, folder, token, at } = fitting;
   const bumpTo = bumpedTo === content.revision ? undefined : bumpedTo;
   // Nearer to the quota, a defragmented copy is worth its time.
   const takesSnapshot = fetched.isTemporary === true && 2 * (await stat(fetched.file)).size < quotaIn(spec);
-  const cluster = { token, bumpTo, leftOut, puts, v2Keys, now: at, takesSnapshot };
+  const cluster = { token, bumpTo, leftOut, puts, auth, v2Keys, now: at, takesSnapshot };
   const members = await makeMembers(spec, fetched.file, cluster, folder).catch(asUnfit(fetched));
   demandBelowQuota(fitting, members.databaseBytes);
   if (fetched.isTemporary === true) await rm(fetched.file, { force: true });
@@ -101,6 +104,8 @@ function knownFromTest(fitting: Fitting): Tried | undefined {
   const { spec, fetched, content, onTrial, defersTrial = onTrial !== undefined } = fitting;
   const { keys, provenMs } = fetched;
   const hasLoginToTry = content.roots !== undefined && spec.login?.user !== undefined;
+  // No test restore has started the data with these users.
+  if (fitting.auth !== undefined) return undefined;
   if (!defersTrial || keys === undefined || provenMs === undefined || hasLoginToTry) return undefined;
   return { keys: keysAfterEdits(keys, fitting), measuredMs: provenMs };
 }

@@ -1,5 +1,6 @@
 /** A new restore: fetches the snapshot, chooses version, token and revision, and checks that it can be restored. */
 import { randomBytes } from "node:crypto";
+import { rootsIn } from "../../adapters/etcd/database/auth-data.js";
 import { supervisorOf } from "../../adapters/host/places/supervisors.js";
 import { judgeCopies } from "../../engine/copies/judge-copies.js";
 import { servedCopy } from "../../engine/copies/served-copy.js";
@@ -14,10 +15,12 @@ import { putsOf, v2KeysWith, v2KeysWithout } from "../../data/coordination/old-d
 import { platformKeeps, platformOfCluster } from "../../platforms/of-cluster.js";
 import type { World } from "../../world/world.js";
 import { changedPeerUrls } from "./changed-peer-urls.js";
-import { contentOf, fitSnapshot, oldDataOf } from "./fit-snapshot.js";
+import { asUnfit, contentOf, fitSnapshot, oldDataOf } from "./fit-snapshot.js";
+import { keepAuth } from "./keep-auth.js";
 import { keepDefinitions } from "./keep-definitions.js";
 import { prepareV2Keys } from "./prepare-v2-keys.js";
 import type { RestoreSource } from "./restore-source.js";
+import { demandUnambiguous, servedIn } from "./served-history.js";
 import type { Survey } from "../change/survey.js";
 
 export interface RestoreChoices extends ExactChoice {
@@ -35,13 +38,20 @@ export interface RestoreChoices extends ExactChoice {
   readonly fence?: boolean | undefined;
   /** Leave out the backup's keys of the v2 API. Without this, a cluster that would not serve them is refused. */
   readonly dropV2?: boolean | undefined;
+  /** Where the data has no authentication and the present users are unknown, give every client full access. */
+  readonly acceptNoAuth?: boolean | undefined;
   /** Do not try units, certificates and peer connections on the hosts before the old members stop. */
   readonly skipHostChecks?: boolean | undefined;
   /** The plan for a restore-tested backup leaves the throw-away start of its new data to the run. */
   readonly defersTrial?: boolean | undefined;
   /** @deprecated Use `defersTrial`. With this, that start begins at once, and the caller gets it. */
   readonly onTrial?: ((trial: Promise<unknown>) => void) | undefined;
-  /** No unfinished restore is continued. */
+  /**
+   * Nobody reads the question, as with `--yes`; in the library by default without `confirm`. A cluster that serves its
+   * own history then needs a named backup or point in time, if the archive has later writes.
+   */
+  readonly unattended?: boolean | undefined;
+  /** No unfinished restore is continued, and the cluster's data counts as lost. */
   readonly isRehearsal?: boolean | undefined;
   /** Added to the revision, in place of the computed amount; 0n keeps the revision and the history. */
   readonly bumpRevision?: bigint | undefined;
@@ -54,7 +64,16 @@ export async function prepareRestore(
   choices: RestoreChoices,
 ): Promise<PreparedRestore> {
   const { spec, observation, formed } = surveyed;
-  const stored = await choices.source.fetch(choices.folder);
+  const earlier = latestRestore(spec, observation)?.record;
+  const { formed: old, recovery } = factsOf(spec, observation, [], formed);
+  const jumps = [
+    ...bumps(surveyed, earlier),
+    // Another operator may have recovered the cluster since the backup.
+    ...(recovery === undefined ? [] : [{ revision: BigInt(recovery.bumpTo), at: observation.at }]),
+  ];
+  const isServed = choices.isRehearsal === true ? undefined : servedIn(surveyed, world, jumps);
+  const stored = await choices.source.fetch(choices.folder, undefined, isServed);
+  if (choices.unattended === true) demandUnambiguous(stored);
   const content = await contentOf(stored);
   const { coordination, values, definitionsRead } = await keepDefinitions(surveyed, world, {
     ...(await oldDataOf(stored, choices)),
@@ -67,22 +86,31 @@ export async function prepareRestore(
     ...stored,
     v2Keys: stored.v2Keys && v2KeysWith(v2KeysWithout(stored.v2Keys, coordination), values),
   };
-  const earlier = latestRestore(spec, observation)?.record;
-  const { formed: old, recovery } = factsOf(spec, observation, [], formed);
   const { version: taken = surveyed.version } = fetched;
   const version =
     (platformKeeps(spec, "versions") ? surveyed.version : spec.etcd.version) ??
     (old === "no" || compareVersions(taken, surveyed.version) > 0 ? taken : surveyed.version);
+  const recorded = [formed?.clusterId ?? fetched.clusterId ?? old, fetched.clusterId];
+  // A host may have the record of another cluster with the same name.
+  const lineage = earlier === undefined ? [] : [earlier.clusterId, earlier.replaces];
+  const own = [...recorded, ...(lineage.some((id) => recorded.includes(id)) ? lineage : [])].filter(
+    (id) => id !== undefined,
+  );
+  const auth = await keepAuth({
+    surveyed,
+    world,
+    fetched,
+    revision: content.revision,
+    own,
+    folder: choices.folder,
+    wasEnabled: content.roots !== undefined,
+    version,
+    acceptNoAuth: choices.acceptNoAuth === true,
+    words: choices.source.words ?? [],
+  }).catch(asUnfit(fetched));
   const at = Math.floor(world.clock.now());
   const live = servingIn(observation.etcd).map(({ status }) => ({ revision: status.revision, at: observation.at }));
-  const known = [
-    { revision: content.revision, at: fetched.at },
-    ...fetched.others,
-    ...live,
-    ...bumps(surveyed, earlier),
-    // Another operator may have recovered the cluster since the backup.
-    ...(recovery === undefined ? [] : [{ revision: BigInt(recovery.bumpTo), at: observation.at }]),
-  ];
+  const known = [{ revision: content.revision, at: fetched.at }, ...fetched.others, ...live, ...jumps];
   const bumpedTo =
     choices.bumpRevision === undefined ? revisionAfter(known, at) : content.revision + choices.bumpRevision;
   const token = `restore-${new Date(at).toISOString().replace(/[-:]|\.\d+/g, "")}-${randomBytes(2).toString("hex")}`;
@@ -91,7 +119,8 @@ export async function prepareRestore(
     spec,
     world,
     fetched,
-    content,
+    content: auth.data === undefined ? content : { ...content, roots: rootsIn(auth.data) },
+    auth: auth.data,
     version,
     bumpedTo,
     leftOut: leftOutOf(coordination, "v3"),
@@ -118,11 +147,9 @@ export async function prepareRestore(
     tried: true,
     ...(choices.fence === true && { fenced: true }),
     ...((coordination.leftOut.length > 0 || keepsPresent) && { leavesOutKeys: true }),
+    ...(fetched.missing !== undefined && { missing: fetched.missing }),
+    ...((auth.unset?.length ?? 0) > 0 && { unsetPasswords: auth.unset }),
   };
-  const recorded = [formed?.clusterId ?? fetched.clusterId ?? old, fetched.clusterId];
-  // A host may have the record of another cluster with the same name.
-  const lineage = earlier === undefined ? [] : [earlier.clusterId, earlier.replaces];
-  const own = [...recorded, ...(lineage.some((id) => recorded.includes(id)) ? lineage : [])];
   const copies = servingIn(observation.etcd).map(({ name, status }) => servedCopy(name, status));
   return {
     record,
@@ -133,7 +160,8 @@ export async function prepareRestore(
     coordination,
     definitionsRead,
     sourceWords: fetched.words,
-    own: own.filter((id) => id !== undefined),
+    own,
+    auth: auth.outcome,
     measuredMs,
     restartMs: platformOfCluster(spec).hasControlPlane === true ? 0 : 1_000 * (supervisorOf(spec).restartSeconds ?? 0),
     fence: choices.fence === true,

@@ -3,8 +3,8 @@ import { join } from "node:path";
 import { readChain } from "../../data/archive/chain.js";
 import type { Reached } from "../../data/archive/events.js";
 import type { Moment } from "../../data/archive/moment.js";
-import { snapshotAt } from "../../data/archive/snapshot-at.js";
-import type { Manifest } from "../../data/backup/manifest.js";
+import { snapshotAt, type Replayed } from "../../data/archive/snapshot-at.js";
+import type { BackupContext, Manifest } from "../../data/backup/manifest.js";
 import { isStale, type Backup, type Catalogue } from "../../data/backup/backup.js";
 import { readCatalogue } from "../../data/backup/catalogue.js";
 import { chooseBackup } from "../../data/backup/choose.js";
@@ -23,9 +23,17 @@ import type { BackupWorld } from "../../world/world.js";
 export interface RestoreSource {
   /** Identifies the request; "" continues any unfinished restore. */
   readonly asked: string;
-  /** Not called when a restore continues. @param folder for the file */
-  readonly fetch: (folder: string, transfer?: Transfer) => Promise<FetchedSnapshot>;
+  /** The words that ask `quorate restore` for it. */
+  readonly words?: readonly string[];
+  /**
+   * Not called when a restore continues.
+   * @param folder for the file @param isServed absent: the data counts as lost
+   */
+  readonly fetch: (folder: string, transfer?: Transfer, isServed?: IsServed) => Promise<FetchedSnapshot>;
 }
+
+/** Whether the cluster serves the history of a backup, up to this revision at least. */
+export type IsServed = (backup: Manifest, revision: bigint) => Promise<boolean>;
 
 export interface FetchedSnapshot {
   readonly file: string;
@@ -38,8 +46,13 @@ export interface FetchedSnapshot {
   readonly others: readonly KnownRevision[];
   /** The vaults have later data: another backup, or an archive. */
   readonly hasLater?: boolean;
+  /** The archive has later writes, which the cluster still serves. They may hold the mistake that is to be undone. */
+  readonly isAmbiguous?: boolean;
+  /** Later writes that were asked for and cannot be given, and why. */
+  readonly missing?: string | undefined;
   readonly clusterId?: string;
   /** Of the backup that it is, or that it continues. */
+  readonly name?: string;
   readonly manifest?: Manifest;
   /** The flags that name the same data to `quorate keys restore`. */
   readonly words?: readonly string[];
@@ -49,6 +62,8 @@ export interface FetchedSnapshot {
   readonly keys?: number | undefined;
   /** The members at the time of a backup. */
   readonly readMembers?: () => Promise<readonly ListedMember[]>;
+  /** The newest backup of the cluster; absent when that is this one. */
+  readonly readNewest?: () => Promise<Pick<Backup, "name" | "manifest"> & { readonly context: BackupContext }>;
   /** The keys of the v2 API, which only a backup can have. */
   readonly v2Keys?: readonly V2Key[] | undefined;
   /** Milliseconds in which exactly these bytes were restored with that version; absent when they never were. */
@@ -68,13 +83,20 @@ export const snapshotSource = (
   listen?: (notes: readonly string[]) => void,
 ): RestoreSource => ({
   asked: file,
+  words: snapshotWords(file, options),
   async fetch(folder, transfer) {
     const { notes, ...snapshot } = await unpackSnapshot(file, folder, { ...options, progress: transfer?.progress });
     listen?.(notes);
-    const words = ["--snapshot", file, ...(options.skipHashCheck === true ? ["--skip-hash-check"] : [])];
+    const words = snapshotWords(file, options);
     return { ...snapshot, words, isTemporary: isUnpacked(snapshot.file, file, folder), others: [] };
   },
 });
+
+const snapshotWords = (file: string, { skipHashCheck }: Pick<UnpackOptions, "skipHashCheck">): string[] => [
+  "--snapshot",
+  file,
+  ...(skipHashCheck === true ? ["--skip-hash-check"] : []),
+];
 
 /** The operator's own file must never be taken for a copy, even if a caller keeps it in the work directory. */
 const isUnpacked = (path: string, given: string, folder: string): boolean =>
@@ -91,34 +113,61 @@ export const backupSource = (
   listen?: (notes: readonly string[]) => void,
 ): RestoreSource => ({
   asked: name ?? "",
+  words: name === undefined ? [] : [name],
   async fetch(folder, transfer) {
-    const [store, file] = [await world.backups(), join(folder, "snapshot.db")];
+    const store = await world.backups();
     const catalogue = await readCatalogue(store);
     const backup = chooseBackup(catalogue, name);
-    const { manifest, proof } = backup;
-    const notes = [
-      ...(isOfOtherCluster(store, manifest) ? [otherClusterNote(backup, store)] : []),
-      ...laterElsewhereNotes(catalogue.takenElsewhere, manifest.takenAt),
-    ];
-    if (notes.length > 0) listen?.(notes);
-    await fetchSnapshot(store, backup, file, transfer);
-    const keys = manifest.source.revision === manifest.revision ? manifest.source.keys : undefined;
-    const { backups } = ownAndEarlier(catalogue);
-    const newer = backups.slice(0, Math.max(0, backups.indexOf(backup)));
-    const hasLater = newer.some((one) => !isStale(one)) || (await readChain(backup)).segments.length > 0;
-    const fetched = {
-      ...described(store, backup, catalogue),
-      file,
-      keys,
-      hasLater,
-      v2Keys: await fetchV2Keys(store, backup),
-    };
-    if (proof !== undefined)
-      return { ...fetched, provenMs: proof.rtoMs - proof.fetchMs, testedWith: proof.servedBy ?? manifest.version };
-    await checkUntested(world, file, manifest);
-    return fetched;
+    reportOrigin(store, catalogue, backup, listen);
+    return fetchBackup({ world, store, catalogue, transfer }, backup, join(folder, "snapshot.db"));
   },
 });
+
+export function reportOrigin(
+  store: Store,
+  catalogue: Catalogue,
+  backup: Backup,
+  listen?: (notes: readonly string[]) => void,
+): void {
+  const notes = [
+    ...(isOfOtherCluster(store, backup.manifest) ? [otherClusterNote(backup, store)] : []),
+    ...laterElsewhereNotes(catalogue.takenElsewhere, backup.manifest.takenAt),
+  ];
+  if (notes.length > 0) listen?.(notes);
+}
+
+export interface Fetching {
+  readonly world: BackupWorld;
+  readonly store: Store;
+  readonly catalogue: Catalogue;
+  readonly transfer: Transfer | undefined;
+}
+
+export async function fetchBackup(fetching: Fetching, backup: Backup, file: string): Promise<FetchedSnapshot> {
+  const { world, store, catalogue, transfer } = fetching;
+  const { manifest, proof } = backup;
+  await fetchSnapshot(store, backup, file, transfer);
+  const keys = manifest.source.revision === manifest.revision ? manifest.source.keys : undefined;
+  const hasLater = newerThan(backup, catalogue).length > 0 || (await readChain(backup)).segments.length > 0;
+  const fetched = {
+    ...described(store, backup, catalogue),
+    file,
+    keys,
+    hasLater,
+    v2Keys: await fetchV2Keys(store, backup),
+  };
+  if (proof !== undefined)
+    return { ...fetched, provenMs: proof.rtoMs - proof.fetchMs, testedWith: proof.servedBy ?? manifest.version };
+  await checkUntested(world, file, manifest);
+  return fetched;
+}
+
+/** The newest first. */
+function newerThan(backup: Backup, catalogue: Catalogue): Backup[] {
+  const { backups } = ownAndEarlier(catalogue);
+  const at = backups.findIndex(({ name }) => name === backup.name);
+  return backups.slice(0, Math.max(0, at)).filter((one) => !isStale(one));
+}
 
 function otherClusterNote(backup: Backup, { target }: Store): string {
   const difference = wasTakenAt(backup, target?.endpoints)
@@ -134,24 +183,35 @@ export const momentSource = (
   listen?: (reached: Reached) => void,
 ): RestoreSource => ({
   asked: `${moment.name ?? ""}@${moment.revision ?? new Date(moment.time ?? 0).toISOString()}`,
+  words: [
+    ...(moment.name === undefined ? [] : [moment.name]),
+    ...(moment.revision === undefined ? [] : ["--revision", String(moment.revision)]),
+    ...(moment.time === undefined ? [] : ["--time", new Date(moment.time).toISOString()]),
+  ],
   async fetch(folder, transfer) {
     const [store, file] = [await world.backups(), join(folder, "snapshot.db")];
     const { manifest, ...reached } = await snapshotAt(store, { ...moment, ...transfer }, file);
     listen?.(reached);
-    const base = described(store, reached.backup, await readCatalogue(store));
-    const title = `${base.title} at revision ${manifest.revision}`;
-    const v2Keys = await fetchV2Keys(store, reached.backup);
-    await checkUntested(world, file, manifest);
-    return {
-      ...base,
-      title,
-      words: ["--from", reached.backup.name, "--revision", manifest.revision],
-      file,
-      v2Keys,
-      keys: manifest.source.keys,
-    };
+    const catalogue = await readCatalogue(store);
+    return checkReplayed({ world, store, catalogue, transfer }, { ...reached, manifest }, file);
   },
 });
+
+export async function checkReplayed(fetching: Fetching, replayed: Replayed, file: string): Promise<FetchedSnapshot> {
+  const { world, store, catalogue } = fetching;
+  const { backup, manifest } = replayed;
+  const base = described(store, backup, catalogue);
+  const v2Keys = await fetchV2Keys(store, backup);
+  await checkUntested(world, file, manifest);
+  return {
+    ...base,
+    title: `${base.title} at revision ${manifest.revision}`,
+    words: ["--from", backup.name, "--revision", manifest.revision],
+    file,
+    v2Keys,
+    keys: manifest.source.keys,
+  };
+}
 
 /**
  * The restore starts the data anyway, and counts its keys. So only a file that does not show what its manifest says gets
@@ -167,8 +227,11 @@ function described(store: Store, backup: Backup, catalogue: Catalogue): Omit<Fet
   const { stale, cluster, takenAt, clusterId, version } = backup.manifest;
   // Clients may have seen the revisions of any possible successor.
   const related = (catalogue.successors?.related ?? []).flatMap((one) => ofCluster(catalogue, one).backups);
+  const [newest] = newerThan(backup, catalogue);
   return {
+    ...(newest && { readNewest: async () => ({ ...newest, context: await readContext(store, newest) }) }),
     isTemporary: true,
+    name: backup.name,
     manifest: backup.manifest,
     words: ["--from", backup.name],
     title: `${stale === undefined ? "backup" : "the stale copy"} ${backup.name} of ${cluster}`,

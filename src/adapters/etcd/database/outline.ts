@@ -19,7 +19,9 @@ export type PartReader = (parts: readonly Part[]) => Promise<readonly Uint8Array
 /** How much of a tree is wanted. buckets: all of it, and what is wanted of each bucket that it names. */
 type Reach = "buckets" | "all" | "last" | "first";
 
-const reachOfBucket: ReadonlyMap<string, Reach> = new Map([
+type Reaches = ReadonlyMap<string, Reach>;
+
+const reachOfBucket: Reaches = new Map([
   ["meta", "all"],
   ["auth", "all"],
   ["cluster", "all"],
@@ -43,15 +45,18 @@ const largestNodeBytes = 7 << 20;
 /** A sound database needs about twenty. The limit also ends a cycle of pages. */
 const mostReads = 500;
 
-/** @param to path of the new file @throws RangeError when these pages are damaged or too large; the errors of `read` */
-export async function writeOutline(read: PartReader, to: string): Promise<BoltMeta> {
+/**
+ * @param to path of the new file @param buckets further ones that are wanted whole
+ * @throws RangeError when these pages are damaged or too large; the errors of `read`
+ */
+export async function writeOutline(read: PartReader, to: string, buckets: readonly string[] = []): Promise<BoltMeta> {
   const [head = new Uint8Array()] = await read([{ offset: 0, length: headBytes }]);
   const meta = metaIn(Buffer.from(head));
   const file = await open(to, "w", 0o600);
   try {
     await file.writeFile(head.subarray(0, 2 * meta.pageBytes));
     await file.truncate(meta.pages * meta.pageBytes);
-    await copyTrees(read, meta, file);
+    await copyTrees(read, meta, file, new Map([...reachOfBucket, ...buckets.map((name) => [name, "all"] as const)]));
     return meta;
   } finally {
     await file.close();
@@ -59,7 +64,7 @@ export async function writeOutline(read: PartReader, to: string): Promise<BoltMe
 }
 
 /** One level of all trees is read in each round trip. */
-async function copyTrees(read: PartReader, meta: BoltMeta, file: FileHandle): Promise<void> {
+async function copyTrees(read: PartReader, meta: BoltMeta, file: FileHandle, reaches: Reaches): Promise<void> {
   const partOf = ({ page, bytes = Math.max(firstGuessBytes, meta.pageBytes) }: Wanted): Part => ({
     offset: page * meta.pageBytes,
     length: bytes,
@@ -77,7 +82,7 @@ async function copyTrees(read: PartReader, meta: BoltMeta, file: FileHandle): Pr
       const bytes = nodeBytes(meta, wanted.page, found);
       if (found.length >= bytes) {
         await file.write(found, 0, bytes, offset);
-        next.push(...wantedBelow(meta, wanted.reach, found.subarray(0, bytes), offset));
+        next.push(...wantedBelow(meta, wanted.reach, found.subarray(0, bytes), offset, reaches));
       } else if (wanted.bytes === undefined) next.push({ ...wanted, bytes });
       else throw corrupt(offset, "a page is truncated");
     }
@@ -93,7 +98,7 @@ function nodeBytes(meta: BoltMeta, page: number, found: Buffer): number {
   return bytes;
 }
 
-function wantedBelow(meta: BoltMeta, reach: Reach, node: Buffer, position: number): Wanted[] {
+function wantedBelow(meta: BoltMeta, reach: Reach, node: Buffer, position: number, reaches: Reaches): Wanted[] {
   const toPage = (bytes: Buffer, at: number): number => {
     const page = Number(u64(meta, bytes, at));
     if (page >= meta.pages) throw corrupt(position, "a page is outside of the data");
@@ -109,7 +114,7 @@ function wantedBelow(meta: BoltMeta, reach: Reach, node: Buffer, position: numbe
   }
   if (reach !== "buckets") return [];
   return [...entriesIn(meta, { value: node, position }, false)].flatMap(({ key, value }) => {
-    const ofBucket = reachOfBucket.get(key.toString("latin1"));
+    const ofBucket = reaches.get(key.toString("latin1"));
     const page = toPage(value, 0);
     // A small bucket has no page of its own.
     return ofBucket === undefined || page === 0 ? [] : [{ page, reach: ofBucket }];

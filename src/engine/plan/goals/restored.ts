@@ -4,7 +4,7 @@ import { machineHazards } from "../hazards/machine.js";
 import { networkHazards } from "../hazards/network.js";
 import { closedHazards, keyOwnerHazards, unitHazards } from "../hazards/places.js";
 import { oldClusterHazards, otherDataHazards } from "../hazards/restore-old.js";
-import { continuationHazards, everyHostHazards } from "../hazards/restore.js";
+import { continuationHazards, everyHostHazards, missingWritesHazards } from "../hazards/restore.js";
 import { sharedFileHazards } from "../hazards/shared-files.js";
 import { restorationOf, unlessChecked } from "../restoration.js";
 import {
@@ -77,6 +77,7 @@ export const restored: GoalKind<"restored"> = {
     sharedFileHazards,
     settingsHazards,
     uncomparedPasswordHazards,
+    missingWritesHazards,
   ],
   nothingToDo: (cluster, but) => `Nothing to do: the restore of ${cluster} is finished${but}.`,
   // The check of the new data needs every member.

@@ -21,12 +21,15 @@ export const deniedHazards: HazardCheck = ({ observation }) => {
   return [{ code: "E_AUTH_REFUSED", member: undefined, message, severity: "refuse" }];
 };
 
-/** A restore brings the passwords of its backup, so it needs none. It only cannot compare them with the file's. */
-export const uncomparedPasswordHazards: HazardCheck = ({ spec, observation: { auth } }) =>
-  Object.values(auth === undefined || auth.state === "refused" ? {} : auth.unreadable).map((why) => ({
+/** A restore needs no password: a user keeps that of the restored data, or cannot log in until the next `up`. */
+export const uncomparedPasswordHazards: HazardCheck = ({ spec, request, observation: { auth } }) =>
+  Object.entries(auth === undefined || auth.state === "refused" ? {} : auth.unreadable).map(([user, why]) => ({
     code: "E_AUTH_PASSWORD",
     member: undefined,
-    message: `${why}. The user keeps the password of the backup, which is not checked`,
+    message:
+      request.restoration?.record.unsetPasswords?.includes(user) === true
+        ? `${why}. The user is created, and cannot log in with a password yet`
+        : `${why}. The user keeps the password of the backup, which is not checked`,
     ...adviceFor(
       spec,
       byHand`provide the password before you run ${quorate("up")}, which needs it; the restore does not`,

@@ -17,6 +17,14 @@ export const everyHostHazards: HazardCheck = (context) =>
     return { ...problem, severity: "refuse", next };
   });
 
+/** The hosts record it, so a run that continues the restore ends in the same way. */
+export const missingWritesHazards: HazardCheck = ({ request }) => {
+  const { missing } = restorationOf(request).record;
+  return missing === undefined
+    ? []
+    : [{ code: "E_NOT_REPLAYED", member: undefined, message: missing, severity: "degraded" }];
+};
+
 /** Another restore has begun since this one was prepared, or an interrupted one can no longer be continued. */
 export const continuationHazards: HazardCheck = ({ spec, request, observation, facts }) => {
   const { record, snapshot, isChecked } = restorationOf(request);

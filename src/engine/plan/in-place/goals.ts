@@ -16,7 +16,7 @@ import { membershipHazards, unexpectedMemberHazards } from "../hazards/membershi
 import { misplacedHazards } from "../hazards/misplaced.js";
 import { placelessHazards, reachEveryone, reachEveryPlace } from "../hazards/reach.js";
 import { hazardsOfDiagnosis } from "../hazards/recovery.js";
-import { continuationHazards, everyHostHazards } from "../hazards/restore.js";
+import { continuationHazards, everyHostHazards, missingWritesHazards } from "../hazards/restore.js";
 import { oldClusterHazards } from "../hazards/restore-old.js";
 import { unfinishedHazards } from "../hazards/unfinished.js";
 import { accessHazards, rebuildHazards } from "../hazards/upkeep.js";
@@ -170,6 +170,7 @@ const variants: Readonly<Partial<Record<Goal, Variant>>> = {
       replacedDataHazards,
       oldClusterHazards,
       apiServerHazards,
+      missingWritesHazards,
     ],
   },
   "restore-undone": { rules: undoRules },

@@ -1,0 +1,48 @@
+/** Users with their password hashes, and roles, as they move from one database to another. */
+import { Role, User } from "../proto/auth.js";
+import type { BoltFile } from "./bolt-file.js";
+import { decoded } from "./bolt-tree.js";
+import type { Pair } from "./bolt-writer.js";
+import { sortedByKey } from "./snapshot-writer.js";
+
+/** It has secrets, so it belongs in no plan and no event. */
+export interface AuthData {
+  /** etcd refuses tokens that are older than this. */
+  readonly revision: bigint;
+  readonly users: ReadonlyMap<string, User>;
+  readonly roles: ReadonlyMap<string, Role>;
+}
+
+export const userBuckets: readonly string[] = ["authUsers", "authRoles"];
+
+/** @throws RangeError for a damaged file */
+export function authDataIn(file: Pick<BoltFile, "entries">): AuthData {
+  const byName = <T>(bucket: string, decode: (value: Uint8Array) => T): Map<string, T> =>
+    new Map(
+      Array.from(file.entries(bucket), (entry) => [
+        entry.key.toString(),
+        decoded(entry, `an entry of ${bucket}`, (value) => decode(Buffer.from(value))),
+      ]),
+    );
+  const revision = [...file.entries("auth")].find(({ key }) => key.toString() === "authRevision");
+  return {
+    revision: revision?.value.readBigUInt64BE() ?? 0n,
+    users: byName("authUsers", (value) => User.decode(value)),
+    roles: byName("authRoles", (value) => Role.decode(value)),
+  };
+}
+
+/** The buckets of a database in which authentication is enabled. */
+export function enabledBuckets({ revision, users, roles }: AuthData): Record<string, Pair[]> {
+  const pair = (key: string, value: Uint8Array): Pair => ({ key: Buffer.from(key), value: Buffer.from(value) });
+  const number = Buffer.alloc(8);
+  number.writeBigUInt64BE(revision);
+  return {
+    auth: [pair("authEnabled", Uint8Array.of(1)), pair("authRevision", number)],
+    authUsers: sortedByKey(Array.from(users, ([name, user]) => pair(name, User.encode(user).finish()))),
+    authRoles: sortedByKey(Array.from(roles, ([name, role]) => pair(name, Role.encode(role).finish()))),
+  };
+}
+
+export const rootsIn = ({ users }: AuthData): string[] =>
+  [...users].filter(([, { roles }]) => roles.includes("root")).map(([name]) => name);

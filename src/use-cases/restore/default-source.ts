@@ -1,0 +1,79 @@
+/** What a restore takes when the operator names nothing. */
+import { rm } from "node:fs/promises";
+import { join } from "node:path";
+import type { Chain } from "../../data/archive/chain.js";
+import type { Reached } from "../../data/archive/events.js";
+import { lastState, laterData, type LaterData } from "../../data/archive/last-state.js";
+import { snapshotOf } from "../../data/archive/snapshot-at.js";
+import type { Backup } from "../../data/backup/backup.js";
+import { readCatalogue } from "../../data/backup/catalogue.js";
+import { chooseBackup } from "../../data/backup/choose.js";
+import type { BackupWorld } from "../../world/world.js";
+import {
+  checkReplayed,
+  fetchBackup,
+  reportOrigin,
+  type FetchedSnapshot,
+  type Fetching,
+  type RestoreSource,
+} from "./restore-source.js";
+
+interface Listeners {
+  readonly onNotes?: (notes: readonly string[]) => void;
+  readonly onReached?: (reached: Reached) => void;
+}
+
+/** Lost data returns as far as it can. A cluster that serves its own history goes back to the latest proven backup. */
+export const defaultSource = (world: BackupWorld, { onNotes, onReached }: Listeners = {}): RestoreSource => ({
+  asked: "",
+  words: [],
+  async fetch(folder, transfer, isServed) {
+    const store = await world.backups();
+    const catalogue = await readCatalogue(store);
+    const tested = chooseBackup(catalogue);
+    reportOrigin(store, catalogue, tested, onNotes);
+    const fetching = { world, store, catalogue, transfer };
+    const later = await laterData(store, catalogue, tested);
+    const file = join(folder, "snapshot.db");
+    if (later === undefined) return { ...(await fetchBackup(fetching, tested, file)), hasLater: false };
+    if ((await isServed?.((later.chains[0]?.backup ?? tested).manifest, later.last)) === true) {
+      const isAmbiguous = later.obstacle !== undefined || later.chains.some(({ segments }) => segments.length > 0);
+      return { ...(await fetchBackup(fetching, tested, file)), hasLater: true, isAmbiguous };
+    }
+    const { reached, ...fetched } = await fetchLast(fetching, later, tested, folder);
+    if (reached !== undefined) onReached?.(reached);
+    return fetched;
+  },
+});
+
+interface State extends FetchedSnapshot {
+  readonly revision: bigint;
+  readonly reached?: Reached;
+}
+
+async function fetchLast(fetching: Fetching, later: LaterData, tested: Backup, folder: string): Promise<State> {
+  const fileOf = ({ name }: Backup, revision: bigint): string => join(folder, `${name}-${revision}.db`);
+  async function ofBackup(backup: Backup): Promise<State> {
+    const revision = BigInt(backup.manifest.revision);
+    return { ...(await fetchBackup(fetching, backup, fileOf(backup, revision))), revision };
+  }
+  async function ofChain(chain: Chain, revision: bigint, onApplied: (revision: bigint) => void): Promise<State> {
+    if (revision === BigInt(chain.backup.manifest.revision)) return ofBackup(chain.backup);
+    const file = fileOf(chain.backup, revision);
+    const transfer = { ...fetching.transfer, onApplied };
+    const { manifest, ...reached } = await snapshotOf(fetching.store, { chain, revision }, transfer, file);
+    return { ...(await checkReplayed(fetching, { ...reached, manifest }, file)), revision, reached };
+  }
+  const attempt: typeof ofChain = (chain, revision, onApplied) =>
+    ofChain(chain, revision, onApplied).catch(async (error: unknown) => {
+      await rm(fileOf(chain.backup, revision), { force: true });
+      throw error;
+    });
+  const { state, obstacle } = await lastState(later, attempt, ({ file }) => rm(file, { force: true }));
+  const taken = state ?? (await ofBackup(tested));
+  const upTo = later.last > taken.revision ? `, up to ${later.last},` : "";
+  const missing = obstacle && `the writes after revision ${taken.revision}${upTo} are not restored: ${obstacle}`;
+  // Clients have seen the revisions that do not return.
+  const others = [...taken.others, { revision: later.last, at: taken.at }];
+  return { ...taken, others, hasLater: false, missing };
+}

@@ -1,0 +1,44 @@
+/** Puts the users and roles of the cluster file over those of a database. Pure. */
+import type { AuthData } from "../../adapters/etcd/database/auth-data.js";
+import { permissionOf } from "../../adapters/etcd/member-auth.js";
+import type { Role, User } from "../../adapters/etcd/proto/auth.js";
+import type { AuthSpec } from "../../cluster-file/auth-spec.js";
+import { parseGrant } from "../../cluster-file/grant.js";
+
+/** A user that `base` has keeps its way to log in. @param hashes of the passwords of the other users */
+export function withFileUsers(base: AuthData, file: AuthSpec, hashes: ReadonlyMap<string, Uint8Array>): AuthData {
+  const roles = Object.entries(file.roles).map(([name, grants]): [string, Role] => {
+    const permissions = grants.flatMap((text) => parseGrant(text) ?? []).map((grant) => permissionOf(grant));
+    const keyPermission = permissions.sort((one, other) => Buffer.compare(one.key, other.key));
+    return [name, { name: Buffer.from(name), keyPermission }];
+  });
+  const users = Object.entries(file.users).map(([name, user]): [string, User] => {
+    const hash = hashes.get(name);
+    const made = {
+      name: Buffer.from(name),
+      password: hash ?? Buffer.of(),
+      options: { noPassword: hash === undefined },
+    };
+    // etcd looks for a role by bisection.
+    const sorted = user.roles.toSorted((one, other) => Buffer.compare(Buffer.from(one), Buffer.from(other)));
+    return [name, { ...(base.users.get(name) ?? made), roles: sorted }];
+  });
+  return {
+    revision: base.revision + 1n,
+    roles: new Map([...(file.exclusive ? [] : base.roles), ...roles]),
+    users: new Map([...(file.exclusive ? [] : base.users), ...users]),
+  };
+}
+
+/** Whether both have the same users with the same roles, and the same roles with the same permissions. */
+export const hasSameRights = (one: AuthData, other: AuthData): boolean => rightsIn(one) === rightsIn(other);
+
+function rightsIn({ users, roles }: AuthData): string {
+  const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString("hex");
+  const ofUsers = Array.from(users, ([name, user]) => JSON.stringify(["user", name, user.roles.toSorted()]));
+  const ofRoles = Array.from(roles, ([name, { keyPermission }]) => {
+    const grants = keyPermission.map(({ permType, key, rangeEnd }) => `${permType} ${hex(key)} ${hex(rangeEnd)}`);
+    return JSON.stringify(["role", name, grants.sort()]);
+  });
+  return [...ofUsers, ...ofRoles].sort().join("\n");
+}

@@ -1,0 +1,79 @@
+/** Decides who the users of a restored cluster are, so that old data never switches authentication off. */
+import { authDataIn, type AuthData } from "../../adapters/etcd/database/auth-data.js";
+import { withBoltFile } from "../../adapters/etcd/database/bolt-file.js";
+import type { Hidden } from "../../adapters/pki/passwords.js";
+import { byHand, otherwise, quorate, withFile } from "../../base/errors/advice.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import type { AuthSpec } from "../../cluster-file/auth-spec.js";
+import type { AuthOutcome } from "../../engine/plan/restoration.js";
+import { hasSameRights, withFileUsers } from "./file-users.js";
+import { hashPasswords } from "./hash-passwords.js";
+import { presentAuth, type AuthSearch, type PresentAuth } from "./present-auth.js";
+
+export interface AuthKeeping extends AuthSearch {
+  /** Whether the restored data has authentication enabled. */
+  readonly wasEnabled: boolean;
+  readonly version: string;
+  readonly acceptNoAuth: boolean;
+  /** The words that ask `quorate restore` for the same data. */
+  readonly words: readonly string[];
+}
+
+export interface KeptAuth {
+  /** undefined: it is as in the restored data, and nothing says that it should be otherwise. */
+  readonly outcome?: AuthOutcome;
+  /** It replaces the users and roles of the restored data, and is enabled. */
+  readonly data?: AuthData;
+  /** Users of the cluster file who cannot log in with a password yet, since theirs cannot be read. */
+  readonly unset?: readonly string[];
+}
+
+/** @throws QuorateError E_AUTH_OFF, E_SCRATCH_ETCD; RangeError for damaged data */
+export async function keepAuth(keeping: AuthKeeping): Promise<KeptAuth> {
+  const { surveyed, fetched, wasEnabled } = keeping;
+  const { auth: file, login } = surveyed.spec;
+  if (file === undefined && wasEnabled) return {};
+  if (file?.enabled === false) return wasEnabled ? {} : { outcome: "off-by-file" };
+  const stored = withBoltFile(fetched.file, authDataIn);
+  if (file !== undefined && wasEnabled)
+    return hasSameRights(withFileUsers(stored, file, new Map()), stored) ? {} : ofFile(file, stored, keeping);
+  const present = await presentAuth(keeping);
+  const users = present?.isEnabled === true ? await present.readUsers() : undefined;
+  // Users that the data has without authentication were never in force, or may have been removed since.
+  const nobody: AuthData = { revision: stored.revision, users: new Map(), roles: new Map() };
+  if (file !== undefined) return ofFile(file, users ?? nobody, keeping);
+  if (users !== undefined) return { outcome: "present-users", data: users };
+  if (present?.isEnabled === false) return {};
+  if (present === undefined && login?.user === undefined) return { outcome: "off-unknown" };
+  if (keeping.acceptNoAuth) return { outcome: "off-accepted" };
+  throw wouldSwitchOff(present, keeping);
+}
+
+async function ofFile(file: AuthSpec, base: AuthData, { surveyed, world, version }: AuthKeeping): Promise<KeptAuth> {
+  const passwords = new Map<string, Hidden>();
+  const unset: string[] = [];
+  for (const [user, { password: source }] of Object.entries(file.users)) {
+    if (source === undefined || base.users.has(user)) continue;
+    // A dry run and doctor come here too, so nobody is asked.
+    const isReadable = source.kind !== "prompt" && (await world.passwords.problem(user)) === undefined;
+    const password = isReadable ? await world.passwords.of(user) : undefined;
+    if (password === undefined) unset.push(user);
+    else passwords.set(user, password);
+  }
+  const hashes = await hashPasswords(passwords, { spec: surveyed.spec, world, version });
+  // No password fits an empty hash. A user without any password could never get one.
+  for (const user of unset) hashes.set(user, Buffer.of());
+  return { outcome: "file-users", data: withFileUsers(base, file, hashes), unset };
+}
+
+function wouldSwitchOff(present: PresentAuth | undefined, { fetched, words }: AuthKeeping): QuorateError {
+  const sign = present === undefined ? "this command logs in as a user" : `${present.witness} has it enabled`;
+  const accepting = quorate("restore", ...words, "--accept-no-auth");
+  return new QuorateError("E_AUTH_OFF", `${fetched.title} has no authentication, but ${sign}`, {
+    found: "the present users and roles cannot be read; nothing was changed",
+    remedies: [
+      withFile(byHand`name the users and roles under \`auth\` in the cluster file, and run the same command again`),
+      otherwise(byHand`to give every client full access, add --accept-no-auth, as in ${accepting}`),
+    ],
+  });
+}
