@@ -1,9 +1,9 @@
 /** Cheap signs that another process has taken or proven a backup, so that the vaults need not be read all the time. */
-import { statSync } from "node:fs";
+import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import type { BackupSpec } from "../../../cluster-file/backup-spec.js";
-import { backupsFolder, folderOf } from "../../../data/backup/names.js";
-import type { BackupRow, BackupsState } from "../state.js";
+import { backupsFolder, highestFirst, isBackupName } from "../../../data/backup/names.js";
+import type { BackupsState } from "../state.js";
 import type { Reading } from "./reading.js";
 
 /** Directories, each with its time of change. */
@@ -25,9 +25,21 @@ function timeOf(path: string): number {
 export const signsOf = (paths: readonly string[]): BackupSigns =>
   Object.fromEntries(paths.map((path) => [path, timeOf(path)]));
 
-export function vaultSigns(vaults: BackupSpec["to"], latest: BackupRow | undefined): BackupSigns {
-  const below = latest === undefined ? [backupsFolder] : [backupsFolder, folderOf(latest.name)];
-  return signsOf(vaults.flatMap((vault) => (vault.kind === "folder" ? below.map((one) => join(vault.path, one)) : [])));
+/** A verdict on a backup is a new file in its directory. @param most the number of backups that the page lists */
+export function vaultSigns(vaults: BackupSpec["to"], most: number): BackupSigns {
+  const folders = vaults.flatMap((vault) => (vault.kind === "folder" ? [join(vault.path, backupsFolder)] : []));
+  // These first: a backup that begins after its directory was listed has then changed a sign.
+  const ofFolders = signsOf(folders);
+  const ofBackups = folders.flatMap((folder) => newestIn(folder, most).map((name) => join(folder, name)));
+  return { ...ofFolders, ...signsOf(ofBackups) };
+}
+
+function newestIn(folder: string, most: number): string[] {
+  try {
+    return readdirSync(folder).filter(isBackupName).sort(highestFirst).slice(0, most);
+  } catch {
+    return [];
+  }
 }
 
 /** Whether the vaults should be read before their turn. Those that cannot be read keep their own pauses. */

@@ -42,7 +42,7 @@ export async function backupSettings(connection: Connection, world: BackupWorld)
   return spec === undefined ? (await world.backups()).settings : backupOf(spec);
 }
 
-/** Each listed backup costs requests, so the older ones are read only hourly, or when the newest have changed. */
+/** Each listed backup costs requests, so the older ones are read only hourly, or when a sign or the newest has changed. */
 export async function observeVaults(
   connection: Connection,
   world: BackupWorld,
@@ -50,7 +50,7 @@ export async function observeVaults(
 ): Promise<VaultsState> {
   const settings = await backupSettings(connection, world);
   const { to } = settings;
-  const ofVaults = vaultSigns(to, before.state?.latest);
+  const ofVaults = vaultSigns(to, mostListed);
   const isUsed =
     connection.backup !== undefined || to.some((vault) => vault.kind === "folder" && existsSync(vault.path));
   if (!isUsed) return { signs: ofVaults };
@@ -60,7 +60,7 @@ export async function observeVaults(
   const { backups, latest, proven, due, lacking, overdue, problems } = await backupState(world, { recent: true });
   const known = before.state?.list.map((row) => ({ ...row, keptFor: undefined })) ?? [];
   const isSame = JSON.stringify(backups.slice(0, 1).map(rowOf)) === JSON.stringify(known.slice(0, 1));
-  const hasNews = records !== undefined && signs[records] !== before.signs?.[records];
+  const hasNews = JSON.stringify(signs) !== JSON.stringify(before.signs);
   const vaults = to.map(({ url }) => ({ name: url, error: problems.find(({ vault }) => vault === url)?.message }));
   const isQuiet = isSame && !hasNews && JSON.stringify(vaults) === JSON.stringify(before.state?.vaults);
   const retention = JSON.stringify([settings.zone, to.map(({ url }) => keepIn(settings, url))]);
@@ -107,7 +107,9 @@ async function extended(store: Store, known: Listed | undefined, latest: Catalog
 }
 
 const rowOf = ({ name, takenAt, bytes, revision, copies, provenAt, rtoMs, stale, pin }: CatalogueRow): BackupRow => ({
-  ...{ name, at: Date.parse(takenAt), bytes, revision, rtoMs, vaults: copies.map(({ vault }) => vault) },
+  ...{ name, at: Date.parse(takenAt), bytes, revision, rtoMs },
+  // A damaged copy must not stand beside "restore-tested".
+  vaults: copies.filter(({ damage }) => provenAt === undefined || damage === undefined).map(({ vault }) => vault),
   pin,
   proof:
     provenAt !== undefined

@@ -3,9 +3,14 @@ import type { Rehearsal } from "../../../adapters/records/rehearsal.js";
 import { QuorateError } from "../../../base/errors/errors.js";
 import { sha256Of } from "../../../base/files/digest.js";
 import type { Spec } from "../../../cluster-file/spec.js";
+import { readChain } from "../../../data/archive/chain.js";
+import { isUsable } from "../../../data/backup/backup.js";
+import { readCatalogue } from "../../../data/backup/catalogue.js";
+import { asFailure } from "../../../data/backup/failure.js";
 import { lockedBy } from "../../../engine/apply/lock.js";
 import type { Context } from "../../../library/context.js";
 import { rehearse } from "../../../library/rehearse/rehearse.js";
+import type { BackupChoice } from "../../../library/restore/source.js";
 import { outcomeText } from "../../../render/last-rehearsals-text.js";
 import { titleOf } from "../../../render/rehearsal-text.js";
 import { lockHolders } from "../../../use-cases/change/locking.js";
@@ -21,19 +26,22 @@ export const rehearsalCommand = "quorate restore --rehearse";
 /** @param mustYield asked while it runs; true interrupts it, so that it holds up no repair */
 export function rehearsalTask(watched: Watched, mustYield: () => boolean = () => false): Task {
   return {
-    plan: async ({ connection }) =>
-      planOf(await repairContext(watched, connection, { command: "quorate serve" }).readSpec()),
+    async plan({ connection }) {
+      const context = repairContext(watched, connection, { command: "quorate serve" });
+      return planOf(await context.readSpec(), await testedBackup(context));
+    },
     async run(cluster, run, admit) {
       const context = repairContext(watched, cluster.connection, { command: run.command, text: run.file });
-      if (!admit(planOf(await context.readSpec()))) return undefined;
-      await demandUnlocked(context);
       const yielding = new AbortController();
       function look(): void {
         if (mustYield()) yielding.abort(new QuorateError("E_CHANGED", "the rehearsal gave way to an incident"));
       }
       const timer = setInterval(look, watched.shared.paces.api);
       try {
-        return await rehearseInJournal(cluster, context, run, yielding);
+        const source = await testedBackup(context);
+        if (!admit(planOf(await context.readSpec(), source))) return undefined;
+        await demandUnlocked(context);
+        return await rehearseInJournal(cluster, context, run, yielding, source);
       } finally {
         clearInterval(timer);
         watched.wake("rehearsals");
@@ -51,11 +59,12 @@ async function rehearseInJournal(
   context: Context,
   run: RunContext,
   yielding: AbortController,
+  source: BackupChoice,
 ): Promise<Ended> {
   const signal = AbortSignal.any([run.signal, yielding.signal]);
   let result: Rehearsal | undefined;
   const ended = await journalled(cluster, { ...run, signal }, async (note) => {
-    result = await rehearse(context, { signal }).catch((error: unknown) => {
+    result = await rehearse(context, { ...source, signal }).catch((error: unknown) => {
       if (error instanceof QuorateError && error.code === "E_LOCKED") yielding.abort(error);
       throw error;
     });
@@ -77,7 +86,21 @@ async function demandUnlocked(context: Context): Promise<void> {
   if (held !== undefined) throw lockedBy(held.member, held.holder);
 }
 
-function planOf({ name, members }: Spec): PlannedTask {
+/** The plan names it, so the rehearsal takes no other. Where there is none, the rehearsal itself reports why. */
+async function testedBackup(context: Context): Promise<BackupChoice> {
+  const found = await context
+    .inWorld({ observing: true }, async (_, world): Promise<BackupChoice> => {
+      const { backups } = await readCatalogue(await world.backups(), { recent: true });
+      const tested = backups.find((backup) => isUsable(backup) && backup.proof !== undefined);
+      if (tested === undefined) return {};
+      const hasArchive = (await readChain(tested)).segments.length > 0;
+      return { backup: tested.name, ...(hasArchive && { revision: "latest" }) };
+    })
+    .catch(asFailure);
+  return found instanceof QuorateError ? {} : found;
+}
+
+function planOf({ name, members }: Spec, { backup, revision }: BackupChoice): PlannedTask {
   const step = (member: string, title: string): StepView => ({
     member,
     title,
@@ -86,8 +109,9 @@ function planOf({ name, members }: Spec): PlannedTask {
     removes: [],
     diffs: [],
   });
+  const which = backup === undefined ? "" : `, ${backup},${revision === undefined ? "" : " with its archive"}`;
   const steps = [
-    step(name, "start the latest restore-tested backup in a throw-away etcd on this machine"),
+    step(name, `start the latest restore-tested backup${which} in a throw-away etcd on this machine`),
     ...members.map((member) => step(member.name, "try what a restore needs, stage the data, and remove it again")),
   ];
   const quorum = "the quorum is not affected";
