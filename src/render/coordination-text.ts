@@ -86,10 +86,6 @@ function rowsOf(coordination: Coordination, access?: KeysAccess): { label: strin
 export const coordinationLines = (coordination: Coordination, width: number, access?: KeysAccess): string[] =>
   rowsOf(coordination, access).flatMap(({ label, text }) => hanging(`  ${label.padEnd(10)}`, text, width));
 
-/** The page has no columns, so each row becomes a sentence there. */
-export const coordinationSentences = (coordination: Coordination, access?: KeysAccess): string[] =>
-  rowsOf(coordination, access).map(({ label, text }) => `${label.charAt(0).toUpperCase()}${label.slice(1)}: ${text}.`);
-
 /** @param locks the names of those that are written into the running cluster */
 export function skippedLines(skipped: readonly SkippedKey[], locks: readonly string[], width: number): string[] {
   const texts = byReason(skipped, ({ key }) => keyText(key)).map((text) => `Skipped ${text}.`);

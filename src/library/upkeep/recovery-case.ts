@@ -61,15 +61,15 @@ async function prepareCase(
 ): Promise<PreparedCase | Fenced> {
   const { diagnosis, planning } = recovery;
   if (diagnosis.needsFence === true) return { kind: "fenced" };
-  const givesUpSurvivor = (diagnosis.withdrawn?.removes.length ?? 0) > 0;
-  const needsName =
-    diagnosis.case === "quorum-lost" ||
-    diagnosis.case === "old-members" ||
-    losesWrites(diagnosis.setAside) ||
-    givesUpSurvivor;
+  const needsName = mayLoseWrites(diagnosis);
   const question = needsName ? `This may lose writes of ${spec.name}.` : `Repair ${spec.name}?`;
   const change = { spec, world, planning, question, needsName };
   return { kind: "case", recovery, prepared: await prepare(context, change, options, recovery) };
+}
+
+export function mayLoseWrites({ case: kind, setAside, withdrawn }: Diagnosis): boolean {
+  const givesUpSurvivor = (withdrawn?.removes.length ?? 0) > 0;
+  return kind === "quorum-lost" || kind === "old-members" || losesWrites(setAside) || givesUpSurvivor;
 }
 
 /** With sound members, there may still be API servers to start. */

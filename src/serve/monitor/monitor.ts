@@ -37,6 +37,7 @@ export interface Monitor {
    * Plan again and start the run. Resolves as soon as the run is in the journal; `run` shows how it goes on.
    * @param who for the lock and the journal, such as "operator from 127.0.0.1"
    * @param acceptsLoss for a fix that has `loses`
+   * @param acceptsNoAuth for a fix that has `disablesAuth`
    * @throws QuorateError E_CHANGED when the plan has another digest, E_REFUSED, E_LOCKED; nothing was changed then
    */
   perform(
@@ -45,6 +46,7 @@ export interface Monitor {
     digest: string,
     who: string,
     acceptsLoss?: boolean,
+    acceptsNoAuth?: boolean,
   ): Promise<{ readonly run: string }>;
   /**
    * Keep healing from starting an action; one that runs goes on.

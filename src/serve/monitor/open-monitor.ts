@@ -67,7 +67,8 @@ export async function openMonitor(options: MonitorOptions): Promise<Monitor> {
     runs: async (id, before) => loaded(id)?.asking((cluster) => named(id).runs.page(cluster, before)) ?? [],
     run: async (id, run) => loaded(id)?.asking((cluster) => named(id).runs.view(cluster, run)),
     prepare: async (id, action) => prepare(named(id), action),
-    perform: async (id, action, digest, who, acceptsLoss) => perform(named(id), action, { digest, who, acceptsLoss }),
+    perform: async (id, action, digest, who, acceptsLoss, acceptsNoAuth) =>
+      perform(named(id), action, { digest, who, acceptsLoss, acceptsNoAuth }),
     pause: async (id, who, forMs) => changePause(named(id), who, pauseFrom(Date.now(), who, forMs)),
     resume: async (id, who) => changePause(named(id), who, undefined),
     close: async () => void (await (closed ??= Promise.all([...loops.map((loop) => loop.stop()), fleet.close()]))),

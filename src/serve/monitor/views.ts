@@ -75,6 +75,16 @@ export interface Prepared {
   readonly cause?: IncidentCause | undefined;
   /** Only for a fix: the data that it gives up. Consent then needs `acceptsLoss`. */
   readonly loses?: string | undefined;
+  /** Only for a fix: the lines that its command prints before the plan, with the writes that it keeps and gives up. */
+  readonly report?: readonly string[] | undefined;
+  /** Only for a fix: its restore switches authentication off. Consent then needs `acceptsNoAuth`. */
+  readonly disablesAuth?: true | undefined;
+}
+
+/** The risks of a fix that the operator has seen, and accepts. */
+export interface Acceptance {
+  readonly acceptsLoss?: boolean | undefined;
+  readonly acceptsNoAuth?: boolean | undefined;
 }
 
 export interface RunRow {

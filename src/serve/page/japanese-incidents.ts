@@ -29,6 +29,8 @@ export const incidentWords = {
   Fix: "修復",
   "Data is lost: {0}": "データが失われます: {0}",
   "I accept this loss of data": "このデータ損失を承諾します",
+  "I accept that authentication is switched off, and that every client gets full access":
+    "認証が無効になり、すべてのクライアントが全権限を持つことを承諾します",
 
   // Self-healing
   "Self-healing": "自己修復",

@@ -15,6 +15,7 @@ const consent = z.object({
   digest: z.string().check(z.regex(/^\w{1,64}$/)),
   name: z.string(),
   acceptsLoss: z.optional(z.boolean()),
+  acceptsNoAuth: z.optional(z.boolean()),
 });
 const pauseRequest = z.strictObject({ duration: z.optional(z.string()) });
 
@@ -67,11 +68,12 @@ export function apiOf(site: Site): Hono<Env> {
     );
     api.post(`/clusters/:id/${action}`, async (call) => {
       const id = call.req.param("id");
-      const { digest, name, acceptsLoss } = await bodyOf(call, consent);
+      const { digest, name, acceptsLoss, acceptsNoAuth } = await bodyOf(call, consent);
       call.set("plan", digest);
       if (name !== monitor.get(id)?.name)
         throw new QuorateError("E_NOT_CONFIRMED", "nothing was changed", { next: "type the name of the cluster" });
-      const started = await monitor.perform(id, action, digest, await recordRequest(call), acceptsLoss);
+      const who = await recordRequest(call);
+      const started = await monitor.perform(id, action, digest, who, acceptsLoss, acceptsNoAuth);
       call.set("result", `started ${started.run}`);
       return call.json(started, 202);
     });

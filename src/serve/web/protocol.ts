@@ -39,6 +39,8 @@ export interface RunConsent {
   readonly name: string;
   /** The operator has seen `Prepared.loses`. */
   readonly acceptsLoss?: boolean | undefined;
+  /** The operator has seen `Prepared.disablesAuth`. */
+  readonly acceptsNoAuth?: boolean | undefined;
 }
 
 /** The body of POST /api/clusters/ID/healing/pause. That and /healing/resume answer with the `HealingState`. */

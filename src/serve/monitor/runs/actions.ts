@@ -4,6 +4,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import { QuorateError } from "../../../base/errors/errors.js";
 import { messageOf } from "../problems.js";
 import type { Action, Prepared, RunKind } from "../state.js";
+import type { Acceptance } from "../views.js";
 import type { Watched } from "../watched.js";
 import { backup } from "./backup-tasks.js";
 import { fixCommand, fixTask } from "./fix-task.js";
@@ -23,8 +24,8 @@ const actions: Readonly<Record<Exclude<Action, "rehearse">, Kind>> = {
   drill: { command: "quorate drill", task: drill },
 };
 
-function kindOf(watched: Watched, action: RunKind, acceptsLoss = false): Kind {
-  if (action === "fix") return { command: fixCommand, task: fixTask(watched, acceptsLoss) };
+function kindOf(watched: Watched, action: RunKind, accepted: Acceptance = {}): Kind {
+  if (action === "fix") return { command: fixCommand, task: fixTask(watched, accepted) };
   return action === "rehearse" ? { command: rehearsalCommand, task: rehearsalTask(watched) } : actions[action];
 }
 
@@ -37,9 +38,9 @@ export async function prepare(watched: Watched, action: RunKind): Promise<Prepar
 export async function perform(
   watched: Watched,
   action: RunKind,
-  { digest, who, acceptsLoss }: { readonly digest: string; readonly who: string; readonly acceptsLoss?: boolean },
+  { digest, who, ...accepted }: { readonly digest: string; readonly who: string } & Acceptance,
 ): Promise<{ run: string }> {
-  const { command, task } = kindOf(watched, action, acceptsLoss);
+  const { command, task } = kindOf(watched, action, accepted);
   function consent(planned: PlannedTask): void {
     if (planned.digest === digest) return;
     const next = "review the new plan";

@@ -11,74 +11,73 @@ import type { Finding } from "../../../engine/diagnosis/finding.js";
 import { digestOf } from "../../../engine/plan/digest.js";
 import type { Plan } from "../../../engine/plan/plan.js";
 import type { Decide } from "../../../library/change/prepared.js";
-import type { Question } from "../../../library/consent.js";
 import type { Context } from "../../../library/context.js";
 import type { JobEvent } from "../../../library/events.js";
 import { examineForRepair } from "../../../library/inspect/doctor.js";
 import { runRepair } from "../../../library/upkeep/run-repair.js";
-import { coordinationSentences, unlistedLeases } from "../../../render/coordination-text.js";
-import { keysAccessOf } from "../../../render/restore-text.js";
 import type { Survey } from "../../../use-cases/change/survey.js";
 import type { IncidentCause } from "../incident-state.js";
-import type { PlanView } from "../views.js";
+import type { Acceptance, PlanView } from "../views.js";
 import type { Watched } from "../watched.js";
+import { stakesIn, stakesOfRepair, type Stakes } from "./fix-stakes.js";
 import { planView } from "./plan-view.js";
 import { repairContext } from "./repair-context.js";
 import { endOf, type PlannedTask, type Task } from "./task.js";
 
 export const fixCommand = "quorate doctor --fix";
 
-const asPage = { planAgain: false, checkHealth: false };
+// The dialog itself asks whether authentication may be switched off, so the plan is made in any case.
+const asPage = { planAgain: false, checkHealth: false, acceptNoAuth: true };
 
-/** @param acceptsLoss the operator has seen what the repair gives up */
-export function fixTask(watched: Watched, acceptsLoss: boolean): Task {
+export function fixTask(watched: Watched, accepted: Acceptance): Task {
   return {
     async plan({ connection }) {
       const context = repairContext(watched, connection, { command: "quorate serve" });
       const { repair, diagnosis } = await examine(context, watched.signal);
       if (repair.kind === "none") return withoutRepair(repair, diagnosis, connection);
-      const notes: string[] = [];
-      const onEvent = (event: JobEvent): void => void notes.push(...leadersIn(event));
+      let stakes = stakesOfRepair(repair);
+      const onEvent = (event: JobEvent): void => void (stakes = stakesIn(event, repair, connection) ?? stakes);
       const options = { ...asPage, dryRun: true, signal: watched.signal, onEvent };
       const { plan, survey } = await runRepair(context, repair, options);
-      const task = shown(repair, plan, survey);
-      return { ...task, plan: { ...task.plan, summary: [task.plan.summary, ...notes].join(" ") } };
+      return shown(repair, plan, survey, stakes);
     },
     async run({ connection }, { command, file, listen, signal }, admit) {
       const context = repairContext(watched, connection, { command, text: file });
       const { repair, diagnosis, evidence } = await examine(context, signal);
       if (repair.kind === "none") return void admit(withoutRepair(repair, diagnosis, connection));
       let plans = 0;
+      let stakes = stakesOfRepair(repair);
       const decide: Decide = async ({ plan, survey }) => {
         plans += 1;
-        if (plans === 1) return admit(shown(repair, plan, survey)) ? "go-on" : "leave";
         // A further trouble needs a consent of its own. The defragmentation after a compaction was announced.
-        return repair.kind === "shrink" ? "go-on" : "leave";
+        if (plans > 1) return repair.kind === "shrink" ? "go-on" : "leave";
+        if (!admit(shown(repair, plan, survey, stakes))) return "leave";
+        demandAccepted(stakes, accepted);
+        return "go-on";
       };
       let report: Report | undefined;
-      function onEvent(event: JobEvent): void {
+      const onEvent = (event: JobEvent): void => {
+        stakes = stakesIn(event, repair, connection) ?? stakes;
         if (event.type === "run") listen(event.event);
         if (event.type === "result") report = event.result.report ?? report;
-      }
-      function confirm({ needsName }: Question): true {
-        if (!needsName || acceptsLoss) return true;
-        throw new QuorateError("E_NOT_CONFIRMED", "this repair may lose writes; nothing was changed", {
-          next: "read in the plan which writes may be lost, and confirm that loss when you start the repair again",
-        });
-      }
-      await runRepair({ ...context, decide }, repair, { ...asPage, signal, onEvent, confirm, copyFrom: evidence });
+      };
+      const options = { ...asPage, signal, onEvent, confirm: () => true, copyFrom: evidence };
+      await runRepair({ ...context, decide }, repair, options);
       return report && endOf(report);
     },
   };
 }
 
-/** @returns what a restore or a recovery does about leaders, locks and leases */
-function leadersIn(event: JobEvent): string[] {
-  if (event.type !== "restore-chosen" && event.type !== "diagnosed") return [];
-  if (event.type === "diagnosed" && event.recovery.diagnosis.hasUnlistedLeases === true) return [unlistedLeases];
-  const { coordination } = event.type === "diagnosed" ? event.recovery.diagnosis : event.restore;
-  const access = event.type === "diagnosed" ? undefined : keysAccessOf(event.spec, event.restore);
-  return coordination === undefined || coordination === "unread" ? [] : coordinationSentences(coordination, access);
+/** @throws QuorateError E_NOT_CONFIRMED */
+function demandAccepted({ loses, disablesAuth }: Stakes, { acceptsLoss, acceptsNoAuth }: Acceptance): void {
+  if (loses !== undefined && acceptsLoss !== true)
+    throw new QuorateError("E_NOT_CONFIRMED", "this repair may lose writes; nothing was changed", {
+      next: "read in the plan which writes may be lost, and confirm that loss when you start the repair again",
+    });
+  if (disablesAuth === true && acceptsNoAuth !== true)
+    throw new QuorateError("E_NOT_CONFIRMED", "this repair switches authentication off; nothing was changed", {
+      next: "name the users under `auth` in the cluster file, or accept that when you start the repair again",
+    });
 }
 
 async function examine(context: Context, signal: AbortSignal) {
@@ -95,24 +94,25 @@ const causeOf = ({ id, what, certainty, evidence, next, test }: Finding): Incide
   test,
 });
 
-function shown(repair: Repair, plan: Plan, { observation }: Survey): PlannedTask {
+function shown(repair: Repair, plan: Plan, { observation }: Survey, stakes: Stakes): PlannedTask {
   const view = planView(plan, observation.hosts);
-  const { finding, mayLoseData } = repair;
+  const { report, loses, disablesAuth } = stakes;
   const goesOn = repair.kind === "shrink" && repair.keep !== undefined && repair.defragments;
   return {
     plan: goesOn ? { ...view, summary: `${view.summary} Then the members are defragmented, one at a time.` } : view,
-    digest: digestOfRepair(repair, plan),
-    cause: causeOf(finding),
-    loses: mayLoseData ? (finding.loses ?? "writes that the members have acknowledged") : undefined,
+    digest: digestOfRepair(repair, plan, stakes),
+    cause: causeOf(repair.finding),
+    report,
+    loses,
+    disablesAuth,
   };
 }
 
-/** The other plans name revisions, which grow with every write and with the time. Consent is to their steps. */
-function digestOfRepair({ kind, mayLoseData }: Repair, plan: Plan): string {
+/** The other plans name revisions, which grow with every write and with the time. Consent is to steps and loss. */
+function digestOfRepair({ kind }: Repair, plan: Plan, { loses, extent }: Stakes): string {
   const outline = plan.stages.map(({ steps }) => steps.map((step) => `${step.kind} ${step.member}`));
-  return sha256Of(
-    JSON.stringify([kind, mayLoseData, kind === "rebuild" || kind === "start" ? digestOf(plan) : outline]),
-  );
+  const steps = kind === "rebuild" || kind === "start" ? digestOf(plan) : outline;
+  return sha256Of(JSON.stringify([kind, loses !== undefined, extent, steps]));
 }
 
 function withoutRepair({ reason, finding }: NoRepair, diagnosis: Diagnosis, connection: Connection): PlannedTask {

@@ -69,6 +69,7 @@ export function Consent({ cluster, action, closed }: { cluster: ClusterState; ac
   const [{ value: prepared, refusal }, setAnswer] = useState<Answer<Prepared>>({});
   const [name, setName] = useState("");
   const [acceptsLoss, setAcceptsLoss] = useState(false);
+  const [acceptsNoAuth, setAcceptsNoAuth] = useState(false);
   const path = pathOf("clusters", cluster.id, action);
   const prepare = () => call<Prepared>(`${path}/plan`, {});
   useEffect(() => {
@@ -80,13 +81,16 @@ export function Consent({ cluster, action, closed }: { cluster: ClusterState; ac
     setAnswer({});
     setName("");
     setAcceptsLoss(false);
-    const consent: RunConsent = { digest: prepared?.digest ?? "", name, acceptsLoss };
+    setAcceptsNoAuth(false);
+    const consent: RunConsent = { digest: prepared?.digest ?? "", name, acceptsLoss, acceptsNoAuth };
     const { value, refusal } = await call<{ run: string }>(path, consent);
     // A changed plan is shown, and needs a new consent.
     if (value === undefined) return setAnswer({ refusal, ...(refusal?.code === "E_CHANGED" && (await prepare())) });
     dialog.current?.close();
     location.hash = linkTo(cluster.id, "runs", value.run);
   };
+  const lacksAcceptance =
+    (prepared?.loses !== undefined && !acceptsLoss) || (prepared?.disablesAuth === true && !acceptsNoAuth);
   return (
     <dialog ref={dialog} onClose={closed} aria-labelledby="action">
       <div class="stack">
@@ -100,6 +104,7 @@ export function Consent({ cluster, action, closed }: { cluster: ClusterState; ac
         </div>
         {failureNotice(refusal)}
         {prepared?.cause && <CauseFacts cause={prepared.cause} hidesAdvice />}
+        {prepared?.report && <pre lang="en">{prepared.report.join("\n").trim()}</pre>}
         {prepared ? <Plan plan={prepared.plan} /> : !refusal && <p role="status">{t("Observing the cluster…")}</p>}
         {prepared?.loses !== undefined && <Notice is="critical" message={t("Data is lost: {0}", prepared.loses)} />}
         {prepared?.plan.refused === false && prepared.plan.stages.length > 0 && (
@@ -114,6 +119,16 @@ export function Consent({ cluster, action, closed }: { cluster: ClusterState; ac
                 {t("I accept this loss of data")}
               </label>
             )}
+            {prepared.disablesAuth && (
+              <label class="whole">
+                <input
+                  type="checkbox"
+                  checked={acceptsNoAuth}
+                  onChange={(event) => setAcceptsNoAuth(event.currentTarget.checked)}
+                />{" "}
+                {t("I accept that authentication is switched off, and that every client gets full access")}
+              </label>
+            )}
             <label for="name">{t("Type “{0}” to confirm", cluster.name)}</label>
             <input
               id="name"
@@ -122,7 +137,7 @@ export function Consent({ cluster, action, closed }: { cluster: ClusterState; ac
               value={name}
               onInput={(event) => setName(event.currentTarget.value)}
             />
-            <button type="submit" disabled={name !== cluster.name || (prepared.loses !== undefined && !acceptsLoss)}>
+            <button type="submit" disabled={name !== cluster.name || lacksAcceptance}>
               {t("Start")}
             </button>
           </form>

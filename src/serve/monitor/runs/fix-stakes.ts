@@ -1,0 +1,90 @@
+/** What a repair gives up, as its own survey has found it. The Fix dialog shows this, and consent is bound to it. Pure. */
+import type { Invocation } from "../../../base/errors/advised-command.js";
+import { count } from "../../../base/errors/count.js";
+import { losesWrites } from "../../../engine/copies/judge-copies.js";
+import { describeLoss } from "../../../engine/copies/reverting.js";
+import type { SetAside } from "../../../engine/copies/set-aside.js";
+import type { Repair } from "../../../engine/diagnosis/repair.js";
+import type { Choice, Diagnosed } from "../../../engine/recovery/diagnosis.js";
+import type { JobEvent } from "../../../library/events.js";
+import { mayLoseWrites } from "../../../library/upkeep/recovery-case.js";
+import { diagnosisLines } from "../../../render/diagnosis-text.js";
+import { keysAccessOf, restoreLines } from "../../../render/restore-text.js";
+import { setAsideLines } from "../../../render/set-aside-text.js";
+import { plain } from "../../../render/style.js";
+import type { Prepared } from "../state.js";
+
+export interface Stakes extends Pick<Prepared, "report" | "loses" | "disablesAuth"> {
+  /** The values that say which writes are given up. They do not change with the time alone. */
+  readonly extent: readonly unknown[];
+}
+
+const width = 100;
+
+/** For a job that reports nothing of its own. */
+export const stakesOfRepair = ({ mayLoseData, finding }: Repair): Stakes => ({
+  loses: mayLoseData ? (finding.loses ?? "writes that the members have acknowledged") : undefined,
+  extent: [],
+});
+
+/** @returns undefined for an event that says nothing about a loss */
+export function stakesIn(event: JobEvent, repair: Repair, invocation: Invocation): Stakes | undefined {
+  if (event.type === "diagnosed") return stakesOfRecovery(event.recovery, repair, invocation);
+  if (event.type === "restore-chosen") return ofRestore(event);
+  if (event.type !== "loss-found") return undefined;
+  const { setAside } = event;
+  return {
+    report: setAsideLines(setAside, width),
+    loses: repair.mayLoseData || losesWrites(setAside) ? mayBeInSetAside : undefined,
+    extent: extentOfSetAside(setAside),
+  };
+}
+
+const mayBeInSetAside = "any writes that are only in the data that is moved aside";
+
+export function stakesOfRecovery(
+  recovery: Diagnosed,
+  repair: Pick<Repair, "kind" | "mayLoseData">,
+  invocation: Invocation,
+): Stakes {
+  const { diagnosis } = recovery;
+  const { choice, setAside = [] } = diagnosis;
+  const isAtStake = mayLoseWrites(diagnosis) || (repair.mayLoseData && repair.kind !== "recover");
+  return {
+    report: diagnosisLines(recovery, { width, style: plain }, invocation),
+    loses: isAtStake ? (choice === undefined ? mayBeInSetAside : lossOfChoice(choice)) : undefined,
+    extent: [diagnosis.case, choice && extentOfChoice(choice), ...extentOfSetAside(setAside)],
+  };
+}
+
+function lossOfChoice({ survivor, loss: { keep, dropped } }: Choice): string {
+  const writes = dropped.filter((entry) => entry.writes).length;
+  const known = writes === 0 ? "" : `, among them ${count(writes, "write")} in its own log`;
+  return `any writes after entry ${keep} of ${survivor}${known}`;
+}
+
+const extentOfChoice = ({ survivor, loss, source }: Choice): unknown[] => [
+  survivor,
+  String(loss.keep),
+  loss.dropped.map(({ index }) => String(index)),
+  loss.ahead.map(({ name, entries }) => `${name} ${entries}`),
+  loss.unread,
+  String(loss.named),
+  source.mayLackV2,
+  source.mending !== undefined,
+];
+
+const extentOfSetAside = (setAside: readonly SetAside[]): unknown[] =>
+  setAside
+    .filter(({ loss }) => loss !== "nothing")
+    .map(({ name, loss, revisions, logged }) => [name, loss, revisions?.join(), logged.map(({ index }) => `${index}`)]);
+
+function ofRestore({ spec, restore }: Extract<JobEvent, { type: "restore-chosen" }>): Stakes {
+  const { record, auth, isInPlace, reverting } = restore;
+  return {
+    report: restoreLines(spec, restore, width, keysAccessOf(spec, restore)),
+    loses: isInPlace === true ? undefined : (record.missing ?? describeLoss(reverting)),
+    ...(auth === "off-accepted" && { disablesAuth: true }),
+    extent: [record.source, record.revision, auth, reverting?.loss],
+  };
+}
