@@ -101,6 +101,7 @@ test.each([
   ["of another program", withDigest(edited((bytes) => bytes.write("x", bytes.lastIndexOf("meta"))).subarray(0, -32))],
   ["a cycle of pages", edited((bytes) => bytes.writeUInt32LE(branch / pageBytes, childAt(2)))],
   ["referred to twice", edited((bytes) => bytes.copy(bytes, childAt(2), childAt(1), childAt(1) + 8))],
+  ["has lost its entries", edited((bytes) => bytes.writeUInt16LE(0, branch + 10))],
   ["outside of the data", edited((bytes) => bytes.writeUInt32LE(1e9, childAt(2)))],
 ])("a bad file gets one error: %s", async (message, bytes) => {
   const { run } = place("", { in: bytes });
@@ -109,6 +110,15 @@ test.each([
     expect(said.code, line).toBe(1);
     expect(said.out.trim().split("\n").at(-1), line).toMatch(new RegExp(`E_SNAPSHOT_FILE.*${message}`));
   }
+});
+
+test("a restore writes no directory from a database whose keys are cut off by a damaged count", async () => {
+  const { run, cwd } = place("", { in: edited((bytes) => bytes.writeUInt16LE(0, branch + 10)) });
+  const said = await run(
+    "restore --snapshot in --skip-hash-check --to-dir new --initial-cluster x=http://127.0.0.1:2380",
+  );
+  expect(said.err).toContain("E_SNAPSHOT_FILE");
+  expect(readdirSync(cwd)).not.toContain("new");
 });
 
 test("a database that is written while it is read gives no result", async () => {

@@ -29,7 +29,7 @@ export interface BoltFile {
   buckets(): string[];
   /** In the order of the keys; none when there is no such bucket. */
   entries(bucket: string, backwards?: boolean): Generator<Entry, void>;
-  /** Like `entries`, but a page that is missing or overwritten is left out, with all that is below it. */
+  /** Like `entries`, but a page that is missing or damaged is left out, with all that is below it. */
   readableEntries(bucket: string, onGap: () => void): Generator<Entry, void>;
   /** The leaves of a bucket in order, for a fast scan. Each is overwritten when the next is read. */
   leaves(bucket: string, claims?: PageClaims): Generator<Leaf, void>;
@@ -120,16 +120,8 @@ function boltFile(descriptor: number, { mayBeCut = false, progress }: BoltOption
     *readableEntries(bucket, onGap) {
       const root = rootOf(source, bucket);
       if (root === undefined) return;
-      const page = (number: number): Slice => {
-        try {
-          return source.page(number);
-        } catch (error) {
-          if (!(error instanceof DamagedDatabase)) throw error;
-          onGap();
-          return emptyLeaf(meta, number);
-        }
-      };
-      for (const leaf of leavesBelow({ ...meta, page }, root)) yield* entriesIn(source, leaf, false);
+      for (const leaf of leavesBelow(source, root, false, new PageClaims(), onGap))
+        yield* entriesIn(source, leaf, false);
     },
     *leaves(bucket, claims) {
       const root = rootOf(source, bucket);
@@ -139,26 +131,17 @@ function boltFile(descriptor: number, { mayBeCut = false, progress }: BoltOption
     },
     check(except, claims = new PageClaims()) {
       for (const bucket of buckets().filter((name) => name !== except)) {
-        let before: Buffer | undefined;
-        for (const { key, position, isBucket } of entriesOf(source, bucket, false, claims)) {
+        for (const { isBucket } of entriesOf(source, bucket, false, claims)) {
           if (isBucket)
             throw new DamagedDatabase(
               "unknown-format",
               `the database has an unknown format: a bucket inside ${JSON.stringify(bucket)}`,
             );
-          if (before !== undefined && before.compare(key) >= 0) throw corrupt(position, "keys are out of order");
-          before = key;
         }
       }
     },
     close: () => closeSync(descriptor),
   };
-}
-
-function emptyLeaf({ littleEndian, pageBytes }: BoltMeta, number: number): Slice {
-  const value = Buffer.alloc(pageBytes);
-  value[littleEndian ? 8 : 9] = pageKind.leaf;
-  return { value, position: number * pageBytes };
 }
 
 /** Whether the last entry of a node ends in one of its last two pages, as bbolt allocates them. */

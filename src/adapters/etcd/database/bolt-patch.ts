@@ -6,8 +6,10 @@
 import { closeSync, ftruncateSync, openSync, writeSync } from "node:fs";
 import { readAt } from "./bolt-file.js";
 import { headBytes, metaChecksum, metaIn, type BoltMeta } from "./bolt-meta.js";
+import { faultOfNode } from "./bolt-node.js";
 import { corrupt } from "./bolt-tree.js";
 import type { Pair } from "./bolt-writer.js";
+import { viewOf } from "./byte-view.js";
 import { bucketFlag, elementBytes, headerBytes, magic, pageKind, u16, u32, u64 } from "./pages.js";
 
 export interface BoltPatch {
@@ -65,7 +67,10 @@ class GrowingFile {
     const header = readAt(this.#descriptor, position, headerBytes);
     if (header.length < headerBytes || Number(u64(this.meta, header, 0)) !== number)
       throw corrupt(position, "a page has a wrong header");
-    return readAt(this.#descriptor, position, (1 + u32(this.meta, header, 12)) * pageBytes);
+    const node = readAt(this.#descriptor, position, (1 + u32(this.meta, header, 12)) * pageBytes);
+    const fault = faultOfNode(this.meta, viewOf(node));
+    if (fault !== undefined) throw corrupt(position, fault);
+    return node;
   }
 
   /** A small bucket has its page inside its entry. */

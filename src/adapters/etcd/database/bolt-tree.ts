@@ -3,9 +3,10 @@
  * key and reads no page twice, so the file's size bounds the work.
  */
 import { DamagedDatabase } from "./bolt-meta.js";
+import { countOf, faultOfNode, isLeaf, keyIn, type KeyAt, type KeyRange } from "./bolt-node.js";
 import { viewOf } from "./byte-view.js";
 import { PageClaims } from "./page-claims.js";
-import { bucketFlag, elementBytes, headerBytes, pageKind, u16, u32, u64 } from "./pages.js";
+import { bucketFlag, elementBytes, headerBytes, u16, u32, u64 } from "./pages.js";
 
 /** Some bytes of the file, and their offset in it. */
 export interface Slice {
@@ -64,6 +65,7 @@ export function rootOf(source: PageSource, name: string): Slice | undefined {
   const { value, position, isBucket } = bucket;
   if (!isBucket || value.length < headerBytes) throw corrupt(position, "a bucket has no header");
   const root = Number(u64(source, value, 0));
+  if (root !== 0 && value.length > headerBytes) throw corrupt(position, "a bucket has two top pages");
   // A small bucket has no page of its own: its entries follow the bucket's header.
   return root === 0 ? { value: value.subarray(headerBytes), position: position + headerBytes } : source.page(root);
 }
@@ -80,9 +82,16 @@ export function* entriesOf(
   for (const leaf of leavesBelow(source, root, backwards, claims)) yield* entriesIn(source, leaf, backwards);
 }
 
+/** A page that a branch leads to. */
+interface Child extends KeyRange {
+  readonly number: number;
+  readonly depth: number;
+}
+
 /**
  * The leaves of a tree in order. No page is read twice, so the work is bounded by the size of the file. No page is
  * needed after the next one was asked for, so the source may use one buffer for all.
+ * @param onGap with it, a damaged page below the top is left out, with all that is below it
  * @throws DamagedDatabase
  */
 export function* leavesBelow(
@@ -90,45 +99,48 @@ export function* leavesBelow(
   root: Slice,
   backwards = false,
   claims = new PageClaims(),
+  onGap?: () => void,
 ): Generator<Leaf, void> {
-  const waiting: number[] = [];
-  for (let node = root; ;) {
-    const { value: page, position } = node;
-    if (page.length < headerBytes) throw corrupt(position, "a page is missing");
+  const waiting: Child[] = [];
+  let leafDepth: number | undefined;
+  /** @returns undefined for a branch, whose children then wait */
+  const enter = ({ value, position }: Slice, child?: Child): Leaf | undefined => {
     const isInline = position % source.pageBytes !== 0;
-    if (!isInline && !claims.claim(position / source.pageBytes, Math.ceil(page.length / source.pageBytes)))
+    if (!isInline && !claims.claim(position / source.pageBytes, Math.ceil(value.length / source.pageBytes)))
       throw corrupt(position, "a page is referred to twice, as in a cycle of pages");
-    const view = viewOf(page);
-    const kind = view.getUint16(8, source.littleEndian);
-    const count = view.getUint16(10, source.littleEndian);
-    if (kind !== pageKind.leaf && kind !== pageKind.branch) throw corrupt(position, "a page is of an unknown kind");
-    if (headerBytes + count * elementBytes > page.length) throw corrupt(position, "a page is truncated");
-    if (kind === pageKind.leaf) {
-      const leaf = { value: page, position, view };
-      demandApart(source, leaf, count);
-      yield leaf;
-    } else {
-      for (let index = 0; index < count; index += 1) {
-        const at = headerBytes + (backwards ? index : count - 1 - index) * elementBytes;
-        waiting.push(Number(u64(source, page, at + 8)));
-      }
+    const view = viewOf(value);
+    const fault = faultOfNode(source, view, child);
+    if (fault !== undefined) throw corrupt(position, fault);
+    const depth = child?.depth ?? 0;
+    if (isLeaf(source, view)) {
+      leafDepth ??= depth;
+      if (depth !== leafDepth) throw corrupt(position, "a page is on the wrong level of its tree");
+      return { value, position, view };
     }
-    const next = waiting.pop();
-    if (next === undefined) return;
-    node = source.page(next);
+    const children = childrenOf(source, viewOf(Buffer.from(value)), depth + 1, child?.limit);
+    for (const one of backwards ? children : children.reverse()) waiting.push(one);
+    return undefined;
+  };
+  const top = enter(root);
+  if (top !== undefined) yield top;
+  for (let child = waiting.pop(); child !== undefined; child = waiting.pop()) {
+    let leaf: Leaf | undefined;
+    try {
+      leaf = enter(source.page(child.number), child);
+    } catch (error) {
+      if (onGap === undefined || !(error instanceof DamagedDatabase)) throw error;
+      onGap();
+    }
+    if (leaf !== undefined) yield leaf;
   }
 }
 
-/** bbolt writes the entries of a leaf one after the other. */
-function demandApart({ littleEndian }: PageSource, { value: page, position, view }: Leaf, count: number): void {
-  const elementsEnd = headerBytes + count * elementBytes;
-  let end = elementsEnd;
-  for (let at = headerBytes; at < elementsEnd; at += elementBytes) {
-    const keyAt = at + view.getUint32(at + 4, littleEndian);
-    if (keyAt < end) throw corrupt(position, "the entries of a page overlap");
-    end = keyAt + view.getUint32(at + 8, littleEndian) + view.getUint32(at + 12, littleEndian);
-    if (end > page.length) throw corrupt(position, "a page is truncated");
-  }
+function childrenOf(source: PageSource, branch: DataView, depth: number, limit: KeyAt | undefined): Child[] {
+  const keys = Array.from({ length: countOf(source, branch) }, (_, index) => keyIn(source, branch, index));
+  return keys.map((first, index) => {
+    const number = Number(branch.getBigUint64(headerBytes + index * elementBytes + 8, source.littleEndian));
+    return { number, depth, first, limit: keys[index + 1] ?? limit };
+  });
 }
 
 export function* entriesIn(

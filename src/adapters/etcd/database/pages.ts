@@ -111,7 +111,7 @@ export class Sieve {
 
   /** Judges a node by its first key. */
   #keepUnlessChanges(stream: PageStream, { number, isLeaf, count }: StreamedNode, page: Buffer): void {
-    if (count === 0) return this.#keep(number, page.subarray(0, headerBytes));
+    if (count === 0) return this.#keep(number, page.subarray(0, headerBytes + elementBytes));
     const keyAt = headerBytes + u32(this, page, headerBytes + (isLeaf ? 4 : 0));
     const length = u32(this, page, headerBytes + (isLeaf ? 8 : 4));
     const overflow = u32(this, page, 12);
