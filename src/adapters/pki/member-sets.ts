@@ -8,6 +8,7 @@ import { nowOf } from "./ca.js";
 import type { TrustContext } from "./ca-succession.js";
 import { checkLeaf, memberNeeds } from "./check-given.js";
 import { checkAlgorithm, checkContent, checkSuperseded } from "./installed-set.js";
+import { recordIssued } from "./issued-members.js";
 import { verdictOn, type Requirement, missingNames } from "./judge.js";
 import { certifyMember, issueMember } from "./member-leaves.js";
 import { certificatesIn, alternativeNames, joinPem } from "./pem.js";
@@ -81,6 +82,7 @@ export function memberSets(context: TrustContext): MemberPart & NextSets {
       memberTrust(trustedCas === undefined ? files : { ...files, "ca.pem": cas.bundle(trustedCas) });
     if (stored !== undefined && fit(member, stored)) return trusting(stored);
     const files = await issueMember(profilesOf(member), context);
+    await recordIssued(context.folder, name, files);
     await publishSet(folderOf(name), files);
     return trusting(files);
   }
@@ -144,6 +146,7 @@ export function memberSets(context: TrustContext): MemberPart & NextSets {
         readRequest(requests.peer, `the peer request of ${name}`),
       ]);
       const files = await certifyMember(profiles, keys, context);
+      await recordIssued(context.folder, name, files);
       const {
         "ca.pem": trusted = "",
         "server.pem": server = "",
@@ -210,6 +213,7 @@ function renewal(context: RenewalContext): Authority["renew"] {
       return { server: stored["server.pem"] ?? "", peer: stored["peer.pem"] ?? "" };
     const profiles = withNamesOf([shown.server, shown.peer], context.profilesOf(member));
     const files = await certifyMember(profiles, keys, context);
+    await recordIssued(context.folder, name, files, [shown.server, shown.peer]);
     if (mirrored) await publishSet(context.folderOf(name), { ...stored, ...files });
     return { server: files["server.pem"] ?? "", peer: files["peer.pem"] ?? "" };
   };

@@ -1,10 +1,13 @@
 /** Revokes certificates: `quorate certs revoke`. This only changes the records; the next `up` updates the members. */
+import type { X509Certificate } from "node:crypto";
 import { byHand, quorate, onlyIf } from "../../base/errors/advice.js";
 import { QuorateError, invariant } from "../../base/errors/errors.js";
 import type { Remedy } from "../../base/errors/remedy.js";
+import { sha256Of } from "../../base/files/digest.js";
 import type { Spec, TlsSpec } from "../../cluster-file/spec.js";
 import { nowOf, type AuthorityOptions } from "./ca.js";
 import { issuedClients } from "./issued-clients.js";
+import { issuedMembers } from "./issued-members.js";
 import { pkiFolder } from "./files.js";
 import { successionOf } from "./open-authority.js";
 import { certificatesIn, validityOf } from "./pem.js";
@@ -18,6 +21,8 @@ export interface Known {
   readonly serial: string;
   /** ISO 8601. */
   readonly ends: string;
+  /** Digest of its public key. */
+  readonly key?: string;
 }
 
 export interface Revocation {
@@ -33,9 +38,9 @@ export interface Revocation {
 const serialForm = /^[0-9A-F]{8,40}$/;
 
 /**
- * Record certificates as revoked.
+ * Record certificates as revoked, and with each one every other that has its key.
  * @param what a name from `certs issue` or from `known`, or a serial in hex, with or without colons
- * @param known certificates other than those of clients, such as members'
+ * @param known certificates other than those of clients that are in use, such as members'
  * @throws QuorateError E_REVOKE_UNKNOWN, E_REVOKE_NEEDED, E_REVOCATION_OFF, and the CA's errors when it cannot sign
  */
 export async function revoke(
@@ -50,18 +55,27 @@ export async function revoke(
   demandList(spec);
   await successionOf(spec, tls, options).signing().signer();
   const now = nowOf(options);
-  const clients = (await issuedClients(spec)).map(({ name, cert }) => knownOf(name, cert));
-  const found = matching([...clients, ...known], what);
-  for (const one of found) demandSpare(tls, what, one.name);
+  const folder = pkiFolder(spec);
+  const clients = (await issuedClients(spec)).flatMap(({ name, cert }) =>
+    certificatesIn(cert, name)
+      .slice(0, 1)
+      .map((leaf) => knownOf(name, leaf)),
+  );
+  const earlier = (await issuedMembers(folder))
+    .map(({ name, leaf }) => knownOf(name, leaf))
+    .filter(({ ends }) => Date.parse(ends) > now);
+  const all = [...earlier, ...clients, ...known];
+  const found = matching(all, what);
+  const current = new Set([...clients, ...known]);
+  for (const one of found) if (current.has(one)) demandSpare(tls, what, one.name);
   const serial = what.replaceAll(":", "").toUpperCase();
   const entries: RevokedCertificate[] = found.map((one) => ({
     ...{ serial: one.serial, name: one.name, reason, at: new Date(now).toISOString(), ends: one.ends },
   }));
   if (found.length === 0) {
-    if (!serialForm.test(serial)) throw unknown(what, [...clients, ...known]);
+    if (!serialForm.test(serial)) throw unknown(what, all);
     entries.push({ serial: serial.replace(/^0+/, ""), name: "unknown", reason, at: new Date(now).toISOString() });
   }
-  const folder = pkiFolder(spec);
   const record = readRevocations(folder);
   const before = (entry: RevokedCertificate): RevokedCertificate | undefined =>
     record.revoked.find((one) => one.serial === entry.serial);
@@ -71,16 +85,17 @@ export async function revoke(
   return { added, already, unknown: found.length === 0 };
 }
 
-function knownOf(name: string, pem: string): Known {
-  const [leaf] = certificatesIn(pem, name);
-  invariant(leaf !== undefined, `a certificate was issued for ${name}`);
-  return { name, serial: leaf.serialNumber, ends: validityOf(leaf).notAfter.toISOString() };
+export function knownOf(name: string, leaf: X509Certificate): Known {
+  const key = sha256Of(leaf.publicKey.export({ type: "spki", format: "der" }));
+  return { name, serial: leaf.serialNumber, ends: validityOf(leaf).notAfter.toISOString(), key };
 }
 
-/** Certificates with this name or serial, without duplicates. */
+/** Certificates with this name or serial, and those with one of their keys. Of duplicates, the last one is taken. */
 function matching(known: readonly Known[], what: string): Known[] {
   const bare = (serial: string): string => serial.replaceAll(":", "").toUpperCase().replace(/^0+/, "");
-  const found = known.filter(({ name, serial }) => name === what || bare(serial) === bare(what));
+  const isNamed = ({ name, serial }: Known): boolean => name === what || bare(serial) === bare(what);
+  const keys = new Set(known.filter(isNamed).flatMap(({ key }) => key ?? []));
+  const found = known.filter((one) => isNamed(one) || (one.key !== undefined && keys.has(one.key)));
   return [...new Map(found.map((one) => [one.serial, one])).values()];
 }
 

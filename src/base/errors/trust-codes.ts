@@ -77,7 +77,7 @@ export const trustCodes = define({
     title: "no certificate with that name or serial is known",
     ...step(byHand`${quorate("certs")} shows every certificate with its name; --json shows serials`),
   },
-  E_REVOKE_NEEDED: { title: "a certificate that is in use cannot be revoked", next: "replace it first" },
+  E_REVOKE_NEEDED: { title: "a certificate cannot be revoked", next: "replace it, or its CA" },
   E_REVOCATION_OFF: {
     title: "quorate does not manage this cluster's CRL",
     next: "check `tls.revocation` and `client-crl-file` in the cluster file",

@@ -1,6 +1,7 @@
 /** `quorate certs revoke NAME|SERIAL`. */
 import type { JobEvent } from "../../library/events.js";
 import { revokeCertificate, type RevokeOptions } from "../../library/certificates/revoke.js";
+import { problemLines } from "../../render/error-text.js";
 import { followChange } from "../follow-change.js";
 import type { SecretOptions } from "../secrets.js";
 import type { Session } from "../session.js";
@@ -17,6 +18,8 @@ export async function run(
   const following = followChange(session, context, { ...options, onEvent: (event) => print(session, event) });
   const { reason, acceptDowntime } = options;
   const result = await revokeCertificate(context, { ...following, certificate, reason, acceptDowntime });
+  const unrevoked = result.problems.filter(({ code }) => code === "E_REVOKE_NEEDED");
+  session.warn(...unrevoked.flatMap((problem) => ["", ...problemLines(problem, session.layout)]));
   return printTrustProblems(session, result);
 }
 

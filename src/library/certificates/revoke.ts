@@ -1,9 +1,10 @@
 import type { Reason } from "../../adapters/pki/revocation-record.js";
 import { demandNotKept } from "../../platforms/of-cluster.js";
 import { revoke } from "../../use-cases/certificates/revoke.js";
+import { unrecordedCertificates } from "../../use-cases/certificates/unrecorded-certificates.js";
 import { applyQuestion, demandNotAborted, makeChange } from "../change/change.js";
 import type { Allowances } from "../change/options.js";
-import type { ChangeResult } from "../change/result.js";
+import { hasEnded, type ChangeResult } from "../change/result.js";
 import { demandTls } from "../check-options.js";
 import { obtainConsent } from "../consent.js";
 import type { Context } from "../context.js";
@@ -28,6 +29,14 @@ export async function revokeCertificate(context: Context, options: RevokeOptions
     const revocation = await revoke(spec, world, certificate, { reason, passphrase: context.options.passphrase });
     options.onEvent?.({ type: "revoked", revocation });
     const planning = { downtime: options.acceptDowntime };
-    return makeChange(context, { spec, world, planning, question: applyQuestion(spec) }, options);
+    const names = new Set([...revocation.added, ...revocation.already].map(({ name }) => name));
+    const left = await unrecordedCertificates(spec, world, [...names]);
+    const result = await makeChange(context, { spec, world, planning, question: applyQuestion(spec) }, options);
+    if (left.length === 0) return result;
+    return {
+      ...result,
+      outcome: hasEnded(result) ? "degraded" : result.outcome,
+      problems: [...result.problems, ...left],
+    };
   });
 }

@@ -22,7 +22,7 @@ import { clientHostsIn } from "../../engine/plan/clients/client-hosts.js";
 import type { ClientHost } from "../../engine/plan/clients/client-host.js";
 
 /** One PEM text and where it was seen. */
-interface FoundCertificate {
+export interface FoundCertificate {
   readonly use: string;
   readonly place: string;
   readonly pem: string;
@@ -33,23 +33,10 @@ const dialDeadline = 3_000;
 
 /** Every certificate that can be seen now, one row each. Hosts and listeners that do not answer are in the remarks. */
 export async function collectCertificates(spec: Spec, world: World): Promise<Certificates> {
-  const [stored, hosts, wire, clients] = await Promise.all([
-    inStore(spec, world),
-    onHosts(spec, world),
-    onTheWire(spec, world),
-    onClients(spec, world),
-  ]);
+  const { certificates, remarks } = await findCertificates(spec, world);
   const trusted = [await world.authority.trusted(), world.authority.trustedByPeers?.()];
   const trustedCertificates = trusted.flatMap((pem) => (pem === undefined ? [] : certificatesIn(pem, "ca")));
-  // The first use names a row, and quorate's login at kubeadm's etcd is a copy of a node's.
-  const inFiles = platformKeeps(spec, "certificates")
-    ? [...hosts.certificates, ...stored]
-    : [...stored, ...hosts.certificates];
-  const rows = merge(
-    [...inFiles, ...wire.certificates, ...clients.certificates],
-    trustedCertificates,
-    world.clock.now(),
-  );
+  const rows = merge(certificates, trustedCertificates, world.clock.now());
   const { revoked, list } = readRevocations(pkiFolder(spec));
   const crlRemarks =
     list === undefined
@@ -64,7 +51,28 @@ export async function collectCertificates(spec: Spec, world: World): Promise<Cer
   const issuedRemarks = [...current.filter(isLeftBehind).map(leftBehindRemark), ...replaced.map(replacedRemark)];
   return {
     rows: [...current, ...replaced],
-    remarks: [...hosts.remarks, ...wire.remarks, ...clients.remarks, ...issuedRemarks, ...crlRemarks],
+    remarks: [...remarks, ...issuedRemarks, ...crlRemarks],
+  };
+}
+
+/** A certificate is listed once for each place. Its first use is the one that names it. */
+export async function findCertificates(
+  spec: Spec,
+  world: World,
+): Promise<{ certificates: FoundCertificate[]; remarks: string[] }> {
+  const [stored, hosts, wire, clients] = await Promise.all([
+    inStore(spec, world),
+    onHosts(spec, world),
+    onTheWire(spec, world),
+    onClients(spec, world),
+  ]);
+  // quorate's login at kubeadm's etcd is a copy of a node's.
+  const inFiles = platformKeeps(spec, "certificates")
+    ? [...hosts.certificates, ...stored]
+    : [...stored, ...hosts.certificates];
+  return {
+    certificates: [...inFiles, ...wire.certificates, ...clients.certificates],
+    remarks: [...hosts.remarks, ...wire.remarks, ...clients.remarks],
   };
 }
 

@@ -1,12 +1,12 @@
 /** Add a certificate to the CRL. Applying the next plan brings the CRL to every member. */
 import type { Reason } from "../../adapters/pki/revocation-record.js";
 import { adviceWord } from "../../base/errors/advice.js";
-import { revoke as putOnRecord, type Known, type Revocation } from "../../adapters/pki/revoke.js";
+import { certificatesIn } from "../../adapters/pki/pem.js";
+import { knownOf, revoke as putOnRecord, type Known, type Revocation } from "../../adapters/pki/revoke.js";
 import type { AskPassphrase } from "../../adapters/pki/secret.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import type { World } from "../../world/world.js";
-import type { CertificateRow } from "./certificate-rows.js";
-import { collectCertificates } from "./certificates.js";
+import { findCertificates, type FoundCertificate } from "./certificates.js";
 import { whileLocked } from "../change/locking.js";
 
 /**
@@ -20,16 +20,25 @@ export async function revoke(
   what: string,
   options: { readonly reason?: Reason; readonly passphrase?: AskPassphrase } = {},
 ): Promise<Revocation> {
-  const { rows } = await collectCertificates(spec, world);
+  const known = namedOnce((await findCertificates(spec, world)).certificates);
   const { reason = "unspecified", passphrase } = options;
   return whileLocked(spec, world, `quorate certs revoke ${adviceWord(what)}`, () =>
-    putOnRecord(spec, what, reason, rows.map(knownOf), { ...(passphrase !== undefined && { passphrase }) }),
+    putOnRecord(spec, what, reason, known, { ...(passphrase !== undefined && { passphrase }) }),
   );
 }
 
+/** In a PEM text with a leaf, the others only complete the chain. */
+function namedOnce(found: readonly FoundCertificate[]): Known[] {
+  const known = found.flatMap(({ use, place, pem }) =>
+    certificatesIn(pem, place)
+      .slice(0, use === "ca" ? undefined : 1)
+      .map((one) => knownOf(nameOf(use), one)),
+  );
+  return known.filter((one, index) => known.findIndex(({ serial }) => serial === one.serial) === index);
+}
+
 /** Derive the name from a use such as "client backup" or "etcd1 server". */
-function knownOf({ use, serial, notAfter }: CertificateRow): Known {
-  const [first = "", second] = use.split(" ");
-  const name = use === "ca" ? "ca" : use === "peer probe" ? "root" : first === "client" ? (second ?? "") : first;
-  return { name, serial, ends: notAfter };
+function nameOf(use: string): string {
+  const [first = "", second = ""] = use.split(" ");
+  return use === "peer probe" ? "root" : first === "client" ? second : first;
 }
