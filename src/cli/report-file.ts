@@ -1,5 +1,4 @@
 /** `--html` of doctor and drill. */
-import { replaceFile } from "../base/files/durable-file.js";
 import { packageText } from "../base/files/package-file.js";
 import type { Diagnosis } from "../engine/diagnosis/diagnosis.js";
 import type { ClusterEvidence } from "../engine/diagnosis/evidence/cluster-evidence.js";
@@ -9,7 +8,7 @@ import { writeOutput } from "../use-cases/doctor/output-file.js";
 
 /** Only its owner may read the file, since it has log lines and names of keys. */
 export async function writeReport(path: string, evidence: ClusterEvidence, diagnosis: Diagnosis): Promise<void> {
-  await replaceFile(path, reportHtml(evidence, diagnosis, assets()), 0o600);
+  await writeOutput(path, reportHtml(evidence, diagnosis, assets()));
 }
 
 export const writeDrillReport = (path: string, series: DrillSeries): Promise<void> =>

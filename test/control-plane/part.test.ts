@@ -91,7 +91,7 @@ test("the files are written out for the owner alone, and replace nothing", async
   const cluster = await open("cluster.yaml", { cwd: folder });
   await cluster.controlPlaneFiles({ out: "saved" });
   const [out, key] = [join(folder, "saved"), join(folder, "saved/root", pki, "etcd/ca.key")];
-  expect(readdirSync(out).toSorted()).toEqual(["kubeadm.yaml", "manifests", "root"]);
+  expect(readdirSync(out).toSorted()).toEqual([".gitignore", "kubeadm.yaml", "manifests", "root"]);
   expect(readFileSync(key, "utf8")).toBe("secret etcd/ca");
   expect([out, key].map((path) => statSync(path).mode & 0o777)).toEqual([0o700, 0o600]);
   writeFileSync(key, "mine");

@@ -138,7 +138,7 @@ test("data folders are written for names that do not resolve, also after a kille
   const { run, cwd } = place("mkdir -p new/.x.quorate-incomplete/member/left");
   const said = await run(`${toFolder} ${members} --json`);
   expect(BigInt(JSON.parse(said.out).bumpedTo)).toBeGreaterThan(1_000_000_000n);
-  expect(readdirSync(join(cwd, "new"))).toEqual(["x", "y"]);
+  expect(readdirSync(join(cwd, "new"))).toEqual([".gitignore", "x", "y"]);
   expect(readdirSync(join(cwd, "new/x/member"))).toEqual(["snap", "wal"]);
   expect((await run("backup cat /a --snapshot new/y")).out).toBe("second");
 });
@@ -156,7 +156,7 @@ test("no folder is written when one exists", async () => {
   const { run, cwd } = place();
   mkdirSync(join(cwd, "new/y"), { recursive: true });
   expect((await run(`${toFolder} ${members}`)).err).toContain("E_FILE_EXISTS");
-  expect(readdirSync(join(cwd, "new"))).toEqual(["y"]);
+  expect(readdirSync(join(cwd, "new"))).toEqual([".gitignore", "y"]);
 });
 
 test.each([

@@ -83,7 +83,7 @@ it("a connection file schedules backups and the archive", async () => {
     schedules: [{ job: "backup", last: { ok: true } }],
     backups: { overdue: false, list: [expect.anything()] },
   });
-  expect(readdirSync(join(home, "vault"))).not.toEqual([]);
+  expect(readdirSync(join(home, "vault", "backups"))).not.toEqual([]);
   const { header } = JSON.parse((await etcd.etcdctl("put", "/a", "1", "-w", "json")).stdout);
   await eventually(() => monitor.state().archive).toMatchObject({ running: true, revision: String(header.revision) });
   expect(await monitor.runs("etcd")).toContainEqual(

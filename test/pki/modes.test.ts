@@ -41,6 +41,8 @@ test.each([0o000, 0o022, 0o077])("creates private files and folders under umask 
   await openAuthority(spec).client();
   await issueClient(spec, "more", { out: join(folder, "out") });
   expect(modes.size).toBeGreaterThan(15);
+  // It has only names, and git must read it also where quorate has run with sudo.
+  expect(modes.delete(join(folder, "out", ".gitignore"))).toBe(true);
   for (const [path, mode] of modes) {
     expect([path, mode]).toEqual([path, /\.pem(\.[0-9a-f]+)?$/.test(path) ? "600" : "700"]);
   }

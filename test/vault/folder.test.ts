@@ -15,13 +15,13 @@ vaultContract(
   async (name) => filesIn(join(root, name)).filter((path) => path.includes("/.")).length,
 );
 
-test.each([100_000, 3 << 20])("a disk too small for %i bytes is reported, and is left empty", async (size) => {
+test.each([100_000, 3 << 20])("a disk too small for %i bytes is reported, and keeps no part of them", async (size) => {
   const disk = await smallDisk(65_536);
   try {
     await expect((await vaultAt(disk.path)).create("a/x", [Buffer.alloc(size)])).rejects.toThrow(
       "cannot write a/x: ENOSPC",
     );
-    expect(filesIn(disk.path)).toEqual([]);
+    expect(filesIn(disk.path)).toEqual([".gitignore"]);
   } finally {
     await disk.unmount();
   }

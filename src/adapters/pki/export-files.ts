@@ -3,6 +3,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { byHand, quorate } from "../../base/errors/advice.js";
 import { replaceFile } from "../../base/files/durable-file.js";
+import { entryPattern, ignoreInGit } from "../../base/files/git-ignore.js";
 import { ifThere } from "../../base/files/if-there.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { makeFolder } from "./files.js";
@@ -14,8 +15,8 @@ import { certificatesOnly, countKeys, decodePem } from "./supplied-pem.js";
 import type { Authority } from "./authority.js";
 
 /**
- * Write files to a folder that the operator chose, readable only by their owner. Existing files with the same content
- * are kept.
+ * Write files to a folder that the operator chose, readable only by their owner, and ignored by git. Existing files with
+ * the same content are kept.
  * @returns absolute paths
  * @throws QuorateError E_TLS_EXISTS when a file exists with other content; then nothing is written
  */
@@ -30,6 +31,7 @@ export async function exportFiles(
   const there = await Promise.all(toWrite.map(({ path }) => ifThere(readFile(path))));
   throwAny(toWrite.flatMap(({ path, content }, index) => conflictsOf(path, there[index], content)));
   await makeFolder(folder);
+  await ignoreInGit(folder, Object.keys(files).map(entryPattern));
   for (const [index, { path, content }] of toWrite.entries())
     if (there[index] === undefined) await replaceFile(path, content);
   return toWrite.map(({ path }) => path);

@@ -4,6 +4,7 @@ import { existsSync } from "node:fs";
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { replaceFile } from "../../base/files/durable-file.js";
+import { entryPattern, ignoreInGit } from "../../base/files/git-ignore.js";
 import type { MemberSpec, Spec, TlsSpec } from "../../cluster-file/spec.js";
 import { adoptedNames } from "./adopted-names.js";
 import type { AuthorityOptions } from "./ca.js";
@@ -34,13 +35,13 @@ export async function writeRequests(
   directory: string,
   warn: AuthorityOptions["warn"],
 ): Promise<CertificateRequest[]> {
-  const isNew = (await mkdir(directory, { recursive: true, mode: 0o700 })) !== undefined;
-  if (isNew) await replaceFile(join(directory, ".gitignore"), "*.key\n", 0o644);
+  await mkdir(directory, { recursive: true, mode: 0o700 });
 
   async function write(stem: string, member: string | undefined, profile: Profile): Promise<CertificateRequest> {
     const key = join(directory, `${stem}.key`);
     const csr = join(directory, `${stem}.csr`);
     const isNewKey = !existsSync(key);
+    await ignoreInGit(directory, [entryPattern(`${stem}.key`)]);
     if (isNewKey) await writeOnce(key, keyPem((await makeKey(tls.algorithm)).privateKey));
     const privateKey = await readKey(key);
     if (tls.hasExplicitAlgorithm === true && !hasAlgorithm(privateKey, tls.algorithm))

@@ -3,6 +3,7 @@ import { readdir, readFile, readlink } from "node:fs/promises";
 import { hostname, userInfo } from "node:os";
 import { dirname, join, posix, relative } from "node:path";
 import { replaceFile, temporaryNames } from "../../base/files/durable-file.js";
+import { ignoreFileInGit } from "../../base/files/git-ignore.js";
 import { ifThere } from "../../base/files/if-there.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { backupOf, defaultVault } from "../../cluster-file/backup-spec.js";
@@ -55,7 +56,10 @@ export async function exportRecords(spec: Spec, { lock, withoutCaKey, now, path 
     ...{ hasCaKey, entries },
   };
   const text = await seal(bundleText(bundle), lock);
-  if (path !== undefined) await replaceFile(path, text);
+  if (path !== undefined) {
+    await ignoreFileInGit(path);
+    await replaceFile(path, text);
+  }
   return { text, entries: entries.length, hasCaKey, outside: filesOutside(spec) };
 }
 

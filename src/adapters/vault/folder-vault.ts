@@ -3,6 +3,7 @@ import { createReadStream } from "node:fs";
 import { link, lstat, mkdir, rm, rmdir, unlink } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { syncFolder, temporaryName, temporaryNames } from "../../base/files/durable-file.js";
+import { ignoreInGit } from "../../base/files/git-ignore.js";
 import { ifThere } from "../../base/files/if-there.js";
 import { writeStream } from "../../base/files/write-stream.js";
 import { filesBelow, readListed } from "./folder-files.js";
@@ -11,9 +12,12 @@ import type { VaultAdapter } from "./vault.js";
 
 const mostOpenFiles = 64;
 const concurrency = 8;
+/** The directories of the backups and of their archives, by the form of a backup's name. */
+const backupPatterns = ["backups", "archive"].map((folder) => `/${folder}/[0-9]*-????????T????Z-????/`);
 
 /** @param root absolute path; it is created at the first write */
 export function folderVault(root: string): VaultAdapter {
+  let ignoring: Promise<void> | undefined;
   return {
     url: root,
     concurrency,
@@ -22,6 +26,7 @@ export function folderVault(root: string): VaultAdapter {
       const temporary = temporaryName(path);
       const firstNew = (await mkdir(dirname(path), { recursive: true, mode: 0o700 })) ?? path;
       try {
+        await (ignoring ??= ignoreInGit(root, backupPatterns).finally(() => (ignoring = undefined)));
         await writeStream(temporary, content, { durable: true });
         await link(temporary, path);
       } catch (error) {

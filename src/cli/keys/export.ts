@@ -3,6 +3,7 @@ import { open, rm } from "node:fs/promises";
 import { resolve } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { QuorateError } from "../../base/errors/errors.js";
+import { ignoreFileInGit } from "../../base/files/git-ignore.js";
 import { exportKeys } from "../../data/keys/export-keys.js";
 import { keyText, parseKey } from "../../data/keys/key-text.js";
 import { jsonText } from "../../render/printable.js";
@@ -44,6 +45,7 @@ async function writeNewFile(path: string, lines: AsyncIterable<object>): Promise
     for await (const line of lines) yield `${jsonText(line)}\n`;
   }
   try {
+    await ignoreFileInGit(path);
     await pipeline(text, file.createWriteStream({ flush: true }));
   } catch (error) {
     await rm(path, { force: true });

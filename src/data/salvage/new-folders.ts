@@ -1,9 +1,10 @@
 /** Creates folders so that none has its name before all are complete and on the disk. */
 import { existsSync, renameSync } from "node:fs";
 import { mkdir, open, readdir, rm } from "node:fs/promises";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { QuorateError } from "../../base/errors/errors.js";
 import { syncFolder } from "../../base/files/durable-file.js";
+import { entryPattern, ignoreInGit } from "../../base/files/git-ignore.js";
 
 /** @throws QuorateError E_FILE_EXISTS */
 export function demandAbsent(parent: string, names: readonly string[]): void {
@@ -28,6 +29,8 @@ export async function createFolders(
     for (const name of names) await rm(pathOf(name), { recursive: true, force: true });
   };
   await mkdir(parent, { recursive: true });
+  // Not inside them: etcd warns of a file that it does not know in its data directory.
+  await ignoreInGit(parent, [...names, ...names.map((name) => basename(pathOf(name)))].map(entryPattern));
   await removeIncomplete();
   try {
     await write(pathOf);

@@ -4,6 +4,7 @@ import { dirname } from "node:path";
 import { QuorateError } from "../../base/errors/errors.js";
 import { readStart, whyUnreadable } from "../../base/files/bounded-file.js";
 import { replaceFile } from "../../base/files/durable-file.js";
+import { ignoreFileInGit } from "../../base/files/git-ignore.js";
 
 const beginnings = {
   bundle: /^\{"format":\d+,"kind":"bundle of doctor"/,
@@ -33,7 +34,11 @@ export async function demandWritable(path: string, kind: keyof typeof beginnings
 }
 
 /** @throws QuorateError E_BUNDLE */
-export const writeOutput = (path: string, text: string): Promise<void> =>
-  replaceFile(path, text, 0o600).catch((cause: unknown) =>
-    Promise.reject(unwritable(path, whyUnreadable(cause), cause)),
-  );
+export async function writeOutput(path: string, text: string): Promise<void> {
+  try {
+    await ignoreFileInGit(path);
+    await replaceFile(path, text, 0o600);
+  } catch (cause) {
+    throw cause instanceof QuorateError ? cause : unwritable(path, whyUnreadable(cause), cause);
+  }
+}

@@ -6,6 +6,7 @@ import { metricsUrlOf } from "./formats/prometheus/scrape.js";
 import { quorateText } from "../../base/errors/instructions.js";
 import { ifThere } from "../../base/files/if-there.js";
 import { replaceFile } from "../../base/files/durable-file.js";
+import { entryPattern, ignoreInGit } from "../../base/files/git-ignore.js";
 import type { ClientIdentity } from "../../adapters/pki/authority.js";
 import { nowOf, type AuthorityOptions } from "../../adapters/pki/ca.js";
 import { isKeptClientValid, keptClient } from "../../adapters/pki/kept-client.js";
@@ -45,8 +46,8 @@ export async function exportScraper(
   const inner = innerOf(spec);
   await mkdir(folder, { recursive: true });
   await mkdir(join(folder, inner), { recursive: true, mode: 0o700 });
-  for (const [name, text] of Object.entries({ ".gitignore": "*\n", ...files }))
-    await replaceFile(join(folder, inner, name), text);
+  await ignoreInGit(join(folder, inner), Object.keys(files).map(entryPattern));
+  for (const [name, text] of Object.entries(files)) await replaceFile(join(folder, inner, name), text);
   const tls = { ca: `${inner}/ca.pem`, cert: `${inner}/client.pem`, key: `${inner}/client-key.pem` };
   return { tls, written: Object.values(tls).map((path) => join(folder, path)) };
 }

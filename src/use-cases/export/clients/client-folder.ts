@@ -3,6 +3,7 @@ import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { issuedClients } from "../../../adapters/pki/issued-clients.js";
 import { replaceFile } from "../../../base/files/durable-file.js";
+import { entryPattern, ignoreInGit } from "../../../base/files/git-ignore.js";
 import type { Spec } from "../../../cluster-file/spec.js";
 import { demandOwn } from "../own-files.js";
 import { hasNotice } from "../../../base/files/notice.js";
@@ -32,10 +33,13 @@ export async function demandOwnFolder(
   await demandOwn(files.key, () => hasCert);
 }
 
-/** A new folder is private, and kept out of version control. @returns absolute paths */
+/** A new folder is private. The files are kept out of version control. @returns absolute paths */
 export async function writeFolder(folder: string, files: readonly FolderFile[]): Promise<string[]> {
-  const isNew = (await mkdir(folder, { recursive: true, mode: 0o700 })) !== undefined;
-  if (isNew) await replaceFile(join(folder, ".gitignore"), "*\n", 0o644);
+  await mkdir(folder, { recursive: true, mode: 0o700 });
+  await ignoreInGit(
+    folder,
+    files.map(({ name }) => entryPattern(name)),
+  );
   for (const { name, text, isSecret } of files) await replaceFile(join(folder, name), text, isSecret ? 0o600 : 0o644);
   return files.map(({ name }) => join(folder, name));
 }
