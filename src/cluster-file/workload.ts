@@ -55,6 +55,8 @@ export interface WorkloadMember {
   readonly hasAllSettings: boolean;
   /** Those of `settings` that a variable or a configuration file gives. */
   readonly settingSources?: Readonly<Record<string, SettingSource>> | undefined;
+  /** Flags on its command line whose variables are set too, to the same values. */
+  readonly repeatedFlags?: readonly string[] | undefined;
   /** Reads a file by its path in the container. In a pod, only those of Secrets and ConfigMaps can be read. */
   readonly readFile?: ((path: string) => Promise<string | undefined>) | undefined;
   /** Absent where etcd is started directly. It is a function, so that no variable is ever printed with the member. */

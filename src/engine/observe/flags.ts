@@ -13,6 +13,8 @@ export interface Flag {
   readonly isMistyped?: true;
   /** The configuration file has an empty text, which only etcd before 3.6 accepts. */
   readonly isBlank?: true;
+  /** It is on the command line, and its variable has the same value, as with `--name=${ETCD_NAME}`. */
+  readonly repeatsVariable?: true;
 }
 
 export type Flags = Readonly<Record<string, Flag>>;
@@ -84,7 +86,11 @@ export function flagsInForce(
 ): Flags {
   const file = configurationFileOf(words, variables);
   const read = file === undefined ? undefined : readConfiguration(file);
-  return read ?? { ...environmentFlags(variables), ...commandLineFlags(words.slice(1)) };
+  if (read !== undefined) return read;
+  const flags = environmentFlags(variables);
+  for (const [name, flag] of Object.entries(commandLineFlags(words.slice(1))))
+    flags[name] = flags[name]?.value === flag.value ? { ...flag, repeatsVariable: true } : flag;
+  return flags;
 }
 
 /** Path of the configuration file that etcd was started with. */

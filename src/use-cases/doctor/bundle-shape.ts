@@ -205,6 +205,7 @@ const member = object({
   clusterId: text.optional(),
   version: text.optional(),
   settings: z.record(text, text).optional(),
+  repeatedFlags: texts.optional(),
   configFile: optional({ path: text }).optional(),
   unsafeData: object({ directories: texts, isLostAt: z.enum(["stop", "removal"]) }).optional(),
   service: object({

@@ -123,6 +123,7 @@ async function examineMember(
     name,
     settings,
     hasAllSettings,
+    repeatedFlags: member.repeatedFlags,
     ...(areFromFile(member.settingSources) && { configFile: {} }),
     host: { ...hostOf(member.place, state, events, log.isInStartScript), disk },
     logLines: log.lines,

@@ -5,6 +5,7 @@ import type { WorkloadMember } from "../../cluster-file/workload.js";
 import { containerName } from "./clusters.js";
 import type { ContainerStart } from "./read-start.js";
 import { versionOfImage } from "../../base/versions/image.js";
+import { repeatedFlagsOf } from "../../engine/observe/settings/values.js";
 import type { Flags } from "../../engine/observe/flags.js";
 import { movedText, pathsOf, unsafeDataIn } from "../../engine/observe/settings/directories.js";
 import { certifiedName } from "./certified-name.js";
@@ -32,6 +33,7 @@ export function membersOf(starts: readonly ContainerStart[]): WorkloadMember[] {
       settings,
       hasAllSettings,
       settingSources: sourcesOf(description?.flags ?? {}),
+      repeatedFlags: repeatedFlagsOf(description?.flags),
       ownersStart: start.ownersStart,
       readFile: (path) => found.readFile(path),
       clientFiles: start.clientFiles,

@@ -171,6 +171,8 @@ export interface MemberEvidence {
    */
   readonly settings?: Readonly<Record<string, string>> | undefined;
   readonly hasAllSettings?: boolean | undefined;
+  /** Flags on its command line whose variables are set too, to the same values. */
+  readonly repeatedFlags?: readonly string[] | undefined;
   readonly configFile?: ConfigFile | undefined;
   readonly unsafeData?: UnsafeData | undefined;
   readonly api?: ApiEvidence | undefined;

@@ -17,6 +17,12 @@ export const flagsFrom = (settings: Settings, source: Source): Flags =>
 export const areFromFile = (flags: Readonly<Record<string, { readonly source: string }>> = {}): boolean =>
   Object.values(flags).some(({ source }) => source === "configuration file");
 
+/** @returns the names of the flags that repeat their variables; undefined when there are none */
+export function repeatedFlagsOf(flags: Flags = {}): string[] | undefined {
+  const names = Object.keys(flags).filter((name) => flags[name]?.repeatsVariable === true);
+  return names.length === 0 ? undefined : names;
+}
+
 /** The file to which etcd writes its log, unless it also writes to its supervisor. */
 export function logFileOf(flags: Flags): string | undefined {
   const outputs = flags["log-outputs"]?.value.split(",") ?? [];

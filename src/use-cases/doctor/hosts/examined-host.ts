@@ -13,7 +13,7 @@ import { diskOf, limitsOf, loadOf, processOf, type Samples } from "../../../engi
 import type { Peer } from "../../../engine/observe/peer-routes.js";
 import type { Answers, ExaminedHost, HostSubject } from "./examine-host.js";
 import { logWindow, type LogWindow } from "./log-window.js";
-import { areFromFile, settingsOf } from "../../../engine/observe/settings/values.js";
+import { areFromFile, repeatedFlagsOf, settingsOf } from "../../../engine/observe/settings/values.js";
 import { changesOf } from "./start-files.js";
 import { configurationFileOf } from "../../../engine/observe/flags.js";
 import { flagsOfStart } from "../../../engine/observe/member-start.js";
@@ -32,6 +32,7 @@ export function examinedHostOf(subject: HostSubject, answers: Answers, windowMs:
     host: reachedHostOf(subject, answers),
     settings: flags && settingsOf(flags),
     hasAllSettings: running !== undefined || (flags !== undefined && subject.lacksFlags !== true),
+    repeatedFlags: repeatedFlagsOf(flags),
     ...((path !== undefined || areFromFile(flags)) && { configFile: { path } }),
     logLines: log?.lines.length === 0 ? undefined : log?.lines,
     sources: [
