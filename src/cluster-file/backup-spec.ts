@@ -64,3 +64,6 @@ export const keepIn = ({ to, keep }: BackupSpec, url: string): Keep | undefined 
 
 export const hasRetention = ({ to, keep }: BackupSpec): boolean =>
   keep !== undefined || to.some((location) => location.keep !== undefined);
+
+export const isEncrypting = ({ recipients, passphraseFile }: BackupSpec): boolean =>
+  recipients.length > 0 || passphraseFile !== undefined;

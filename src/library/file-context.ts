@@ -24,7 +24,8 @@ export function fileContext(file: string, options: ContextOptions): Context {
   const { usesFile, namedBy, readConnection, readSpec, withLogin } = clusterSource(file, { ...options, cwd, env });
   const inConnection: Context["inConnection"] = async (work) => {
     const connection = await readConnection();
-    const world = await openConnection(connection, { backup, env, sudoPassword: options.sudoPassword });
+    const { sudoPassword, warn } = options;
+    const world = await openConnection(connection, { backup, env, sudoPassword, warn });
     return closeAfter(connection, world, () => work(connection, world));
   };
   /** Named vaults need no cluster. So variables that name one, but cannot be used, must not keep them closed. */

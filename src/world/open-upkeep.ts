@@ -17,7 +17,8 @@ export function openUpkeep(world: ConnectedWorld): UpkeepWorld {
     clock: world.clock,
     ledger: {
       append: async (run, lines) => openLedger(await world.recordsFolder()).append(run, lines),
-      saveSnapshot: async (label, stream) => openLedger(await world.recordsFolder()).saveSnapshot(label, stream),
+      saveSnapshot: async (label, stream) =>
+        openLedger(await world.recordsFolder(), world.sealer).saveSnapshot(label, stream),
     },
     lockRecords: async (holder) => lockFolder(await world.recordsFolder(), holder),
   };
@@ -25,11 +26,11 @@ export function openUpkeep(world: ConnectedWorld): UpkeepWorld {
 
 /** Save a snapshot in the folder for records. @returns its path @throws as `Ledger.saveSnapshot` */
 export async function saveInRecords(
-  world: Pick<ConnectedWorld, "recordsFolder">,
+  world: Pick<ConnectedWorld, "recordsFolder" | "sealer">,
   label: string,
   stream: AsyncIterable<Uint8Array>,
 ): Promise<string> {
-  await openLedger(await world.recordsFolder()).saveSnapshot(label, stream);
+  await openLedger(await world.recordsFolder(), world.sealer).saveSnapshot(label, stream);
   return lastSaved(world, label);
 }
 

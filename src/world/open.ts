@@ -26,6 +26,7 @@ import { platformKeeps, platformOfCluster } from "../platforms/of-cluster.js";
 import { clusterIdOf } from "./cluster-id.js";
 import { readNodeLogins } from "./node-logins.js";
 import { backupsForRepair, openBackups, openBackupsOfEndpoints } from "./open-backups.js";
+import { sealerOf } from "./open-sealer.js";
 import { clock } from "./real-clock.js";
 import { openEndpoints, transportTimeouts } from "./open-endpoints.js";
 import { releaseForTrials, scratchEtcdFrom } from "./open-scratch-etcd.js";
@@ -109,7 +110,7 @@ export async function openClusterApi(connection: Connection): Promise<Connection
  */
 export async function openConnection(
   connection: Connection,
-  options: Pick<OpenOptions, "backup" | "env" | "sudoPassword"> = {},
+  options: Pick<OpenOptions, "backup" | "env" | "sudoPassword" | "warn"> = {},
 ): Promise<ConnectedWorld & Pick<World, "close">> {
   const spec = specBehind(connection);
   const api = await openClusterApi(connection);
@@ -132,6 +133,7 @@ export async function openConnection(
     ...(ofMembers && { scratchEtcd: scratchEtcdFrom(chosenRelease(connection), env, ofMembers) }),
     clusterId,
     recordsFolder: async () => spec?.stateDir ?? connection.records ?? clusterFolder(env, await clusterId()),
+    sealer: sealerOf(connection, options),
     async close() {
       await vaults.close();
       await ofMembers?.close();
@@ -145,7 +147,7 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
   demandLinuxOrMac("work on the members' hosts");
   if (spec.members.some((member) => machinePlaceOf(spec, member)?.machine.kind === "local"))
     demandProc("a member on this machine");
-  const ledger = ledgerOf(spec);
+  const ledger = ledgerOf(spec, options);
   const [knownMembers, places] = await Promise.all([ledger.knownMembers(), ledger.places()]);
   // Loaded here, so that `openClusterApi` does not wait for these modules.
   const [{ openPlace }, { openRelease }, { openPasswords }, api] = await Promise.all([
@@ -216,8 +218,8 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
 export const openJournals = (records: string): Pick<World["ledger"], "runs" | "read"> => openLedger(records);
 
 /** The members are those that are found, so none becomes a former one. */
-const ledgerOf = (spec: Spec): World["ledger"] => ({
-  ...openLedger(spec.stateDir),
+const ledgerOf = (spec: Spec, options?: OpenOptions): World["ledger"] => ({
+  ...openLedger(spec.stateDir, sealerOf(spec, options)),
   ...(wasFound(spec) && { knownMembers: async () => [], places: async () => [] }),
 });
 

@@ -8,7 +8,7 @@ import type { Container, Host, Route } from "../adapters/host/host.js";
 import type { Authority, ClientIdentity, ClientIssuer } from "../adapters/pki/authority.js";
 import type { OwnProgram, Release } from "../adapters/release/release.js";
 import type { Passwords } from "../adapters/pki/passwords.js";
-import type { Ledger } from "../adapters/records/ledger.js";
+import type { Ledger, Sealer } from "../adapters/records/ledger.js";
 import type { MemberSpec } from "../cluster-file/spec.js";
 import type {
   DatabaseCopies,
@@ -44,6 +44,8 @@ export interface ConnectedWorld extends ConnectionWorld, BackupWorld {
    * @throws QuorateError as `clusterId`
    */
   recordsFolder(): Promise<string>;
+  /** Encrypts the snapshots that are saved there; absent unless the backups are encrypted. */
+  readonly sealer?: Sealer | undefined;
 }
 
 /** What a client has of an authority. It issues nothing. The members' certificates need the operator's records. */

@@ -149,14 +149,19 @@ test("separate runs write the same folders as one", async () => {
   const line = `${toFolder} ${members} --initial-cluster-token t --bump-revision 1000`;
   expect((await one.run(line)).out).toContain("continues at revision 1043");
   for (const name of ["x", "y"]) await two.run(`${line} --name ${name}`);
-  expect(two.content().split("\n").sort()).toEqual(one.content().split("\n").sort());
+  const folders = (listing: string): string[] =>
+    listing
+      .split("\n")
+      .filter((file) => !file.endsWith("/new/.gitignore"))
+      .sort();
+  expect(folders(two.content())).toEqual(folders(one.content()));
 });
 
 test("no folder is written when one exists", async () => {
   const { run, cwd } = place();
   mkdirSync(join(cwd, "new/y"), { recursive: true });
   expect((await run(`${toFolder} ${members}`)).err).toContain("E_FILE_EXISTS");
-  expect(readdirSync(join(cwd, "new"))).toEqual([".gitignore", "y"]);
+  expect(readdirSync(join(cwd, "new"))).toEqual(["y"]);
 });
 
 test.each([

@@ -1,15 +1,13 @@
-import { mkdir, open, readFile, readdir, rm, rmdir, rename, stat, type FileHandle } from "node:fs/promises";
+import { mkdir, open, readFile, readdir, rm, rmdir } from "node:fs/promises";
 import { join } from "node:path";
-import { makeRecordsFolder, swapFile, syncFolder } from "../../base/files/durable-file.js";
+import { makeRecordsFolder, swapFile } from "../../base/files/durable-file.js";
 import { ifThere } from "../../base/files/if-there.js";
 import { readRecordFile, refuseNewerRecord } from "../../base/files/record-file.js";
 import { recordText, type RecordKind, type StoredRecord } from "../../base/files/record-format.js";
 import type { ScriptNote } from "../../cluster-file/start-script.js";
 import { withEarlierExports } from "./earlier-exports.js";
-import type { Formed, Ledger, SavedSnapshot } from "./ledger.js";
-import { digestBytes, endsWithDigest } from "../../base/files/snapshot-digest.js";
-import { processRuns } from "../../base/files/process-runs.js";
-import { QuorateError } from "../../base/errors/errors.js";
+import type { Formed, Ledger, Sealer } from "./ledger.js";
+import { savedIn, saveIn, snapshotsFolder } from "./saved-snapshots.js";
 
 /** The records that end with their cluster. */
 const forgotten: readonly RecordKind[] = [
@@ -29,7 +27,7 @@ const forgotten: readonly RecordKind[] = [
 ];
 
 /** The operator's records as files in the cluster's state folder. Each file is replaced atomically. */
-export function openLedger(stateDir: string): Ledger {
+export function openLedger(stateDir: string, sealer?: Sealer): Ledger {
   const runsDir = join(stateDir, "runs");
   const file = (name: string): string => join(stateDir, name);
   const read = (kind: RecordKind): StoredRecord | undefined => readRecordFile(kind, file(kind));
@@ -61,10 +59,10 @@ export function openLedger(stateDir: string): Ledger {
     recordExports: (exports) => write("exports.json", exports),
     clients: async () => listIn(read("clients.json")),
     recordClients: (clients) => write("clients.json", clients),
-    snapshots: () => savedIn(file("snapshots")),
+    snapshots: () => savedIn(snapshotsFolder(stateDir)),
     async saveSnapshot(label, stream) {
       await makeRecordsFolder(stateDir);
-      await saveIn(file("snapshots"), label, stream);
+      await saveIn(snapshotsFolder(stateDir), label, stream, sealer);
     },
     drills: async () => listIn(read("drills.json")),
     recordDrills: (reports) => write("drills.json", reports),
@@ -126,73 +124,4 @@ export async function writeRecord(folder: string, kind: RecordKind, value: objec
   // To save time during `up`, the folder is not synced. If a power loss brings the old file back, the next run observes
   // the hosts again.
   await swapFile(join(folder, kind), recordText(kind, value));
-}
-
-const suffix = ".db";
-/** The size of a database is a multiple of this number (`etcdutl snapshot restore` relies on it too). */
-const sectorBytes = 512;
-
-/**
- * File names contain the label and the start time, so that older snapshots with the same label are kept. Files whose
- * size no complete snapshot can have are ignored.
- */
-export async function savedIn(folder: string): Promise<readonly SavedSnapshot[]> {
-  const names = (await ifThere(readdir(folder))) ?? [];
-  const saved = await Promise.all(
-    names
-      .filter((name) => name.endsWith(suffix))
-      .map(async (name) => {
-        const { mtimeMs: at, size } = await stat(join(folder, name));
-        return { label: name.slice(0, -suffix.length).replace(/\.\d+$/, ""), path: join(folder, name), at, size };
-      }),
-  );
-  return saved.filter(({ size }) => size % sectorBytes === digestBytes).sort((a, b) => a.at - b.at);
-}
-
-/**
- * Save a snapshot. It gets its final name only when it is complete and synced: every received byte was written, and the
- * last 32 bytes are the SHA-256 of the others, as read back from the file.
- * @throws QuorateError E_JOURNAL when the file cannot be written, E_SNAPSHOT when the written snapshot is incomplete
- */
-export async function saveIn(folder: string, label: string, stream: AsyncIterable<Uint8Array>): Promise<void> {
-  await mkdir(folder, { recursive: true, mode: 0o700 });
-  await removeAbandoned(folder);
-  const path = join(folder, `${label}.${Date.now()}${suffix}`);
-  const part = `${path}.${process.pid}.part`;
-  const handle = await open(part, "wx+", 0o600);
-  try {
-    let length = 0;
-    for await (const blob of stream) {
-      // Not `write`, which reports no error when a full disk takes only a part.
-      await handle.writeFile(blob).catch(({ message }: Error) => {
-        throw new QuorateError("E_JOURNAL", `the snapshot cannot be written: ${message}`, { where: part });
-      });
-      length += blob.length;
-    }
-    await handle.sync();
-    await demandWhole(handle, length, part);
-    await handle.close();
-    await rename(part, path);
-    await syncFolder(folder);
-  } catch (error) {
-    await handle.close().catch(() => undefined);
-    await rm(part, { force: true });
-    throw error;
-  }
-}
-
-/** Remove the partial files of processes that no longer exist. */
-async function removeAbandoned(folder: string): Promise<void> {
-  for (const name of await readdir(folder)) {
-    const pid = /\.(\d+)\.part$/.exec(name)?.[1];
-    if (pid !== undefined && !processRuns(Number(pid))) await rm(join(folder, name), { force: true });
-  }
-}
-
-async function demandWhole(handle: FileHandle, length: number, path: string): Promise<void> {
-  const { size } = await handle.stat();
-  const refuse = (found: string): QuorateError =>
-    new QuorateError("E_SNAPSHOT", "the snapshot on disk is incomplete", { where: path, found });
-  if (size !== length || size <= digestBytes) throw refuse(`${size} of ${length} bytes`);
-  if (!(await endsWithDigest(path))) throw refuse("its checksum does not match its content");
 }

@@ -120,3 +120,24 @@ export interface ClientRecord {
   readonly cas: string | undefined;
   readonly certificate: (Pick<ClientLeaf, "names" | "state"> & Readonly<Record<"issuer" | "user", string>>) | undefined;
 }
+
+/** Absolute paths. */
+export interface KeyFiles {
+  readonly identities?: readonly string[] | undefined;
+  readonly passphraseFile?: string | undefined;
+}
+
+/** Encrypts one snapshot for keys that this machine has. */
+export interface Seal {
+  readonly keyFiles: KeyFiles;
+  encrypt(snapshot: AsyncIterable<Uint8Array>): AsyncIterable<Uint8Array>;
+  /** Whether this is a whole snapshot, once it is decrypted. */
+  isWhole(file: AsyncIterable<Uint8Array>): Promise<boolean>;
+}
+
+/** Present where the cluster's backups are encrypted. */
+export interface Sealer {
+  /** @returns the reason instead, when this machine could not decrypt the snapshot */
+  open(): Promise<Seal | string>;
+  warn(line: string): void;
+}

@@ -6,9 +6,10 @@ import { invariant, QuorateError } from "../../base/errors/errors.js";
 import { makeRecordsFolder, replaceFile } from "../../base/files/durable-file.js";
 import { roomIn } from "../../base/files/free-space.js";
 import { size } from "../../base/files/size-text.js";
-import { saveIn, savedIn } from "./folder-ledger.js";
+import type { Sealer } from "./ledger.js";
+import { isEncrypted, saveIn, savedIn, snapshotsFolder } from "./saved-snapshots.js";
 
-/** They have every value of the cluster, unencrypted. */
+/** They have every value of the cluster. */
 const keptMs = 24 * 3_600_000;
 
 export interface SavedHistories {
@@ -18,7 +19,7 @@ export interface SavedHistories {
 }
 
 /**
- * Also removes those that are older than a day.
+ * Also removes those that are older than a day. With a sealer, an unencrypted one waits for a later backup instead.
  * @param bytes the size of the database
  * @throws QuorateError E_JOURNAL, E_SNAPSHOT; the errors of the stream
  */
@@ -26,12 +27,13 @@ export async function saveHistory(
   records: string,
   { clusterId, bytes, now }: { readonly clusterId: string; readonly bytes: bigint; readonly now: number },
   snapshot: () => AsyncIterable<Uint8Array>,
+  sealer?: Sealer,
 ): Promise<SavedHistories> {
-  const folder = join(records, "snapshots");
+  const folder = snapshotsFolder(records);
   const label = `history-${clusterId}`;
   await makeRecordsFolder(records);
-  for (const { label: other, at, path } of await savedIn(folder))
-    if (other.startsWith("history-") && now - at > keptMs) await forgetHistory(path);
+  const old = (await savedIn(folder)).filter((one) => one.label.startsWith("history-") && now - one.at > keptMs);
+  for (const one of old) if (sealer === undefined || isEncrypted(one)) await forgetHistory(one.path);
   // The file stays for a day, in which a member on this disk may need room for a defragmentation.
   const needed = Number(bytes);
   const room = roomIn(records, needed);
@@ -42,7 +44,7 @@ export async function saveHistory(
       found: `room for ${size(room)}`,
       next: "run `etcdctl snapshot save FILE` on another disk now, and add `--snapshot FILE`",
     });
-  await saveIn(folder, label, snapshot());
+  await saveIn(folder, label, snapshot(), sealer);
   const saved = (await savedIn(folder)).filter((one) => one.label === label);
   const [newest, ...earlier] = saved.map(({ path }) => path).reverse();
   invariant(newest !== undefined, "a snapshot that was saved is listed");
@@ -71,7 +73,7 @@ export const forgetHistory = (path: string): Promise<void> => rm(path, { force: 
  * @throws QuorateError E_JOURNAL
  */
 export async function savePossibleValues(records: string, lines: Uint8Array): Promise<string> {
-  const folder = join(records, "snapshots");
+  const folder = snapshotsFolder(records);
   const path = join(folder, `possible-values.${createHash("sha256").update(lines).digest("hex").slice(0, 8)}.jsonl`);
   await makeRecordsFolder(records);
   await mkdir(folder, { recursive: true, mode: 0o700 })

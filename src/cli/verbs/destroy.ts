@@ -1,4 +1,6 @@
 /** `quorate destroy`: remove everything of the cluster except journals, snapshots, backups and their keys. */
+import { snapshotsFolder, unencryptedIn } from "../../adapters/records/saved-snapshots.js";
+import { isEncrypting } from "../../cluster-file/backup-spec.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import type { Plan } from "../../engine/plan/plan.js";
 import { destroy } from "../../library/change/destroy.js";
@@ -39,6 +41,9 @@ export async function destroyCluster(session: Session, context: Context, options
   const result = await destroy(context, { ...options, ...followChange(session, context, options) });
   const sentence = `Cluster "${spec.name}" removed. Kept: ${keptPaths(spec, result.plan).join(", ")}`;
   if (result.outcome === "done") session.print(...fitted([sentence], session.layout.width));
+  if (result.outcome === "done" && spec.backup !== undefined && isEncrypting(spec.backup))
+    for (const path of await unencryptedIn(snapshotsFolder(spec.stateDir)))
+      session.warn(`! ${path} is kept, and has values of the cluster without encryption`);
   return codeOf(result);
 }
 

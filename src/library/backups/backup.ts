@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
 import { signingKeyPath } from "../../data/backup/signing-key.js";
 import { backupRound, type Round } from "../../use-cases/backup/backup-round.js";
+import { pruneSnapshots } from "../../use-cases/backup/prune-snapshots.js";
 import type { ConnectedWorld } from "../../world/world.js";
 import type { Context } from "../context.js";
 import { inTransfer, type JobOptions } from "../job.js";
@@ -29,7 +30,7 @@ export const backup = (context: Context, options: BackupOptions = {}): Promise<R
     const reportKey = await watchSigningKey(world, (path) => options.onEvent?.({ type: "signing-key-created", path }));
     const onFailure = (done: Round): void => void options.onEvent?.({ type: "backup-failed", done });
     try {
-      return await inTransfer(options, (transfer) =>
+      const round = await inTransfer(options, (transfer) =>
         backupRound(connection, world, {
           ...transfer,
           ifDue,
@@ -42,6 +43,10 @@ export const backup = (context: Context, options: BackupOptions = {}): Promise<R
           onFailure,
         }),
       );
+      if (world.sealer !== undefined)
+        for (const path of await pruneSnapshots(world))
+          context.options.warn?.(`removed ${path}: it was not encrypted, and a later backup is restore-tested`);
+      return round;
     } finally {
       reportKey();
     }

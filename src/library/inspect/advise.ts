@@ -5,6 +5,7 @@ import { adviceOf, adviceOfConnection } from "../../use-cases/inspect/advise.js"
 import type { IdleHealing } from "../../engine/diagnosis/advice/idle-healing.js";
 import { adviceOnHealing, idleHealing } from "../../use-cases/inspect/idle-healing.js";
 import { rehearsalAdvice } from "../../use-cases/inspect/rehearsal-advice.js";
+import { storageAdvice } from "../../use-cases/inspect/storage-advice.js";
 import { connectedWorld } from "../../world/connected.js";
 import type { Context } from "../context.js";
 
@@ -14,14 +15,18 @@ export async function advise(context: Context): Promise<readonly Advice[]> {
   if (specBehind(connection) === undefined)
     return context.inConnection((_, world) =>
       together(
-        [adviceOfConnection(connection, world), rehearsalAdvice(connection, world)],
+        [adviceOfConnection(connection, world), rehearsalAdvice(connection, world), storageAdvice(connection, world)],
         idleHealing(connection, context.file),
       ),
     );
   // An expired login of kubeadm is a cause to show, and no reason to fail.
   return context.inWorld({ observing: platformKeeps(connection, "certificates") }, (spec, world) =>
     together(
-      [adviceOf(spec, world), rehearsalAdvice(spec, connectedWorld(spec, world))],
+      [
+        adviceOf(spec, world),
+        rehearsalAdvice(spec, connectedWorld(spec, world)),
+        storageAdvice(spec, connectedWorld(spec, world)),
+      ],
       idleHealing(spec, context.file, { spec, world }),
     ),
   );

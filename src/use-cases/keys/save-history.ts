@@ -19,7 +19,7 @@ export async function saveClusterHistory(
   transfer: Transfer,
 ): Promise<SavedHistories> {
   return readHistoryOf(await currentMember(connection, world), transfer, async (snapshot, about) =>
-    saveHistory(await world.recordsFolder(), { ...about, now: world.clock.now() }, snapshot),
+    saveHistory(await world.recordsFolder(), { ...about, now: world.clock.now() }, snapshot, world.sealer),
   );
 }
 

@@ -1,6 +1,8 @@
-/** Decrypts a file that another tool has encrypted with age into the work folder. */
+/** Decrypts a file that is encrypted with age into the work folder. */
 import { createReadStream } from "node:fs";
 import { stat } from "node:fs/promises";
+import { dirname } from "node:path";
+import { keyFilesIn } from "../../../adapters/records/snapshot-keys.js";
 import { QuorateError } from "../../../base/errors/errors.js";
 import { backupDefaults } from "../../../cluster-file/backup-spec.js";
 import { ageKeys } from "../age-keys.js";
@@ -16,9 +18,11 @@ export async function decrypt(
   keys: StoreOptions = {},
 ): Promise<FoundFile> {
   const { size } = await stat(path);
+  const recorded = await keyFilesIn(dirname(path));
+  const { identities = recorded.identities, passphraseFile = recorded.passphraseFile } = keys;
   const file = createReadStream(path, { highWaterMark: 1 << 20 });
   try {
-    const plain = decrypted(file, ageKeys({ ...backupDefaults, to: [] }, keys));
+    const plain = decrypted(file, ageKeys({ ...backupDefaults, to: [] }, { ...keys, identities, passphraseFile }));
     return await extraction.save({ name: name.replace(/\.age$/, ""), at, size }, plain);
   } catch (error) {
     if (!(error instanceof Error) || error instanceof QuorateError || error instanceof Unusable || "syscall" in error)

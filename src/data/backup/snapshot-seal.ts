@@ -1,0 +1,38 @@
+/** Encrypts a saved snapshot like the backups, if this machine can decrypt it: an emergency cannot wait for a key. */
+import { Writable } from "node:stream";
+import { pipeline } from "node:stream/promises";
+import { checkDigest } from "../../adapters/etcd/snapshot-check.js";
+import type { Seal } from "../../adapters/records/ledger.js";
+import { invariant, QuorateError } from "../../base/errors/errors.js";
+import type { BackupSpec } from "../../cluster-file/backup-spec.js";
+import { ageKeys } from "./age-keys.js";
+import { decrypted, encrypted } from "./age-payload.js";
+import type { StoreOptions } from "./store.js";
+
+/** @returns the reason instead, when the keys at hand do not decrypt it */
+export async function openSeal(settings: BackupSpec, options: StoreOptions): Promise<Seal | string> {
+  const identities = options.identities ?? (settings.identity === undefined ? undefined : [settings.identity]);
+  const keyFiles = { identities, passphraseFile: options.passphraseFile ?? settings.passphraseFile };
+  if (settings.recipients.length > 0 && identities === undefined) return "`backup.encrypt` names no `identity`";
+  try {
+    const envelope = await ageKeys(settings, keyFiles).envelope();
+    invariant(envelope !== undefined, "the settings ask for encryption");
+    // Not the keyring that has made the envelope, which remembers its key.
+    const reader = ageKeys(settings, keyFiles);
+    await reader.fileKey(envelope.header);
+    return {
+      keyFiles,
+      encrypt: (snapshot) => encrypted(snapshot, envelope),
+      isWhole: (file) =>
+        pipeline(checkDigest(decrypted(file, reader)), discarded()).then(
+          () => true,
+          () => false,
+        ),
+    };
+  } catch (error) {
+    if (error instanceof QuorateError) return error.message;
+    throw error;
+  }
+}
+
+const discarded = (): Writable => new Writable({ write: (_chunk, _encoding, done) => done() });

@@ -1,0 +1,70 @@
+/** What `advise` says about the places and the content of backups, and about the copies in the records. */
+import { prefixEnd } from "../../adapters/etcd/keys/bytes.js";
+import { snapshotsFolder, unencryptedIn } from "../../adapters/records/saved-snapshots.js";
+import { within } from "../../base/time/within.js";
+import { isEncrypting } from "../../cluster-file/backup-spec.js";
+import { specBehind, type Connection } from "../../cluster-file/connection.js";
+import { asFailure } from "../../data/backup/failure.js";
+import type { BackupRow } from "../../data/backup/rows.js";
+import { storedFormOf } from "../../data/kubernetes/decode/stored-form.js";
+import { defaultRoot } from "../../data/kubernetes/object-key.js";
+import { inWords, type Advice } from "../../engine/diagnosis/advice/advice.js";
+import { adviseOnStorage, type LocationPlace } from "../../engine/diagnosis/advice/backup-storage.js";
+import { platformOfCluster, siteOfCluster } from "../../platforms/of-cluster.js";
+import type { ConnectedWorld } from "../../world/world.js";
+import { backupState } from "../backup/backup-state.js";
+import { placeOfLocation } from "../backup/location-place.js";
+
+type Needed = Pick<ConnectedWorld, "backups" | "clock" | "cluster" | "recordsFolder">;
+
+interface Stored {
+  readonly places: readonly LocationPlace[];
+  readonly latest: BackupRow | undefined;
+}
+
+/** Locations and members that do not answer have advice of their own. */
+const timeoutMs = 10_000;
+const readTimeoutMs = 3_000;
+/** Older Secrets keep the form in which they were written, so one is too few. Each may have 1 MiB. */
+const sampledSecrets = 50n;
+const unknown: Stored = { places: [], latest: undefined };
+
+export async function storageAdvice(connection: Connection, world: Needed): Promise<Advice[]> {
+  const { backup } = connection;
+  const spec = specBehind(connection);
+  const { places, latest } = await within(
+    timeoutMs,
+    readStored(connection, world).catch(() => unknown),
+    unknown,
+  );
+  const lacksKeys = latest !== undefined && latest.hasControlPlane !== true;
+  const records =
+    backup !== undefined && isEncrypting(backup) ? await world.recordsFolder().catch(asFailure) : undefined;
+  const drafts = adviseOnStorage({
+    places,
+    isLocal: spec?.members.every(({ host }) => host.kind === "local") === true,
+    lackedProvider: lacksKeys ? await providerOfSecrets(connection, world) : undefined,
+    hasControlPlane: spec !== undefined && platformOfCluster(spec).hasControlPlane === true,
+    unencrypted: typeof records === "string" ? await unencryptedIn(snapshotsFolder(records)) : [],
+  });
+  return drafts.map((draft) => inWords(draft, siteOfCluster(connection)));
+}
+
+async function readStored(connection: Connection, world: Needed): Promise<Stored> {
+  const { latest } = await backupState(world, { recent: true });
+  if (latest === undefined) return unknown;
+  const { to } = (await world.backups()).settings;
+  return { latest, places: await Promise.all(to.map((location) => placeOfLocation(location, connection))) };
+}
+
+/** @returns undefined also when no member lets these keys be read */
+async function providerOfSecrets({ members }: Connection, { cluster }: Needed): Promise<string | undefined> {
+  const prefix = `${defaultRoot}secrets/`;
+  const options = { rangeEnd: prefixEnd(prefix), limit: sampledSecrets, serializable: true };
+  const reads = members.map(async ({ client }) => {
+    const { kv } = await cluster.member(client.url).keys();
+    return (await kv.range(prefix, options, { deadline: readTimeoutMs })).kvs;
+  });
+  const secrets = await Promise.any(reads).catch(() => []);
+  return secrets.map(({ value }) => storedFormOf(value)).find((stored) => stored.form === "encrypted")?.provider;
+}
