@@ -1,5 +1,6 @@
 /** One connection of one run of quorate to a fake machine. */
 import { basename, dirname, join, resolve } from "node:path";
+import { stateRoot } from "../../src/cluster-file/state-root.js";
 import { QuorateError } from "../../src/base/errors/errors.js";
 import type {
   Host,
@@ -220,8 +221,17 @@ export class FakeHost implements Host {
       lock: machine.lock?.holder,
       ...(this.#lockFailure && { lockFailure: this.#lockFailure }),
       marker: files.text(join(question.state, "member.json")),
+      ...otherClusters(machine, question.state),
     };
   }
+}
+
+function otherClusters({ files }: FakeMachine, own: string): { otherClusters?: Record<string, string> } {
+  const markers = files.names(stateRoot).flatMap((name) => {
+    const marker = join(stateRoot, name) === own ? undefined : files.text(join(stateRoot, name, "member.json"));
+    return marker === undefined ? [] : [[name, marker] as const];
+  });
+  return markers.length === 0 ? {} : { otherClusters: Object.fromEntries(markers) };
 }
 
 function statOf({ files }: FakeMachine, path: string): PathStat | undefined {

@@ -1,5 +1,5 @@
 /** The monitor on fake worlds, with real files and real receivers of notifications. */
-import { appendFileSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { appendFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
@@ -164,6 +164,24 @@ describe("cluster files", () => {
     expect(monitor.lines.join()).toContain("its last valid version is observed");
     await expect(monitor.prepare("one", "apply")).rejects.toMatchObject({ code: "E_SPEC" });
   });
+
+  test.each([false, true])(
+    "a mistyped name leaves the cluster observed, and shows no plan; restart: %s",
+    async (restarts) => {
+      const text = readFileSync(at("one.yaml"), "utf8");
+      mkdirSync(at(".quorate/one"), { recursive: true });
+      writeFileSync(at(".quorate/one/formed.json"), "{}");
+      if (restarts) await monitor.close();
+      writeFileSync(at("one.yaml"), text.replace("name: one", "name: onr"));
+      if (restarts) await start();
+      await eventually(() => state().fileProblems[0]?.next).toContain("name: one");
+      expect(state().drift).toBeUndefined();
+      world.machine("b").powerOff();
+      await eventually(() => [receiver.about("file-invalid"), state().health]).toEqual([["firing"], "degraded"]);
+      writeFileSync(at("one.yaml"), text);
+      await eventually(() => state().fileProblems).toEqual([]);
+    },
+  );
 
   test("an invalid one has no plan, not an empty one", async () => {
     const text = readFileSync(at("one.yaml"), "utf8");

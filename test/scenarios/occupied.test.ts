@@ -1,5 +1,6 @@
 /** Hosts whose unit and data belong to another cluster, which a second cluster file must not damage. */
 import { describe, expect, it } from "vitest";
+import type { Spec } from "../../src/cluster-file/spec.js";
 import { attempt, type Attempt } from "../fake/attempt.js";
 import { FakeWorld, fakeOperator } from "../fake/fake-world.js";
 import { sampleSpec } from "../fake/sample-spec.js";
@@ -48,6 +49,38 @@ describe("a cluster file that names the hosts of another cluster", () => {
     expect(tried.report).toBeUndefined();
     expect(untouched(world)).toEqual(before);
     expect(before).toEqual(["a", "b", "c"].map((name) => [name, true]));
+  });
+});
+
+describe("a second cluster in the place of one that quorate has built", () => {
+  const second = sampleSpec({ name: "test" });
+  const unit = { unit: "etcd-test", path: "/etc/systemd/system/etcd-test.service" };
+  const withOwnUnit: Spec = {
+    ...second,
+    members: second.members.map((member) => ({
+      ...member,
+      unit: unit.unit,
+      paths: { ...member.paths, unit: unit.path },
+    })),
+  };
+  it.each([
+    ["unit etcd", "runs", second],
+    ["unit etcd", "is stopped", second],
+    ["the data in /var/lib/etcd", "runs", withOwnUnit],
+    ["the data in /var/lib/etcd", "is stopped", withOwnUnit],
+  ])("is told whose %s is while that one %s, and --move-aside takes nothing", async (what, state, spec) => {
+    const world = new FakeWorld(sampleSpec({ name: "prod" }));
+    await attempt(world);
+    if (state === "is stopped") for (const { supervisor } of world.machines) supervisor.stop();
+    const before = untouched(world);
+    const { plan } = await attempt(world, { spec, operator: fakeOperator("another"), moveAside: ["a", "b", "c"] });
+    expect(plan?.problems.map(({ severity, message }) => `${severity}: ${message}`)).toEqual(
+      ["a", "b", "c"].map(
+        (name) => `refuse: ${what} on the host of ${name} belongs to quorate's cluster prod, not to test`,
+      ),
+    );
+    for (const { next } of plan?.problems ?? []) expect(next).not.toMatch(/stop|--move-aside/);
+    expect(untouched(world)).toEqual(before);
   });
 });
 

@@ -210,6 +210,8 @@ export interface Reachable {
   readonly lockFailure?: "full" | "read-only";
   /** Content of the member marker. */
   readonly marker: string | undefined;
+  /** The member markers of quorate's other clusters on this host, by cluster name; left out when there are none. */
+  readonly otherClusters?: Readonly<Record<string, string>>;
   /** Processes of the program in the question. */
   readonly processes?: readonly ProcessFact[];
   /** Units of these processes and the unit in the question, by name without .service. Missing units have no entry. */

@@ -20,6 +20,7 @@ import { KeptWorld } from "./kept-world.js";
 import { readLastValid, removeLastValid, writeLastValid } from "./last-valid-file.js";
 import { limitOf, type Limit, type Loop } from "./loop.js";
 import { emptyMemory, readMemory, writeMemory, type Memory } from "./memory.js";
+import { demandSameCluster } from "./mistyped-name.js";
 import type { Log, MonitorOptions } from "./monitor.js";
 import type { Channel } from "./notify/channels.js";
 import type { ApiState, Clues } from "../../use-cases/watch/api.js";
@@ -116,7 +117,10 @@ export class Watched {
     this.kept = new KeptWorld((connection) => openCluster(shared, connection, { observing: true, readsQuota: true }));
     if (given !== undefined) this.loaded = { connection: given, text: "", named: {} };
     this.reload();
-    this.loaded ??= this.#lastValid();
+    if (this.loaded === undefined) {
+      this.loaded = this.#lastValid();
+      if (this.loaded !== undefined) this.log("warn", `${this.file} is invalid: its last valid version is observed`);
+    }
     this.memory = this.stored() ?? this.memory;
   }
 
@@ -139,9 +143,12 @@ export class Watched {
     this.#stamp = stamp;
     try {
       const read = readClusterFile(this.file, this.shared);
+      demandSameCluster(read, this.loaded ?? this.#lastValid());
       this.fileProblems = [];
       if (isSameCluster(read, this.loaded)) return;
       if (this.loaded !== undefined && read.text !== this.loaded.text) this.log("info", `${this.file} has changed`);
+      // A plan for the earlier cluster says nothing about this one.
+      if (read.connection.name !== this.loaded?.connection.name) this.hosts.forget();
       this.loaded = read;
       this.listing = undefined;
       void this.#store("the last valid file", () => writeLastValid(this.shared.stateDir, this.file, read));
@@ -155,9 +162,7 @@ export class Watched {
 
   #lastValid(): ClusterFile | undefined {
     try {
-      const kept = readLastValid(this.file, this.shared);
-      if (kept !== undefined) this.log("warn", `${this.file} is invalid: its last valid version is observed`);
-      return kept;
+      return readLastValid(this.file, this.shared);
     } catch (error) {
       this.log("error", `the last valid version of ${this.file} cannot be used: ${messageOf(error)}`);
       return undefined;

@@ -1,8 +1,9 @@
-/** Finds who else claims a member's place: processes that have its database open, and static pods of etcd. */
+/** Finds who else claims a member's place: processes that have its database open, static pods, other clusters. */
 import { posix } from "node:path";
+import { stateRoot } from "../../../cluster-file/state-root.js";
 import type { DataUser, HostQuestion, Reachable } from "../host.js";
 import type { Sections } from "./observe-sections.js";
-import { quotePath } from "../quote.js";
+import { quote, quotePath } from "../quote.js";
 import type { ScriptCall } from "../places/controls.js";
 
 export const dataUsersScript = ({ data }: HostQuestion): ScriptCall => ({
@@ -12,7 +13,13 @@ export const dataUsersScript = ({ data }: HostQuestion): ScriptCall => ({
 
 export const staticPodsScript: ScriptCall = { file: "host/observe/scripts/static-pods.sh", args: [] };
 
-type Claims = Pick<Reachable, "dataUsers" | "staticPods" | "databaseBytes">;
+/** The records of a local member lie within those of its cluster, and other clusters have theirs beside these. */
+export function otherClustersScript({ state }: HostQuestion): ScriptCall {
+  const [, parent = stateRoot, inner = ""] = /^(.+)\/[^/]+\/(members\/[^/]+\/state\/)$/.exec(`${state}/`) ?? [];
+  return { file: "host/observe/scripts/other-clusters.sh", args: [quotePath(state), quotePath(parent), quote(inner)] };
+}
+
+type Claims = Pick<Reachable, "dataUsers" | "staticPods" | "databaseBytes" | "otherClusters">;
 
 export function claimsIn(sections: Sections): Claims {
   const dataUsers = sections.all("data-user").flatMap(({ words: [pid = ""], body }): DataUser[] => {
@@ -20,10 +27,15 @@ export function claimsIn(sections: Sections): Claims {
     return [{ pid: Number(pid), controlGroup: controlGroupIn(body.toString("utf8")) }];
   });
   const manifests = sections.all("static-pod").map(({ words, body }) => [words.join(" "), body.toString("utf8")]);
+  const markers = sections
+    .all("other-cluster")
+    .map(({ words, body }) => [words.join(" "), body.toString("utf8")] as const)
+    .filter(([name]) => /^\w[\w.-]*$/.test(name));
   const [size = ""] = sections.lines("database");
   return {
     ...(dataUsers.length > 0 && { dataUsers }),
     ...(manifests.length > 0 && { staticPods: Object.fromEntries(manifests) }),
+    ...(markers.length > 0 && { otherClusters: Object.fromEntries(markers) }),
     ...(/^\d{1,15}$/.test(size) && { databaseBytes: Number(size) }),
   };
 }

@@ -10,7 +10,7 @@ import { quote, quoteAccount, quotePath, quoteProtectedFolders } from "../quote.
 import { textOfCall } from "../script-call.js";
 import { shellScript, type Argument } from "../shell-script.js";
 import { supervisorOf } from "../places/supervisors.js";
-import { dataUsersScript } from "./observe-claims.js";
+import { dataUsersScript, otherClustersScript } from "./observe-claims.js";
 import { leftoversScript } from "./observe-leftovers.js";
 import { binaryVersionScript, certificatesScript, processesScript } from "./observe-other-etcds.js";
 import { walFolder } from "./observe-process.js";
@@ -56,6 +56,7 @@ export function observeScript(question: HostQuestion, nonce: string): string {
     ...ofWhole(...leftoversScript(question)),
     ...(ports.length === 0 ? [] : of("process", part("listeners", ports.map(hexadecimalPort)))),
     ...ofWhole(...certificatesScript(question), ...processesScript(question), ...binaryVersionScript(question)),
+    ...ofWhole(textOfCall(otherClustersScript(question))),
     ...ofWhole(...lockSight(question.state)),
     part("end", []),
   ].join("\n");

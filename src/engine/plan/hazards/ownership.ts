@@ -5,8 +5,10 @@ import { everyone, type MemberSpec } from "../../../cluster-file/spec.js";
 import { adviceWord, byHand, quorate, withFile, withoutFile } from "../../../base/errors/advice.js";
 import { markerPath, type DataUser, type Reachable } from "../../../adapters/host/host.js";
 import { adviceFor } from "../../../platforms/of-cluster.js";
+import { isInPlace } from "../../observe/in-place.js";
 import { markerText, readMarker } from "../../observe/member-marker.js";
 import { reachableHost } from "../../observe/observation.js";
+import { otherClusterAt, type OtherCluster } from "../../observe/other-cluster.js";
 import { hasFiles, ownershipOf, podOnPorts, type Ownership } from "../../observe/ownership.js";
 import type { GoalKind } from "../goals/goal.js";
 import type { HazardContext } from "../hazards.js";
@@ -67,11 +69,30 @@ function refusalAt(place: Place): Problem | undefined {
   const { context, goal, member, owner } = place;
   // Such a goal leaves the hosts of other clusters alone, and reports them.
   if (goal.stopsMembers === true && context.facts.members[member.name]?.occupied === true) return undefined;
+  const other = otherClusterIn(place);
+  if (other !== undefined) return otherClusterRefusal(place, other);
   if (owner.by === "static-pod") return podRefusal(place, owner.manifest, owner.user);
   if (owner.by === "process") return processRefusal(place, owner.user);
   if (owner.by === "unit" && !mayUseUnit(place, owner.runs)) return unitRefusal(place, owner.runs);
   if (owner.by === "unknown" && !mayUseData(place)) return dataRefusal(place);
   return goal.stopsMembers === true ? undefined : portRefusal(place);
+}
+
+/** No option gives a member the place of another cluster. An adoption takes that cluster over, and displaces nothing. */
+function otherClusterIn(place: Place): OtherCluster | undefined {
+  const { context, member, host } = place;
+  if (context.adopts === true || isInRestore(place) || isInPlace(host)) return undefined;
+  return hasClustersData(context, host) && isManaged(context) ? undefined : otherClusterAt(context.spec, member, host);
+}
+
+function otherClusterRefusal(place: Place, { name: other, has }: OtherCluster): Problem {
+  const { name, unit, paths } = place.member;
+  const what = has === "unit" ? `unit ${unit}` : `the data in ${paths.data}`;
+  return foreign(
+    place,
+    `${what} on the host of ${name} belongs to quorate's cluster ${other}, not to ${place.context.spec.name}`,
+    `if this file describes ${other}, write \`name: ${other}\`. A second cluster needs other hosts, or its own \`service.unit\`, \`paths.data\` and ports`,
+  );
 }
 
 /** Whether a unit that quorate did not write is the member's all the same, or may be replaced. */

@@ -2,6 +2,7 @@
 import type { Reachable } from "../../../adapters/host/host.js";
 import type { MemberSpec } from "../../../cluster-file/spec.js";
 import { reachableHost } from "../../observe/observation.js";
+import { otherClustersOn } from "../../observe/other-cluster.js";
 import type { HazardContext } from "../hazards.js";
 import { refuse, type Problem } from "../plan.js";
 
@@ -17,7 +18,8 @@ export function takenPorts(context: HazardContext, member: MemberSpec, host: Rea
   for (const listener of listeners) {
     const { port } = listener;
     const holder = holderOf(context, host, listener);
-    if (holder === undefined || (holder === member && !isUp)) problems.push(takenByProcess(member, listener));
+    if (holder === undefined || (holder === member && !isUp))
+      problems.push(takenByProcess(member, listener, otherClustersOn(context.spec, host)));
     else if (!isUp || !(ownPorts.includes(port) || keeps(context, holder, port) || movesFirst(context, holder, member)))
       held.set(holder, [...(held.get(holder) ?? []), port]);
   }
@@ -46,12 +48,20 @@ function keeps({ spec }: HazardContext, holder: MemberSpec, port: number): boole
 const movesFirst = ({ spec, facts }: HazardContext, holder: MemberSpec, member: MemberSpec): boolean =>
   spec.former.includes(holder) || facts.members[holder.name]?.listedPeerUrl === member.peer.url;
 
-function takenByProcess({ name }: MemberSpec, { port, pid, command }: Listener): Problem {
+/** @param clusters quorate's others on that host, whose members must not be advised away */
+function takenByProcess({ name }: MemberSpec, { port, pid, command }: Listener, clusters: readonly string[]): Problem {
   const holder = command === undefined ? "another process" : `${command} (pid ${pid})`;
   const message = `port ${port} on ${name} is taken by ${holder}`;
   // An unknown owner may have ended: a killed etcd keeps its ports until the kernel has released its resources.
   const passing = command === undefined ? ({ passing: true } as const) : {};
-  return { code: "E_PORT_TAKEN", member: name, message, severity: "refuse", ...passing };
+  const problem: Problem = { code: "E_PORT_TAKEN", member: name, message, severity: "refuse", ...passing };
+  if (clusters.length === 0 || (command ?? "etcd") !== "etcd") return problem;
+  const others = clusters.join(" or ");
+  return {
+    ...problem,
+    message: `${message}, which may be a member of quorate's cluster ${others}`,
+    next: `if this file describes ${others}, correct its \`name\`. A second cluster needs other ports`,
+  };
 }
 
 function takenByMember(
