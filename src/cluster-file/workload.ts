@@ -1,5 +1,5 @@
 /** Members that run in containers or pods. They are found there, and no file describes them. Types only. */
-import type { ComposeProject } from "./compose-project.js";
+import type { ComposeProject, ProjectPlace } from "./compose-project.js";
 import type { Password } from "./login.js";
 import type { HostSpec } from "./spec.js";
 import type { OwnersStart } from "./start-script.js";
@@ -10,6 +10,8 @@ export interface Workload {
   readonly title: string;
   /** Names its records and backups. It stays the same when a restore changes the cluster's ID. */
   readonly key: string;
+  /** For a project of Compose. A backup records it, so that `key` stays its own. */
+  readonly project?: ProjectPlace | undefined;
   readonly members: readonly WorkloadMember[];
   /** An operator or another controller that repairs the members itself, as kubectl names it: KIND/NAME. */
   readonly owner?: string | undefined;

@@ -145,7 +145,9 @@ export function listingHints(
   if (backups.length === 0 && unlisted !== undefined)
     hints.push(`These locations have backups of ${unlisted.join(", ")}. To list them, name a location with --vault.`);
   if (backups.length === 0 && elsewhere !== undefined)
-    hints.push(`Members with this name on another host have backups in ${elsewhere.join(", ")}.`);
+    hints.push(
+      `Members with this name on another host, or in another directory, have backups in ${elsewhere.join(", ")}.`,
+    );
   if (backups[0]?.neededToken !== undefined) hints.push(tokenWarning(backups[0].neededToken));
   return hints.flatMap((text) => signedLines("!", text, layout));
 }

@@ -180,7 +180,7 @@ function absent(message: string, { elsewhere = [], takenElsewhere }: Catalogue):
     });
   if (elsewhere[0] === undefined) return new QuorateError("E_BACKUP_ABSENT", message);
   return new QuorateError("E_BACKUP_ABSENT", `${message} in the default location of these members`, {
-    found: `backups of members with the same name on another host, in ${elsewhere.join(", ")}`,
+    found: `backups of members with the same name on another host or in another directory: ${elsewhere.join(", ")}`,
     remedies: [byHand`see ${quorate("backups", "--vault", elsewhere[0])}, and name a backup with the same --vault`],
   });
 }

@@ -1,5 +1,7 @@
 import { existsSync } from "node:fs";
 import { signingKeyPath } from "../../data/backup/signing-key.js";
+import { recordProject } from "../../adapters/records/project-records.js";
+import { isStale } from "../../data/backup/backup.js";
 import { backupRound, type Round } from "../../use-cases/backup/backup-round.js";
 import { pruneSnapshots } from "../../use-cases/backup/prune-snapshots.js";
 import type { ConnectedWorld } from "../../world/world.js";
@@ -43,6 +45,9 @@ export const backup = (context: Context, options: BackupOptions = {}): Promise<R
           onFailure,
         }),
       );
+      const project = connection.workload?.project;
+      if (project !== undefined && round.taken !== undefined && !isStale(round.taken.backup))
+        await recordProject(await world.recordsFolder(), project);
       if (world.sealer !== undefined)
         for (const path of await pruneSnapshots(world))
           context.options.warn?.(`removed ${path}: it was not encrypted, and a later backup is restore-tested`);

@@ -1,5 +1,4 @@
 /** The containers of one cluster → a connection. */
-import { digestOf } from "../../base/files/digest.js";
 import { clusterFolder } from "../../base/files/user-state-folder.js";
 import type { Connection } from "../../cluster-file/connection.js";
 import { qualifiedHelperImage, usualHelperImage } from "../../cluster-file/busybox-image.js";
@@ -9,6 +8,7 @@ import { containerName, type ContainerCluster } from "./clusters.js";
 import { membersOf } from "./members.js";
 import { readTrust, readUser } from "./read-login.js";
 import type { ContainerStart } from "./read-start.js";
+import { projectOf, recordsKeyOf } from "./records-key.js";
 import { withOtherNames } from "../found/other-names.js";
 
 /** @throws QuorateError E_CONTAINER */
@@ -25,14 +25,14 @@ export async function connectionOf(
     readTrust(first, "peer"),
     readUser(first),
   ]);
-  // Two clusters with the same names have the same ID too, so only their places tell them apart.
-  const key = `${name}-${digestOf(`${first.found.scope} ${name}`).slice(0, 8)}`;
+  const key = await recordsKeyOf(cluster, env);
   const usualImage = first.found.place.kind === "pod" ? qualifiedHelperImage : usualHelperImage;
   const helperImage = request.helperImage ?? (env["QUORATE_HELPER_IMAGE"] || usualImage);
   const listeners = members.map(({ client, clientFiles }) => ({ clientUrl: client.urls[0], clientFiles }));
   const workload: Workload = {
     title: titleOf(cluster),
     key,
+    project: projectOf(cluster),
     members,
     owner: first.found.owner,
     restoresAtStart: starts.some(restoresAtStart) ? bitnamiRecovery : undefined,

@@ -36,6 +36,8 @@ export interface FoundContainer {
   readEnvironment(): Promise<Readonly<Record<string, string>>>;
   /** @returns undefined when there is no such file, or no way to it */
   readFile(path: string): Promise<string | undefined>;
+  /** For an engine: whether its machine has this file; undefined when that cannot be seen. */
+  readonly hasFileOnMachine?: (path: string) => Promise<boolean | undefined>;
   /** The part of its log with etcd's last start, as far as that is kept. */
   readLogStart(): Promise<readonly string[]>;
 }

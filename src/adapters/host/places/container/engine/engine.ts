@@ -2,6 +2,7 @@
 import { QuorateError } from "../../../../../base/errors/errors.js";
 import type { EngineAccess } from "../../../../../cluster-file/workload.js";
 import { quote } from "../../../quote.js";
+import { shellScript } from "../../../shell-script.js";
 import type { Shell } from "../../../shell.js";
 import { openSshShell } from "../../../ssh/ssh-host.js";
 import { missing, openShellBy, programTimeoutMs, runProgram, type Ended } from "../program.js";
@@ -18,11 +19,22 @@ export class Engine {
   }
 
   /** @throws QuorateError E_SSH_* */
-  async attempt(...args: readonly string[]): Promise<Ended> {
-    const { program, ssh } = this.access;
-    if (ssh === undefined) return runProgram([program, ...args], this.#env);
+  attempt(...args: readonly string[]): Promise<Ended> {
+    return this.#onMachine([this.access.program, ...args]);
+  }
+
+  /** On the machine where the engine's program runs. @returns undefined when that cannot be seen @throws like `attempt` */
+  async hasFile(path: string): Promise<boolean | undefined> {
+    const script = shellScript("host/places/container/engine/find-file.sh", [quote(path)]);
+    const answer = (await this.#onMachine(["/bin/sh", "-c", script])).stdout.toString("utf8").trim();
+    return answer === "" ? undefined : answer === "present";
+  }
+
+  async #onMachine(argv: readonly [string, ...string[]]): Promise<Ended> {
+    const { ssh } = this.access;
+    if (ssh === undefined) return runProgram(argv, this.#env);
     const open = (): Shell => openSshShell(ssh.host, ssh, { environment: this.#env });
-    const request = { script: [program, ...args].map(quote).join(" "), timeoutMs: programTimeoutMs };
+    const request = { script: argv.map(quote).join(" "), timeoutMs: programTimeoutMs };
     // An access removes its helpers after their engines were closed.
     if (this.#isClosed) {
       const shell = open();

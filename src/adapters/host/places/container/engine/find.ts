@@ -99,6 +99,7 @@ function foundOf(engine: Engine, inspected: Inspected): FoundContainer {
     otherMounts: otherMountsOf(inspected),
     readEnvironment: async () => fieldsOf(Config.Env ?? [], "="),
     readFile: (path) => copyOut(engine, container, path),
+    hasFileOnMachine: (path) => engine.hasFile(path),
     readLogStart: () => readLogStart(engine, container, Date.parse(State.StartedAt ?? "")),
   };
 }

@@ -1,0 +1,93 @@
+/** Compose calls every project `docker` whose file lies in a directory of that name. */
+import { mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { expect, test } from "vitest";
+import { Engine } from "../../src/adapters/host/places/container/engine/engine.js";
+import { recordProject } from "../../src/adapters/records/project-records.js";
+import { digestOf } from "../../src/base/files/digest.js";
+import { clustersOf } from "../../src/use-cases/workload/clusters.js";
+import { connectionOf } from "../../src/use-cases/workload/connection.js";
+import { readStart } from "../../src/use-cases/workload/read-start.js";
+import { testFolder } from "../pki/test-folder.js";
+import { container, memberFlags } from "./found.js";
+
+/** As every release has named it. */
+const plainKey = `docker-${digestOf("host docker").slice(0, 8)}`;
+
+function machine() {
+  const root = testFolder();
+  const env = { HOME: root, PATH: process.env["PATH"] };
+  const engine = new Engine({ program: "docker" }, env);
+  const fileOf = (product: string): string => join(root, product, "docker", "compose.yaml");
+  const startOf = (product: string, service: string) => {
+    const project = { name: "docker", directory: dirname(fileOf(product)), files: [fileOf(product)], envFiles: [] };
+    const name = `docker-${service}-1`;
+    const place = { kind: "engine", engine: engine.access, container: name, service, project } as const;
+    const command = memberFlags(service, [service]);
+    return readStart(
+      container(name, { place, group: "docker", command, hasFileOnMachine: (path) => engine.hasFile(path) }),
+    );
+  };
+  /** @param beside another product that runs at the same time */
+  async function find(product: string, service = "etcd", beside?: string) {
+    const starts = [await startOf(product, service), ...(beside === undefined ? [] : [await startOf(beside, "store")])];
+    return connectionOf(clustersOf(starts)[0]!, {}, env);
+  }
+  return {
+    install(...products: string[]): void {
+      for (const product of products) {
+        mkdirSync(dirname(fileOf(product)), { recursive: true });
+        writeFileSync(fileOf(product), "services: {}\n");
+      }
+    },
+    move: (from: string, to: string) => renameSync(join(root, from), join(root, to)),
+    remove: (product: string) => rmSync(join(root, product), { recursive: true }),
+    keyOf: async (...found: Parameters<typeof find>) => (await find(...found)).workload.key,
+    async backUp(product: string): Promise<string> {
+      const { records, workload } = await find(product);
+      await recordProject(records!, workload.project!);
+      return workload.key;
+    },
+  };
+}
+
+test("the first project keeps the records of earlier releases, and a second product gets its own", async () => {
+  const { install, backUp, keyOf } = machine();
+  install("shop", "blog");
+  expect(await backUp("shop")).toBe(plainKey);
+  const ofBlog = await keyOf("blog");
+  expect(ofBlog).not.toBe(plainKey);
+  expect([await backUp("blog"), await keyOf("shop"), await keyOf("blog")]).toEqual([ofBlog, plainKey, ofBlog]);
+});
+
+test("a project that has moved keeps its records, and a new one at its old place does not get them", async () => {
+  const { install, backUp, keyOf, move } = machine();
+  install("shop", "blog");
+  await backUp("shop");
+  const ofBlog = await backUp("blog");
+  move("blog", "news");
+  expect([await keyOf("news"), await backUp("news")]).toEqual([ofBlog, ofBlog]);
+  install("blog");
+  expect([plainKey, ofBlog]).not.toContain(await keyOf("blog"));
+});
+
+test("a product with other services does not inherit the records of one that was removed", async () => {
+  const { install, backUp, keyOf, remove } = machine();
+  install("shop", "blog");
+  await backUp("shop");
+  remove("shop");
+  expect(await keyOf("blog", "store")).not.toBe(plainKey);
+});
+
+test("nothing counts as moved where Compose's files are not on the machine", async () => {
+  const { backUp, keyOf } = machine();
+  await backUp("shop");
+  expect(await keyOf("blog")).not.toBe(plainKey);
+});
+
+test("a project keeps its records when a namesake starts beside it, and when its service is renamed", async () => {
+  const { install, backUp, keyOf } = machine();
+  install("shop", "blog");
+  await backUp("shop");
+  expect([await keyOf("shop", "etcd", "blog"), await keyOf("shop", "renamed")]).toEqual([plainKey, plainKey]);
+});
