@@ -5,9 +5,14 @@ import { expect, test } from "vitest";
 import { Engine } from "../../src/adapters/host/places/container/engine/engine.js";
 import { recordProject } from "../../src/adapters/records/project-records.js";
 import { digestOf } from "../../src/base/files/digest.js";
+import { clusterFolder } from "../../src/base/files/user-state-folder.js";
+import { readCatalogue } from "../../src/data/backup/catalogue.js";
+import { chooseBackup } from "../../src/data/backup/choose.js";
+import { noteLastTaken } from "../../src/data/backup/last-taken.js";
 import { clustersOf } from "../../src/use-cases/workload/clusters.js";
 import { connectionOf } from "../../src/use-cases/workload/connection.js";
 import { readStart } from "../../src/use-cases/workload/read-start.js";
+import { putBackup, storeWith } from "../backup/stores.js";
 import { testFolder } from "../pki/test-folder.js";
 import { container, memberFlags } from "./found.js";
 
@@ -42,6 +47,15 @@ function machine() {
     },
     move: (from: string, to: string) => renameSync(join(root, from), join(root, to)),
     remove: (product: string) => rmSync(join(root, product), { recursive: true }),
+    /** As 0.4.0 has left it: a note of the backup, and no record of the project. */
+    async noteBackup(member: string, voters: number): Promise<void> {
+      const { store } = await storeWith();
+      await putBackup(store, 1);
+      const backup = chooseBackup(await readCatalogue(store), "latest");
+      const manifest = { ...backup.manifest, member, compared: { members: voters, voters } };
+      const records = join(clusterFolder(env, plainKey), "backup-notes");
+      await noteLastTaken({ ...store, records, keyWords: [] }, { ...backup, manifest });
+    },
     keyOf: async (...found: Parameters<typeof find>) => (await find(...found)).workload.key,
     async backUp(product: string): Promise<string> {
       const { records, workload } = await find(product);
@@ -91,3 +105,17 @@ test("a project keeps its records when a namesake starts beside it, and when its
   await backUp("shop");
   expect([await keyOf("shop", "etcd", "blog"), await keyOf("shop", "renamed")]).toEqual([plainKey, plainKey]);
 });
+
+test.each([
+  ["etcd", 1, true],
+  ["store", 1, false],
+  ["store", 3, true],
+])(
+  "records of 0.4.0 with a backup from %s, of %i voters, are those of the member etcd: %s",
+  async (member, voters, isOwn) => {
+    const { install, noteBackup, keyOf } = machine();
+    install("blog");
+    await noteBackup(member, voters);
+    expect((await keyOf("blog")) === plainKey).toBe(isOwn);
+  },
+);

@@ -1,8 +1,10 @@
 /** The name of a workload's records and backups. Two clusters with the same names have the same ID too. */
 import { recordedProjects } from "../../adapters/records/project-records.js";
 import { digestOf } from "../../base/files/digest.js";
-import { clustersFolder } from "../../base/files/user-state-folder.js";
+import { clusterFolder, clustersFolder } from "../../base/files/user-state-folder.js";
 import type { ProjectPlace } from "../../cluster-file/compose-project.js";
+import { readLastTaken } from "../../data/backup/last-taken.js";
+import { namePattern } from "../../data/backup/manifest.js";
 import type { ContainerCluster } from "./clusters.js";
 
 /** @returns undefined unless Compose has made the containers on the first one's machine */
@@ -44,8 +46,21 @@ export async function recordsKeyOf(cluster: ContainerCluster, env: NodeJS.Proces
   // A project that has moved away from this directory has taken its key along.
   for (let more: string[] = []; ; more = [...more, ...project.directories]) {
     const holder = recorded.get(keyOf(...more));
-    if (holder === undefined || overlap(holder.directories, project.directories)) return keyOf(...more);
+    const isOwn =
+      holder === undefined
+        ? more.length > 0 || !(await isOfOtherMember(keyOf(), cluster, env))
+        : overlap(holder.directories, project.directories);
+    if (isOwn) return keyOf(...more);
   }
+}
+
+/** Releases up to 0.4.0 recorded no project. Their last backup can still show a cluster of one that is none of these. */
+async function isOfOtherMember(key: string, { starts }: ContainerCluster, env: NodeJS.ProcessEnv): Promise<boolean> {
+  const { manifest } = (await readLastTaken([clusterFolder(env, key)])) ?? {};
+  if (manifest?.compared?.voters !== 1) return false;
+  return starts.every(
+    ({ settings: { name } }) => name !== undefined && namePattern.test(name) && name !== manifest.member,
+  );
 }
 
 /** A project has moved if its file is at the new place, and exactly one with its services has lost its own. */
