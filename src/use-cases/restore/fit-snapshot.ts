@@ -1,7 +1,6 @@
 /** Checks on this machine that a snapshot gives a working cluster with the version that is to run it. */
 import { rm, stat } from "node:fs/promises";
 import { asEtcdError, type Member } from "../../adapters/etcd/cluster.js";
-import type { AuthData } from "../../adapters/etcd/database/auth-data.js";
 import { etcdErrorName } from "../../adapters/etcd/keys/error-names.js";
 import { awaitedLater } from "../../base/files/write-stream.js";
 import type { Spec } from "../../cluster-file/spec.js";
@@ -9,6 +8,7 @@ import { QuorateError } from "../../base/errors/errors.js";
 import { countAt } from "../../data/backup/fingerprint.js";
 import { snapshotContent, type SnapshotContent } from "../../data/backup/snapshot-content.js";
 import { databaseIn, type DatabaseState } from "../../data/salvage/data-folder.js";
+import type { AuthData } from "../../data/salvage/stored-users.js";
 import { commonNameIn } from "../../engine/observe/auth.js";
 import { desiredQuotaOf } from "../../engine/observe/database.js";
 import type { PreparedRestore } from "../../engine/plan/restoration.js";

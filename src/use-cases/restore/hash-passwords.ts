@@ -1,13 +1,10 @@
 /** Has a throw-away etcd hash passwords, so that the hashes are exactly those that the cluster would have made. */
 import { join } from "node:path";
-import { authDataIn } from "../../adapters/etcd/database/auth-data.js";
-import { pagesOf } from "../../adapters/etcd/database/pages.js";
-import { bucketsOf } from "../../adapters/etcd/database/stored-members.js";
 import type { Hidden } from "../../adapters/pki/passwords.js";
 import { inWorkFolder } from "../../base/files/work-folder.js";
 import type { Spec } from "../../cluster-file/spec.js";
-import { watchedSnapshot } from "../../data/backup/watched-snapshot.js";
 import { writeEmptyDatabase } from "../../data/salvage/data-folder.js";
+import { usersOfMember } from "../../data/salvage/stored-users.js";
 import { failsAs } from "../../engine/steps/ask-cluster.js";
 import type { World } from "../../world/world.js";
 import { makeMembers } from "./make-members.js";
@@ -30,7 +27,7 @@ export async function hashPasswords(
   async function hashAll(): Promise<Map<string, Uint8Array>> {
     for (const [user, password] of passwords)
       await member.auth.change({ what: "add-user", user, password: password.reveal() }, deadlineMs);
-    const { users } = authDataIn(bucketsOf(await pagesOf(watchedSnapshot(member, {}))));
+    const { users } = await usersOfMember(member);
     return new Map(Array.from(users, ([name, { password }]) => [name, password]));
   }
   return hashAll()

@@ -1,12 +1,11 @@
 /** Decides who the users of a restored cluster are, so that old data never switches authentication off. */
-import { authDataIn, type AuthData } from "../../adapters/etcd/database/auth-data.js";
-import { withBoltFile } from "../../adapters/etcd/database/bolt-file.js";
 import type { Hidden } from "../../adapters/pki/passwords.js";
 import { byHand, otherwise, quorate, withFile } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { AuthSpec } from "../../cluster-file/auth-spec.js";
+import { hasSameRights, withFileUsers } from "../../data/salvage/file-users.js";
+import { usersInFile, type AuthData } from "../../data/salvage/stored-users.js";
 import type { AuthOutcome } from "../../engine/plan/restoration.js";
-import { hasSameRights, withFileUsers } from "./file-users.js";
 import { hashPasswords } from "./hash-passwords.js";
 import { presentAuth, type AuthSearch, type PresentAuth } from "./present-auth.js";
 
@@ -34,7 +33,7 @@ export async function keepAuth(keeping: AuthKeeping): Promise<KeptAuth> {
   const { auth: file, login } = surveyed.spec;
   if (file === undefined && wasEnabled) return {};
   if (file?.enabled === false) return wasEnabled ? {} : { outcome: "off-by-file" };
-  const stored = withBoltFile(fetched.file, authDataIn);
+  const stored = usersInFile(fetched.file);
   if (file !== undefined && wasEnabled)
     return hasSameRights(withFileUsers(stored, file, new Map()), stored) ? {} : ofFile(file, stored, keeping);
   const present = await presentAuth(keeping);

@@ -1,7 +1,7 @@
 /** A new restore: fetches the snapshot, chooses version, token and revision, and checks that it can be restored. */
 import { randomBytes } from "node:crypto";
-import { rootsIn } from "../../adapters/etcd/database/auth-data.js";
 import { supervisorOf } from "../../adapters/host/places/supervisors.js";
+import { rootsIn } from "../../data/salvage/stored-users.js";
 import { judgeCopies } from "../../engine/copies/judge-copies.js";
 import { servedCopy } from "../../engine/copies/served-copy.js";
 import { factsOf, plannedClusterId } from "../../engine/observe/facts-of.js";

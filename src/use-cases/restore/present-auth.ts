@@ -1,15 +1,10 @@
 /** Finds out whether the cluster that a restore replaces has authentication enabled, and who its users are. */
 import { join } from "node:path";
-import { EtcdError, type Member } from "../../adapters/etcd/cluster.js";
-import { authDataIn, userBuckets, type AuthData } from "../../adapters/etcd/database/auth-data.js";
-import { withBoltFile } from "../../adapters/etcd/database/bolt-file.js";
-import { storeState } from "../../adapters/etcd/database/mvcc.js";
-import { pagesOf } from "../../adapters/etcd/database/pages.js";
-import { bucketsOf } from "../../adapters/etcd/database/stored-members.js";
+import { EtcdError } from "../../adapters/etcd/cluster.js";
 import { everyone, type MemberSpec } from "../../cluster-file/spec.js";
 import { asFailure } from "../../data/backup/failure.js";
-import { watchedSnapshot } from "../../data/backup/watched-snapshot.js";
 import { MemberFiles } from "../../data/salvage/member-files.js";
+import { stateOnDisk, usersOfMember, usersOnDisk, type AuthData } from "../../data/salvage/stored-users.js";
 import { reachableHost, servingUrl } from "../../engine/observe/observation.js";
 import type { World } from "../../world/world.js";
 import type { Survey } from "../change/survey.js";
@@ -77,31 +72,25 @@ async function sightingAt(member: MemberSpec, search: AuthSearch): Promise<Sight
     witness: member.name,
     revision: endpoint.status.revision,
     index: endpoint.status.raftIndex,
-    readUsers: async () => (await usersOf(api).catch(ifUnread)) ?? (await sightingOnDisk(member, search))?.readUsers(),
+    readUsers: async () =>
+      (await usersOfMember(api).catch(ifUnread)) ?? (await sightingOnDisk(member, search))?.readUsers(),
   };
 }
-
-/** Only a snapshot has the hashes of the passwords. Its keys pass by, and reach no disk. */
-const usersOf = async (api: Member): Promise<AuthData> =>
-  authDataIn(bucketsOf(await pagesOf(watchedSnapshot(api, {}))));
 
 async function sightingOnDisk(member: MemberSpec, search: AuthSearch): Promise<Sighting | undefined> {
   const { surveyed, world, own, folder } = search;
   const data = reachableHost(surveyed.observation, member.name)?.data;
   if (data?.kind !== "member" || !own.includes(data.clusterId)) return undefined;
   const outline = join(folder, `outline-${member.name}`);
-  async function read<T>(use: Parameters<typeof withBoltFile<T>>[1], buckets?: readonly string[]): Promise<T> {
-    await new MemberFiles(world.host(member.name), member).writeOutline("db", outline, buckets);
-    return withBoltFile(outline, use, { mayBeCut: true });
-  }
-  const state = await read(storeState).catch(ifUnread);
+  const files = new MemberFiles(world.host(member.name), member);
+  const state = await stateOnDisk(files, outline).catch(ifUnread);
   if (state === undefined) return undefined;
   return {
     isEnabled: state.authEnabled,
     witness: `the database of ${member.name}`,
     revision: state.revision,
     index: state.consistentIndex,
-    readUsers: () => read(authDataIn, userBuckets).catch(ifUnread),
+    readUsers: () => usersOnDisk(files, outline).catch(ifUnread),
   };
 }
 

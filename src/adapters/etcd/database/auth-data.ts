@@ -43,6 +43,3 @@ export function enabledBuckets({ revision, users, roles }: AuthData): Record<str
     authRoles: sortedByKey(Array.from(roles, ([name, role]) => pair(name, Role.encode(role).finish()))),
   };
 }
-
-export const rootsIn = ({ users }: AuthData): string[] =>
-  [...users].filter(([, { roles }]) => roles.includes("root")).map(([name]) => name);

@@ -1,0 +1,33 @@
+/** Reads users and roles with the hashes of their passwords, which etcd's API gives only in a snapshot. */
+import type { Member } from "../../adapters/etcd/cluster.js";
+import { authDataIn, userBuckets, type AuthData } from "../../adapters/etcd/database/auth-data.js";
+import { withBoltFile } from "../../adapters/etcd/database/bolt-file.js";
+import { storeState, type StoreState } from "../../adapters/etcd/database/mvcc.js";
+import { pagesOf } from "../../adapters/etcd/database/pages.js";
+import { bucketsOf } from "../../adapters/etcd/database/stored-members.js";
+import { watchedSnapshot } from "../backup/watched-snapshot.js";
+import type { MemberFiles } from "./member-files.js";
+
+export type { AuthData };
+
+/** @throws RangeError */
+export const usersInFile = (path: string): AuthData => withBoltFile(path, authDataIn, { mayBeCut: true });
+
+/** The keys of the snapshot pass by, and reach no disk. @throws EtcdError, RangeError */
+export const usersOfMember = async (member: Member): Promise<AuthData> =>
+  authDataIn(bucketsOf(await pagesOf(watchedSnapshot(member, {}))));
+
+/** @param outline a path on this machine @throws RangeError; QuorateError E_HOST_* */
+export async function usersOnDisk(files: MemberFiles, outline: string): Promise<AuthData> {
+  await files.writeOutline("db", outline, userBuckets);
+  return usersInFile(outline);
+}
+
+/** It says whether authentication is enabled, also where the users are damaged. @throws like `usersOnDisk` */
+export async function stateOnDisk(files: MemberFiles, outline: string): Promise<StoreState> {
+  await files.writeOutline("db", outline);
+  return withBoltFile(outline, storeState, { mayBeCut: true });
+}
+
+export const rootsIn = ({ users }: AuthData): string[] =>
+  [...users].filter(([, { roles }]) => roles.includes("root")).map(([name]) => name);
