@@ -6,11 +6,11 @@ import { withMember } from "./healthy-cluster.js";
 const mebibyte = 2 ** 20;
 const unnamedSource = { address: "10.0.0.9", next: "name it" };
 
-// The database has 20 MiB, and a new log takes 128.
+// The database has 20 MiB, and etcd needs 192 more to serve on it.
 it.each<[string, Partial<RestoreNeeds>, string[]]>([
-  ["just enough room", { freeBytes: 148 * mebibyte }, []],
-  ["too little room", { freeBytes: 147 * mebibyte }, ["restore-no-room"]],
-  ["too little room for three local members", { freeBytes: 443 * mebibyte, localMembers: 3 }, ["restore-no-room"]],
+  ["just enough room", { freeBytes: 212 * mebibyte }, []],
+  ["too little room", { freeBytes: 211 * mebibyte }, ["restore-no-room"]],
+  ["too little room for three local members", { freeBytes: 635 * mebibyte, localMembers: 3 }, ["restore-no-room"]],
   ["an unknown disk", {}, []],
   ["a source address that will not be named", { unnamedSource }, ["restore-source-address"]],
 ])("a host with %s", (_, needs, ids) => {
