@@ -131,7 +131,7 @@ members:
   #users:
     #kube-apiserver-etcd-client: { roles: [root], certificate: true }
     #flannel: { roles: [flannel], certificate: true }
-    # A password is never written here: it comes from a file, from the environment, or is asked for.
+    # A password is never written here: it comes from a file or the environment, is asked for, or is `generated`.
     #app:
       #roles: [app]
       #password:
@@ -255,8 +255,10 @@ members:
   #flannel:
     #hosts: [node1]
     #unit: flanneld
-    # With `auth`, this user must be there.
+    # With `auth`, `quorate up` adds this user to the file.
     #etcd-user: flannel
+    # Without `auth`, its key reads and writes all keys, and the first one is delivered only with this.
+    #accept-full-access: false
 
 # Passed on to clients. A listed flannel keeps its own prefix unless one is written here.
 #consumers:

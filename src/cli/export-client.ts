@@ -29,7 +29,7 @@ const uses: Readonly<Record<ClientName, (file: string) => string>> = {
 
 export async function run(session: Session, client: ClientName, options: ClientOptions): Promise<number> {
   const context = contextOf(session, options);
-  const { out = client, hostDir, etcdUser, scope } = options;
+  const { out = client, hostDir, etcdUser, scope, acceptFullAccess } = options;
   if (options.forget === true) {
     const forgotten = await forgetExport(context, { client, etcdUser, scope });
     session.answer({ type: "export-forgotten", clients: forgotten });
@@ -37,14 +37,15 @@ export async function run(session: Session, client: ClientName, options: ClientO
     return exit.done;
   }
   const writes = client === "flannel" && (options.writeNetwork === true || options.replaceNetwork === true);
-  const exported = await exportClient(context, { client, out, hostDir, etcdUser, scope });
+  const exported = await exportClient(context, { client, out, hostDir, etcdUser, scope, acceptFullAccess });
   if (writes) session.event({ type: "exported", ...exported });
   else session.answer(exported);
   session.print(...exported.files.map((path) => join(out, basename(path))));
   printAdvice(session, client, exported);
-  if (writes) return writeNetwork(session, context, options);
+  const code = exported.isUserPending === true ? exit.degraded : exit.done;
+  if (writes) return (await writeNetwork(session, context, options)) || code;
   if (client === "flannel") session.note("flanneld waits for its network in etcd; --write-network writes it.");
-  return exit.done;
+  return code;
 }
 
 function printAdvice(session: Session, client: ClientName, exported: ExportedClient): void {

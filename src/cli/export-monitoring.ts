@@ -10,6 +10,7 @@ import { inCluster } from "./world.js";
 
 export interface MonitoringOptions extends SecretOptions, ServeTarget {
   readonly out?: string;
+  readonly acceptFullAccess?: boolean;
 }
 
 function origin(text: string): string {
@@ -21,7 +22,8 @@ export const declareMonitoring = (command: Command): Command =>
   command
     .option("--serve <url>", `where \`quorate serve\` listens; default: ${defaultServeUrl}`, origin)
     .option("--serve-token-file <path>", "the file with the token for its /metrics")
-    .option("--serve-ca <path>", "the certificate to trust for it");
+    .option("--serve-ca <path>", "the certificate to trust for it")
+    .option("--accept-full-access", "give Prometheus a key although it would also open all keys");
 
 export async function exportMonitoring(
   session: Session,
@@ -30,11 +32,12 @@ export async function exportMonitoring(
 ): Promise<number> {
   const { exportGrafana, exportPrometheus } = await import("../use-cases/export/export-monitoring.js");
   const { cwd } = session.terminal;
-  const { out = "monitoring", serve } = options;
+  const { out = "monitoring", serve, acceptFullAccess } = options;
   const folder = resolve(cwd, out);
   const [serveTokenFile, serveCa] = [options.serveTokenFile, options.serveCa].map((path) => path && resolve(cwd, path));
   const warn = (line: string): void => session.warn(`! ${wrap(line, session.layout.width - 2).join("\n  ")}`);
-  const request = { serve, serveTokenFile, serveCa, warn, passphrase: secretsOf(session, options).passphrase };
+  const { passphrase } = secretsOf(session, options);
+  const request = { serve, serveTokenFile, serveCa, acceptFullAccess, warn, passphrase };
   const files = await (what === "grafana"
     ? exportGrafana(folder)
     : inCluster(session, (spec, api) => exportPrometheus(spec, api, folder, request)));

@@ -21,4 +21,15 @@ export type PasswordSource =
   | { readonly kind: "env"; readonly name: string }
   /** Absolute path on the operator's machine. The first line is the password. */
   | { readonly kind: "file"; readonly path: string }
-  | { readonly kind: "prompt" };
+  | { readonly kind: "prompt" }
+  /** quorate makes it up, and keeps it in its records. */
+  | { readonly kind: "generated" };
+
+/** What etcd itself has. */
+export interface LiveUsers {
+  readonly enabled: boolean;
+  /** Grants of each role; sorted. */
+  readonly roles: Readonly<Record<string, readonly string[]>>;
+  /** Roles of each user. */
+  readonly users: Readonly<Record<string, readonly string[]>>;
+}

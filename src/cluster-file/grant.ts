@@ -40,6 +40,18 @@ export function grantText({ kind, key, end }: Grant): string {
   return end === prefixEnd(key) ? `${kind} ${textOf(key)}*` : `${kind} ${textOf(key)} .. ${textOf(end)}`;
 }
 
+/** The right to read and write the keys with this prefix, whatever characters it has. */
+export function prefixGrant(prefix: string): Grant {
+  const key = Buffer.from(prefix).toString("latin1");
+  return { kind: "readwrite", key, end: prefixEnd(key) };
+}
+
+/** Whether some key is in both grants. Their kinds are not compared. */
+export function overlaps(a: Grant, b: Grant): boolean {
+  const has = (grant: Grant, key: string): boolean => spans(grant, { kind: "read", key, end: "" });
+  return has(a, b.key) || has(b, a.key);
+}
+
 /** Whether `grant` applies to every key that `wanted` applies to. Their kinds are not compared. */
 export function spans(grant: Grant, wanted: Grant): boolean {
   const endOf = ({ key, end }: Grant): string => (end === "" ? `${key}\0` : end);

@@ -1,5 +1,8 @@
 /** What `quorate init --layout` writes: ordinary fields of the cluster file, so nothing else knows a layout. */
+import { keysBelow } from "./clients/flannel.js";
 import type { Draft } from "./draft.js";
+import { grantText, prefixGrant } from "./grant.js";
+import type { ConsumersSpec } from "./spec.js";
 
 export type LayoutName = "tutorial";
 
@@ -18,4 +21,17 @@ export const layouts: Readonly<Record<LayoutName, Pick<Draft, "paths" | "service
     },
     service: { unit: "etcd" },
   },
+};
+
+/** The users for the certificates that a layout's other programs bring along. */
+export const layoutUsers: Readonly<Record<LayoutName, (consumers: ConsumersSpec) => NonNullable<Draft["auth"]>>> = {
+  tutorial: ({ flannelPrefix }) => ({
+    roles: { flannel: [grantText(prefixGrant(keysBelow(flannelPrefix)))] },
+    users: {
+      // kube-apiserver has the first name up to the tutorial's edition for Kubernetes 1.14, and the second one after it.
+      kubernetes: { roles: ["root"], certificate: "true" },
+      "kubernetes-master": { roles: ["root"], certificate: "true" },
+      flanneld: { roles: ["flannel"], certificate: "true" },
+    },
+  }),
 };

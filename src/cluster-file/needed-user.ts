@@ -1,6 +1,6 @@
 /** Whether the cluster file has a user that fits a client, and which lines it needs if not. */
 import type { AuthSpec, PasswordSource } from "./auth-spec.js";
-import { parseGrant, spans } from "./grant.js";
+import { parseGrant, prefixGrant, spans } from "./grant.js";
 
 export interface NeededUser {
   readonly name: string;
@@ -21,8 +21,7 @@ export function missingLines(auth: Accounts, needed: NeededUser): string[] {
   if (hasRights && (!needed.needsPassword || user?.password !== undefined)) return [];
   const role = hasRights ? undefined : roleFor(auth, needed);
   const roles = role === undefined ? held : [...held, role.name];
-  const newPassword: PasswordSource = { kind: "file", path: `${needed.role}-password` };
-  const login = loginText(user?.password ?? (needed.needsPassword ? newPassword : undefined));
+  const login = loginText(user?.password ?? (needed.needsPassword ? { kind: "generated" } : undefined));
   return [
     ...(role?.isNew === true ? ["under auth.roles:", `${role.name}: [readwrite ${needed.prefix}*]`] : []),
     user === undefined ? "under auth.users:" : "under auth.users, in place of this user:",
@@ -36,8 +35,8 @@ export function allows(
   prefix: string | undefined,
 ): boolean {
   if (held.includes("root")) return true;
-  const wanted = prefix === undefined ? undefined : parseGrant(`readwrite ${prefix}*`);
-  if (wanted === undefined) return false;
+  if (prefix === undefined) return false;
+  const wanted = prefixGrant(prefix);
   const grants = held.flatMap((role) => roles[role] ?? []).flatMap((text) => parseGrant(text) ?? []);
   const kinds = new Set(grants.filter((grant) => spans(grant, wanted)).map(({ kind }) => kind));
   return kinds.has("readwrite") || (kinds.has("read") && kinds.has("write"));
@@ -55,7 +54,7 @@ function roleFor(auth: Accounts, { role, prefix }: NeededUser): { name: string; 
 
 function loginText(source: PasswordSource | undefined): string {
   if (source === undefined) return "certificate: true";
-  if (source.kind === "prompt") return "password: prompt";
+  if (source.kind === "prompt" || source.kind === "generated") return `password: ${source.kind}`;
   return `password: { ${source.kind}: ${yamlWord(source.kind === "env" ? source.name : source.path)} }`;
 }
 

@@ -11,7 +11,7 @@ const remarks: Readonly<Record<keyof Draft, string>> = {
   ssh: "SSH options for the hosts. Your own OpenSSH configuration decides everything that is not set here.",
   etcd: "Version and settings of etcd. Without a version: the newest that the rules allow.",
   tls: "Mutual TLS is on unless this says `off`.",
-  auth: "Users and roles of etcd, beside root, which is quorate itself.",
+  auth: "Users and roles of etcd, beside root, which is quorate itself. `export` and `certs issue` add theirs.",
   metrics: "Listeners for metrics, besides the client port.",
   paths: "Directories on the hosts.",
   service: "How etcd is run.",

@@ -15,15 +15,15 @@ export function demandMembers({ members }: Spec, named: readonly string[], where
   });
 }
 
-/** @throws QuorateError E_USAGE for a user without `password: prompt` */
+/** @throws QuorateError E_USAGE for a user whose password is neither prompted for nor generated */
 export function demandPrompts({ auth }: Spec, users: readonly string[]): void {
   const asked = Object.entries(auth?.users ?? {}).flatMap(([name, { password }]) =>
-    password?.kind === "prompt" ? [name] : [],
+    password?.kind === "prompt" || password?.kind === "generated" ? [name] : [],
   );
   const other = users.find((user) => !asked.includes(user));
   if (other === undefined) return;
   throw new QuorateError("E_USAGE", `--new-password ${other}: the password of this user is not asked for`, {
-    expected: asked.length === 0 ? "a user with `password: prompt` in the file" : asked.join(", "),
+    expected: asked.length === 0 ? "a user with `password: prompt` or `generated` in the file" : asked.join(", "),
     found: other,
     remedies: [byHand`change the file or the variable that the password is read from, and run ${quorate("up")}`],
   });

@@ -1,5 +1,4 @@
 /** The calls of a cluster that `open` and `connect` return. */
-import type { IssuedClient } from "../adapters/pki/issue-client.js";
 import type { DrillReport } from "../adapters/records/drill-report.js";
 import type { HistoryEntry } from "../data/keys/history-entry.js";
 import type { KeySet } from "../data/keys/key-set.js";
@@ -145,7 +144,7 @@ export interface Cluster {
   /** The certificates on this machine, on the hosts, and as served. */
   certificates(): Promise<Certificates>;
   /** Issue a client certificate. */
-  issueCertificate(options: job.IssueOptions): Promise<IssuedClient>;
+  issueCertificate(options: job.IssueOptions): Promise<job.IssuedCertificate>;
   /** Write keys and signing requests for the members and for quorate's client. Existing keys are kept. */
   requestCertificates(options: job.RequestOptions): Promise<job.RequestedCertificates>;
   /** Renew the members' certificates that are due. Nothing is restarted. */

@@ -24,7 +24,7 @@ export type { Pinned } from "../use-cases/backup/pin-backup.js";
 export type { PruneOptions } from "./backups/prune.js";
 export type { VerifyOptions, VerifyResult } from "./backups/verify.js";
 export type { VerifyArchiveOptions } from "./backups/verify-archive.js";
-export type { IssueOptions } from "./certificates/issue.js";
+export type { IssuedCertificate, IssueOptions } from "./certificates/issue.js";
 export type { RenewOptions } from "./certificates/renew.js";
 export type { RequestedCertificates, RequestOptions } from "./certificates/request.js";
 export type { CertificateRequest } from "../adapters/pki/write-requests.js";

@@ -246,6 +246,7 @@ async function clusterApi(
     ...through,
     ...asClient,
     mayRefuseProbe: mayRefuseProbe(spec),
+    isBorrowed: async () => (await authority.storedClient())?.isBorrowed === true,
     probe: async () => {
       const client = await authority[identity]();
       return client === undefined ? undefined : { ca: client.ca, ...(client.probe ?? client) };

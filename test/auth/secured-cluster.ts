@@ -14,7 +14,7 @@ export class SecuredCluster extends LocalOperator {
 
   async start(version: string): Promise<void> {
     this.#version = version;
-    await this.init(version);
+    await this.initWithoutAuth(version);
     this.#plain = readFileSync(this.#file, "utf8");
   }
 

@@ -17,7 +17,7 @@ describe("on etcd 3.5", () => {
   const pki = join(cluster.folder, ".quorate", "trial", "pki");
   let spec: Spec;
   beforeAll(async () => {
-    await cluster.start();
+    await cluster.startWithoutAuth();
     spec = await loadSpec(file);
   });
   afterAll(() => cluster.leave());

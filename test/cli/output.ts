@@ -73,7 +73,14 @@ const clientHost = z.strictObject({
   notAfter: text.optional(),
 });
 
-const exportedClient = { files: texts, hostDir: text, certificate: text.optional(), authLines: texts, warnings: texts };
+const exportedClient = {
+  files: texts,
+  hostDir: text,
+  certificate: text.optional(),
+  authLines: texts,
+  warnings: texts,
+  isUserPending: z.literal(true).optional(),
+};
 
 const status = {
   ...{ cluster: text, clusterId: maybe, leader: maybe },
@@ -184,6 +191,7 @@ export const answers = {
   "certs issue": answer({
     ...{ name: text, commonName: text },
     files: z.strictObject({ ca: text, cert: text, key: text, revoked: text.optional() }),
+    rights: z.strictObject({ isAuthOn: z.boolean(), roles: texts, grants: texts }),
   }),
   "certs csr": answer({
     requests: z.array(

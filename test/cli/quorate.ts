@@ -88,6 +88,14 @@ export class LocalOperator {
     return ended;
   }
 
+  /** The same without the section `auth`, as releases before 0.5.0 wrote the file. */
+  async initWithoutAuth(version = "3.5.30"): Promise<Ended> {
+    const ended = await this.init(version);
+    const file = join(this.folder, "cluster.yaml");
+    await writeFile(file, (await readFile(file, "utf8")).replace(/^#.*\nauth:\n(?: .*\n)+/m, ""));
+    return ended;
+  }
+
   /** Stops the members and removes the folder. */
   async leave(): Promise<void> {
     await this.quorate("stop", "--yes");

@@ -26,7 +26,7 @@ test.each([
   ["{ kubeadm: { hosts: cp1, host-dir: /etc/kubernetes/manifests/ } }", "of kubelet"],
   ["{ kubeadm: { hosts: cp1 }, flannel: { hosts: cp1, host-dir: /etc/kubernetes/etcd } }", "of the API servers"],
   ["{ flannel: { hosts: n1, unit: /etc/systemd/system/flanneld.service } }", "not the name of a systemd unit"],
-  ["{ flannel: { hosts: n1 } }\nauth: { enabled: true }", "no user flannel"],
+  ["{ flannel: { hosts: n1, etcd-user: app } }\nauth: { users: { app: { certificate: true } } }", "no user app"],
   ["{ flannel: { hosts: n1 } }\nhosts: kubeadm", "cannot be set with `hosts: kubeadm`"],
 ])("%s is refused", (clients, cause) => expect(() => read(clients)).toThrow(cause));
 

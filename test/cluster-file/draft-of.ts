@@ -92,7 +92,7 @@ function credentialsOf({
   password,
 }: AuthSpec["users"][string]): NonNullable<NonNullable<Draft["auth"]>["users"]>[string] {
   if (password === undefined) return { certificate: "true" };
-  if (password.kind === "prompt") return { password: "prompt" };
+  if (password.kind === "prompt" || password.kind === "generated") return { password: password.kind };
   return { password: password.kind === "env" ? { env: password.name } : { file: password.path } };
 }
 

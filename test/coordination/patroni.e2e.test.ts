@@ -24,7 +24,7 @@ async function start(settings: object): Promise<{ etcd: BrokenCluster; patroni: 
     await patroni.stop();
     await etcd.leave();
   }, timeoutMs);
-  await etcd.start();
+  await etcd.startWithoutAuth();
   await patroni.start(settings);
   return { etcd, patroni };
 }

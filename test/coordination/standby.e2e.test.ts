@@ -18,7 +18,7 @@ test("a promoted standby cluster stays the primary, until the old config is aske
     await patroni.stop();
     await etcd.leave();
   }, timeout);
-  await etcd.start();
+  await etcd.startWithoutAuth();
   await patroni.startStandby({ ttl: 200, retry_timeout: 90 });
   await etcd.must("backup");
   await patroni.promoteStandby();

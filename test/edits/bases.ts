@@ -22,6 +22,7 @@ export const users: Changes = {
 
 const bases = {
   own: {},
+  "without-auth": {},
   plaintext: { tls: "off" },
   "given-ca": { "tls.ca": pair("ca") },
   explicit: { "tls.ca": pair("ca"), "tls.peers": "own", "tls.peer-name": "trial-peer", "tls.revocation": true },
@@ -33,6 +34,7 @@ const bases = {
   guarded: {
     ...supplied,
     "tls.client": pair("shared"),
+    "auth.users.etcd": { roles: ["root"], certificate: true },
     "etcd.settings.peer-cert-allowed-hostname": "etcd.example",
     "etcd.settings.peer-crl-file": crl("renewed"),
     "etcd.settings.client-crl-file": crl("unused"),
@@ -44,6 +46,9 @@ const bases = {
 
 export type BaseName = keyof typeof bases;
 
+/** All other files have authentication, as `init` writes it. */
+const withoutAuth: readonly BaseName[] = ["without-auth", "plaintext", "open"];
+
 /** @param placement says where the members run */
 export function baseFile(base: BaseName, version: string, placement: Changes): File {
   const members = [0, 1, 2].map((index) => ({
@@ -52,5 +57,6 @@ export function baseFile(base: BaseName, version: string, placement: Changes): F
     client: { port: `2000${index}` },
     peer: { port: `2010${index}` },
   }));
-  return changed({ name: "trial", etcd: { version }, members }, placement, bases[base]);
+  const auth = withoutAuth.includes(base) ? {} : { "auth.enabled": true };
+  return changed({ name: "trial", etcd: { version }, members }, placement, auth, bases[base]);
 }

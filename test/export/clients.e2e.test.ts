@@ -18,27 +18,10 @@ const modeOf = (path: string): number => statSync(path).mode & 0o777;
 
 describe("with TLS and authentication", { timeout: timeoutMs }, () => {
   const cluster = new HandedCluster();
-  const password = `no: "#1" \\ ü's`;
-  const authOf = (roles: readonly string[], users: readonly string[]): string =>
-    `${consumers}\nauth:\n  roles: { ${roles.join(", ")} }\n  users: { ${users.join(", ")} }`;
   const subjectOf = (client: string): string => new X509Certificate(read(cluster.at(client, `${client}.pem`))).subject;
 
-  // The users and roles are those that the refusals ask for.
-  beforeAll(async () => {
-    await cluster.start(authOf([], []));
-    const roles: string[] = [];
-    const users: string[] = [];
-    for (const client of ["kubeadm", "flannel", "patroni"] as const) {
-      const refusal = (await cluster.export(client, { scope: "orders" }).catch((error) => error)) as QuorateError;
-      expect(refusal.code, String(refusal)).toBe("E_SPEC_AUTH");
-      expect(existsSync(cluster.at(client))).toBe(false);
-      const lines = (refusal.details.expected ?? "").split("\n");
-      if (lines[0] === "under auth.roles:") roles.push(lines[1]!);
-      users.push(lines.at(-1)!);
-    }
-    writeFileSync(cluster.at("patroni-password"), `${password}\n`, { mode: 0o600 });
-    await cluster.up(authOf(roles, users));
-  }, timeoutMs);
+  // The file is that of `init`, so every export has to bring its own user.
+  beforeAll(() => cluster.start(consumers), timeoutMs);
   afterAll(() => cluster.leave());
 
   test("kubeadm accepts its file, reaches etcd, and writes flags with which the API server runs", async () => {
@@ -96,12 +79,36 @@ describe("with TLS and authentication", { timeout: timeoutMs }, () => {
     const printed =
       said(await cluster.must("export", "patroni", ...flags)) +
       said(await cluster.must("export", "patroni", ...flags, "--json"));
-    expect(printed).not.toContain("#1");
+    const password = read(cluster.at(".quorate/trial/passwords/patroni-orders")).trim();
+    expect(read(cluster.at("patroni", "patroni-etcd.yml"))).toContain(password);
+    expect(printed + read(cluster.at("cluster.yaml"))).not.toContain(password);
+    expect(printed).toContain("Patroni 4.1.1");
     expect(subjectOf("patroni")).not.toContain("CN=");
     expect(modeOf(cluster.at("patroni", "patroni-etcd.yml"))).toBe(0o600);
     await cluster.expectPatroniLeads();
     const certificates = await (await cluster.library()).certificates();
     expect(JSON.stringify(certificates)).toContain("export-patroni");
+  });
+
+  test("Patroni leads with a password of the operator, whatever characters it has", async () => {
+    writeFileSync(cluster.at("patroni-password"), `no: "#1" \\ ü's\n`, { mode: 0o600 });
+    const user = "    own: { roles: [root], password: { file: patroni-password } }\n";
+    writeFileSync(cluster.at("cluster.yaml"), read(cluster.at("cluster.yaml")).replace(/^ {2}users:\n/m, `$&${user}`));
+    const flags = ["--scope", "billing", "--etcd-user", "own", "--host-dir", cluster.at("patroni")];
+    expect(said(await cluster.must("export", "patroni", ...flags))).not.toContain("#1");
+    await cluster.expectPatroniLeads();
+  });
+
+  test("a user that exists gains nothing by an export, which prints the lines to write", async () => {
+    const before = read(cluster.at("cluster.yaml"));
+    const refusal = (await cluster
+      .export("kube-apiserver", { out: "widened", etcdUser: "patroni-orders" })
+      .catch((error) => error)) as QuorateError;
+    expect(refusal.code, String(refusal)).toBe("E_SPEC_AUTH");
+    expect(refusal.details.expected).toContain(
+      "patroni-orders: { roles: [patroni-orders, root], password: generated }",
+    );
+    expect([existsSync(cluster.at("widened")), read(cluster.at("cluster.yaml"))]).toEqual([false, before]);
   });
 
   test("flannel's user has its own keys and leases, but neither other keys nor what the API server needs", async () => {
@@ -174,6 +181,32 @@ describe("with TLS and authentication", { timeout: timeoutMs }, () => {
     expect(certificate).toBeUndefined();
     expect(warnings.join("\n")).toMatch(/clientAuth with the CN root.*flannel\.pem and flannel-key\.pem/);
     expect(readdirSync(cluster.at("unsigned")).sort()).toEqual([".gitignore", "etcd-ca.pem", "flanneld.env"]);
+  });
+});
+
+describe("a cluster without authentication", { timeout: timeoutMs }, () => {
+  const cluster = new HandedCluster();
+  beforeAll(() => cluster.start("auth: { enabled: false }"), timeoutMs);
+  afterAll(() => cluster.leave());
+
+  test.each([
+    ["flannel", "export-flannel"],
+    ["prometheus", "prometheus-scraper"],
+  ])("gives %s its first key only on request, and every later one as before", async (client, certificate) => {
+    const refused = await cluster.quorate("export", client, "--out", client);
+    expect([refused.code, existsSync(cluster.at(client))]).toEqual([1, false]);
+    expect(refused.stderr).toMatch(/E_FULL_ACCESS[^]*enabled: true[^]*--accept-full-access/);
+    await cluster.must("export", client, "--out", client, "--accept-full-access");
+    await cluster.must("export", client, "--out", `${client}-again`);
+    const advice = await (await cluster.library()).advise();
+    expect(advice).toContainEqual(
+      expect.objectContaining({ id: "client-has-full-access", what: expect.stringContaining(certificate) }),
+    );
+  });
+
+  test("says that an issued certificate has full access", async () => {
+    const { stdout } = await cluster.must("certs", "issue", "app", "--grant", "read /app/*");
+    expect(stdout).toContain("Rights: full access, since authentication is off.");
   });
 });
 

@@ -36,9 +36,9 @@ export class HandedCluster extends LocalOperator {
     return join(this.folder, ...names);
   }
 
-  async start(more: string): Promise<void> {
+  async start(more: string, etcdVersion = version): Promise<void> {
     const [client, peer] = await freePorts(2);
-    await this.init(version);
+    await this.init(etcdVersion);
     const member = `allow-single: true\nmembers:\n  etcd-0: { client: { port: ${client} }, peer: { port: ${peer} } }\n`;
     this.#start = readFileSync(this.at("cluster.yaml"), "utf8").replace(/^members:\n(?: .*\n)+/m, member);
     this.url = `${more.includes("tls: off") ? "http" : "https"}://127.0.0.1:${client}`;
@@ -46,7 +46,8 @@ export class HandedCluster extends LocalOperator {
   }
 
   write(more: string): void {
-    const start = /^tls:/m.test(more) ? this.#start.replace(/^tls:.*\n(?: .*\n)*/m, "") : this.#start;
+    let start = /^tls:/m.test(more) ? this.#start.replace(/^tls:.*\n(?: .*\n)*/m, "") : this.#start;
+    if (/^(auth:|tls: off)/m.test(more)) start = start.replace(/^auth:.*\n(?: .*\n)*/m, "");
     writeFileSync(this.at("cluster.yaml"), `${start}\n${more}\n`);
   }
 

@@ -33,7 +33,7 @@ const canWrite = async (): Promise<boolean> =>
   (await cluster.asFlannel("put", "/kubernetes/network/a", "1")).code === 0;
 
 beforeAll(async () => {
-  await cluster.init();
+  await cluster.initWithoutAuth();
   edit((text) => `${text.replace(/^tls:.*\n(?: .*\n)*/m, "")}\ntls: off\n`);
   await cluster.must("up", "--yes");
   await cluster.export("flannel");

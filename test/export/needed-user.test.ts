@@ -27,7 +27,7 @@ it.each(["read /net/*", "readwrite /net/", "readwrite /net/subnets/*", "readwrit
 it("asks only for a password when a client of the gateway has its rights", () => {
   expect(missingLines(withGrants("readwrite *"), { ...flannel, needsPassword: true })).toEqual([
     "under auth.users, in place of this user:",
-    "flannel: { roles: [flannel], password: { file: flannel-password } }",
+    "flannel: { roles: [flannel], password: generated }",
   ]);
 });
 

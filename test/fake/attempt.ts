@@ -73,6 +73,7 @@ const commands: Readonly<Record<Goal, string>> = {
   rebuilt: "quorate rebuild b",
   drilled: "quorate drill",
   restarted: "quorate restart b",
+  "users-added": "quorate export flannel",
 };
 
 /** @throws errors that only a bug in quorate can cause */

@@ -14,7 +14,7 @@ import { createLab, type Lab } from "./lab.js";
 import { expectExit, hostsNamed } from "./listed-clients.js";
 import { Operator } from "./operator.js";
 
-const more = "allow-single: true\nclients: { flannel: { hosts: [n1], unit: flanneld } }";
+const more = "allow-single: true\nclients: { flannel: { hosts: [n1], unit: flanneld } }\nauth: { enabled: true }";
 const long = 600_000;
 
 const etcdctl =

@@ -6,7 +6,7 @@ import { createLab, type Lab } from "./lab.js";
 import { expectExit, hostsNamed } from "./listed-clients.js";
 import { Operator } from "./operator.js";
 
-const more = "allow-single: true\nclients: { flannel: { hosts: [a] } }";
+const more = "allow-single: true\nclients: { flannel: { hosts: [a] } }\nauth: { enabled: true }";
 
 const flannelUnit = (dependency: string): string => `[Unit]
 ${dependency}

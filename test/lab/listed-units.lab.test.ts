@@ -17,7 +17,8 @@ const [old, fresh] = [
   ["a", "b", "c"],
   ["d", "e", "f"],
 ];
-const more = "clients:\n  kube-apiserver: { hosts: [cp1, cp2] }\n  flannel: { hosts: [cp1], unit: flanneld }";
+const more =
+  "clients:\n  kube-apiserver: { hosts: [cp1, cp2] }\n  flannel: { hosts: [cp1], unit: flanneld, accept-full-access: true }";
 const long = 1_800_000;
 
 const apiServerUnit = ({ address }: LabHost) => `[Service]

@@ -6,13 +6,14 @@ import { expectExit } from "./listed-clients.js";
 import { healthLine, Operator, said } from "./operator.js";
 
 describe("an operator's records", () => {
+  const secured = { more: "auth: { enabled: true }" };
   let lab: Lab;
   let first: Operator;
   /** The operator who has rotated the CA. */
   let newest: Operator;
   beforeAll(async () => {
     lab = await createLab();
-    first = await Operator.of(lab);
+    first = await Operator.of(lab, secured);
     const up = await first.quorate(["up", "--yes"]);
     expect(up.code, said(up)).toBe(0);
   });
@@ -25,7 +26,7 @@ describe("an operator's records", () => {
     writeFileSync(passphrase, "correct horse battery staple\n", { mode: 0o600 });
     const exported = await first.quorate(["state", "export", "state.age", "--passphrase-file", passphrase]);
     expect(exported.code, said(exported)).toBe(0);
-    const colleague = await Operator.of(lab);
+    const colleague = await Operator.of(lab, secured);
     const before = await colleague.quorate(["plan"]);
     expect(`${before.stdout}${before.stderr}`).toContain("E_TRUST_REPLACED");
     const imported = await colleague.quorate([
@@ -39,7 +40,7 @@ describe("an operator's records", () => {
   });
 
   test("can be rebuilt from the hosts when they are lost, but the CA has to be replaced", async () => {
-    const later = await Operator.of(lab);
+    const later = await Operator.of(lab, secured);
     const rebuilt = await later.quorate(["state", "rebuild", "--yes"]);
     expect(rebuilt.code, said(rebuilt)).toBe(0);
     expect(rebuilt.stdout).toContain("Rebuilt the records of lab from etcd-host0, etcd-host1, etcd-host2");
@@ -73,7 +74,7 @@ describe("an operator's records", () => {
     expect(await expectExit(first, 0, ...restore)).not.toContain("E_TRUST_REPLACED");
     await expectExit(newest, 0, "health");
 
-    const clean = await Operator.of(lab);
+    const clean = await Operator.of(lab, secured);
     expect(await expectExit(clean, 0, ...restore)).toContain("this changes the CA");
     await expectExit(clean, 0, "health");
   });

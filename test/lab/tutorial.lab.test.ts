@@ -111,6 +111,24 @@ test("the tutorial's loop passes on every node after `up`", async () => {
   await succeeds("plan");
 });
 
+test("of the CA's certificates, the API server's reads a Secret, flanneld's its own keys, and others nothing", async () => {
+  const secret = "/registry/secrets/default/token";
+  expect((await operator.etcdctl(["put", secret, "hidden"])).code).toBe(0);
+  async function as(commonName: string, ...args: readonly string[]): Promise<string> {
+    const request = { CN: commonName, hosts: [], key: { algo: "ecdsa", size: 256 } };
+    gencert(operator.folder, "client", request, ["-ca=ca.pem", "-ca-key=ca-key.pem"]);
+    const files = {
+      ETCDCTL_CERT: join(operator.folder, "client.pem"),
+      ETCDCTL_KEY: join(operator.folder, "client-key.pem"),
+    };
+    return said(await operator.etcdctl(args, files));
+  }
+  for (const name of ["kubernetes", "kubernetes-master"]) expect(await as(name, "get", secret)).toContain("hidden");
+  for (const name of ["system:node:worker", "admin", "etcd-host0", "flanneld"])
+    expect(await as(name, "get", secret)).toContain("permission denied");
+  expect(await as("flanneld", "put", "/kubernetes/network/config", "{}")).toContain("OK");
+});
+
 test("the CA's key is on no host", async () => {
   const search = (line: string): Promise<string[]> =>
     everywhere(`grep -rlF -e '${line}' /etc /root /opt /tmp /var/lib/quorate /var/lib/etcd; :`);

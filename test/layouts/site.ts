@@ -1,8 +1,8 @@
 /** The lab of one case: its hosts, the cluster file, the balancers and the owner's files. */
 import { spawn, type ChildProcess } from "node:child_process";
-import { mkdirSync, mkdtempSync, renameSync, symlinkSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { stringify } from "yaml";
+import { parse, stringify } from "yaml";
 import { labFolder } from "../lab/folders.js";
 import type { LabHost } from "../lab/host.js";
 import { createLab, type Lab } from "../lab/lab.js";
@@ -148,6 +148,7 @@ export class Site {
     const entries = Object.entries(kinds).flatMap(([kind, hosts]) => (hosts.length > 0 ? [[kind, { hosts }]] : []));
     const uses = (kind: Endpoints): boolean => this.clients.some(({ layout }) => layout.endpoints === kind);
     const sans = [...(uses("names") ? ["h1", "h2", "h3", "h4"] : []), ...(uses("balancer") ? [balancerAddress] : [])];
+    const path = join(this.folder, "cluster.yaml");
     const file = {
       name: "lab",
       etcd: { version: etcdVersion },
@@ -159,11 +160,24 @@ export class Site {
       })),
       ssh: { user: "root" },
       release: { sources: ["given"], from: etcdFolder(etcdVersion) },
+      auth: this.#auth(path),
       ...(sans.length > 0 && { tls: { sans } }),
       ...(this.layout.flannel.form === "delivered" && { consumers: { "flannel-prefix": this.layout.prefix } }),
       ...(entries.length > 0 && { clients: Object.fromEntries(entries) }),
     };
-    writeFileSync(join(this.folder, "cluster.yaml"), stringify(file));
+    writeFileSync(path, stringify(file));
+  }
+
+  /** The owner writes the users of their own certificates. Those of the delivered ones are left to quorate. */
+  #auth(path: string): unknown {
+    if (existsSync(path)) return (parse(readFileSync(path, "utf8")) as { auth: unknown }).auth;
+    return {
+      roles: { network: [`readwrite ${this.layout.prefix}/*`] },
+      users: {
+        "kube-apiserver": { roles: ["root"], certificate: true },
+        flanneld: { roles: ["network"], certificate: true },
+      },
+    };
   }
 
   startBalancers(): void {

@@ -31,6 +31,16 @@ export class DatabaseCluster extends LocalOperator implements WithFiles {
   /** Starts three members. @param settings of etcd, written to the cluster file */
   async start(settings: Readonly<Record<string, string>> = {}): Promise<void> {
     await this.init(this.version);
+    await this.#upWith(settings);
+  }
+
+  /** For a test that enables authentication itself, or gives root's certificate to a client of the HTTP gateway. */
+  async startWithoutAuth(settings: Readonly<Record<string, string>> = {}): Promise<void> {
+    await this.initWithoutAuth(this.version);
+    await this.#upWith(settings);
+  }
+
+  async #upWith(settings: Readonly<Record<string, string>>): Promise<void> {
     const file = join(this.folder, "cluster.yaml");
     const lines = Object.entries(settings).map(([name, value]) => `    ${name}: ${value}\n`);
     const text = readFileSync(file, "utf8");

@@ -1,7 +1,7 @@
 /** A real Prometheus scrapes real members and `quorate serve` with the exported files. */
 import { execFileSync, spawn, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
-import { appendFileSync, readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { said } from "../cli/quorate.js";
@@ -24,8 +24,6 @@ describe.each(onVersion("3.6.16"))("Prometheus with etcd %s", (version) => {
 
   beforeAll(async () => {
     await cluster.start({ metrics: "extensive" });
-    appendFileSync(join(cluster.folder, "cluster.yaml"), "auth: { enabled: true }\n");
-    await cluster.must("up", "--yes");
     [serveAt = "", prometheusAt = ""] = (await freePorts(2)).map((port) => `127.0.0.1:${port}`);
     await cluster.must("export", "prometheus", "--serve", `http://${serveAt}`, "--json");
     await cluster.must("export", "grafana", "--json");

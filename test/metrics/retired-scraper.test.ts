@@ -19,7 +19,10 @@ async function warningsOf(more: string): Promise<string[]> {
   const warnings: string[] = [];
   const api = await openClusterApi(spec);
   await api.authority.client();
-  await exportPrometheus(spec, api, join(folder, "out"), { warn: (line) => void warnings.push(line) });
+  await exportPrometheus(spec, api, join(folder, "out"), {
+    acceptFullAccess: true,
+    warn: (line) => void warnings.push(line),
+  });
   return warnings;
 }
 

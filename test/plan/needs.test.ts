@@ -73,6 +73,12 @@ const duringRestore = once(async () => {
   return withWayBack(await survey(world.spec, session), session);
 });
 
+const beforeNewUser = once(async () => {
+  const world = await running();
+  const auth = { enabled: false, exclusive: false, roles: {}, users: { app: { roles: [], password: undefined } } };
+  return survey({ ...world.spec, auth }, world.session());
+});
+
 const upkeep = (wanted: Partial<typeof noUpkeep>): Situation => ({ request: { upkeep: { ...noUpkeep, ...wanted } } });
 const down = { ...silent, process: "stopped", config: "", peer: "unknown" } as const;
 const recovery: Situation = {
@@ -131,6 +137,7 @@ const cases: Record<Goal, readonly Case[]> = {
     ],
   ],
   "keys-written": [["a write of keys", ofValues("keys-written", upkeep({ keys })), []]],
+  "users-added": [["a new user", ofSurvey("users-added", beforeNewUser), []]],
   removed: [["a removal", ofValues("removed", upkeep({ removal: { matches: [], members: [gone] } })), []]],
   rebuilt: [
     [

@@ -10,7 +10,7 @@ import { needClients, startApiServer, startPatroni } from "./real-clients.js";
 
 needClients();
 const cluster = new BrokenCluster("3.5.30");
-beforeAll(() => cluster.start());
+beforeAll(() => cluster.startWithoutAuth());
 afterAll(() => cluster.leave());
 
 const maps = "/api/v1/namespaces/default/configmaps";

@@ -123,7 +123,9 @@ describe.concurrent.each(onVersion("3.7.3"))("with etcd %s", (version) => {
   test.concurrent.each(["older", "missing"])(
     "the log is applied before the bump, under NOSPACE and with users, when the database is %s",
     async (fate) => {
-      const cluster = await started(version);
+      const cluster = new BrokenCluster(version);
+      clusters.push(cluster);
+      await cluster.startWithoutAuth();
       const older = await keepDatabase(cluster, "etcd-0");
       await cluster.etcdctl("user", "add", "root:secret");
       await cluster.etcdctl("user", "grant-role", "root", "root");

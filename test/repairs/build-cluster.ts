@@ -7,7 +7,7 @@ import { isDeepStrictEqual } from "node:util";
 import { etcdFolder } from "../support/etcd-binaries.js";
 import { insist, memberList, untilServing } from "../truth/catalogue/etcdctl.js";
 import { harms } from "../truth/catalogue/harms.js";
-import { placeOf, victimsOf, type RepairCase } from "./case.js";
+import { hasUsers, placeOf, victimsOf, type RepairCase } from "./case.js";
 import { harmData } from "./harm-data.js";
 import { correctNotes, untilNoted } from "./notes.js";
 import { walDirectoryOf } from "./quirks.js";
@@ -26,8 +26,12 @@ export async function buildCluster(site: Site, one: RepairCase): Promise<void> {
   if (one.history === "restored") await owner.restore();
   await owner.define(site.members, (member) => lastBootstrapOf(one, member));
   await untilServing(site);
-  if (one.security !== "password") return;
+  if (!hasUsers(one)) return;
   await insist(site, first, ["user", "add", `root:${rootPassword}`]);
+  if (one.users === "certificates") {
+    await insist(site, first, ["user", "add", "etcd", "--no-password"]);
+    await insist(site, first, ["user", "grant-role", "etcd", "root"]);
+  }
   await insist(site, first, ["auth", "enable"]);
 }
 

@@ -57,6 +57,8 @@ export function placeOf({ seenFrom }: Traits): PlaceName {
 export const membersOf = ({ members }: Traits): string[] =>
   Array.from({ length: members }, (_, index) => `etcd-${index}`);
 
+export const hasUsers = ({ security, users }: Traits): boolean => security === "password" || users === "certificates";
+
 export const quorumOf = ({ members }: Traits): number => Math.floor(members / 2) + 1;
 
 export function victimsOf(traits: Traits): string[] {

@@ -23,6 +23,8 @@ export const circumstances = {
   dataOwner: ["etcd", "other"],
   /** A lost host loses its network before its power, so no connection is closed. */
   loss: ["power", "network"],
+  /** Authentication is on, and the name in the members' certificates is a user with the role root. */
+  users: ["none", "certificates"],
 } as const;
 
 export type Circumstance = keyof typeof circumstances;
@@ -50,6 +52,7 @@ const needs: Readonly<Record<Circumstance, (traits: Traits) => boolean>> = {
   // The owner's own restore gives the data to whoever has the directory.
   dataOwner: (traits) => onUnits(traits) && traits.history !== "restored",
   loss: (traits) => onUnits(traits) && (traits.fault === "gone" || traits.fault === "replaced"),
+  users: ({ security, quirk }) => (security === "mutual" || security === "wildcard") && quirk !== "anonymous-clients",
 };
 
 export const fitsCircumstances = (traits: Traits): boolean =>

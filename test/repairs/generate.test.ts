@@ -1,7 +1,16 @@
 import { createHash } from "node:crypto";
 import { expect, test } from "vitest";
-import { placeOf, victimsOf } from "./case.js";
-import { casesNamed, drawnCase, matrix, matrixTraits, pairsOf, plainTraits, withTraits } from "./generate.js";
+import { hasUsers, placeOf, victimsOf } from "./case.js";
+import {
+  casesNamed,
+  drawnCase,
+  firstSeedWithUsers,
+  matrix,
+  matrixTraits,
+  pairsOf,
+  plainTraits,
+  withTraits,
+} from "./generate.js";
 
 const cells = matrix();
 const plain = { id: "plain", ...plainTraits };
@@ -36,6 +45,12 @@ test("the ID of a drawn case repeats it", () => {
 test("a quirk is drawn for about half of the cases", () => {
   const plainOnes = seeds(1, 200).filter((seed) => drawnCase(seed).quirk === "none");
   expect(Math.abs(plainOnes.length - 100)).toBeLessThan(20);
+});
+
+test("most of the cases that are drawn by default have authentication, in both ways", () => {
+  const drawn = seeds(firstSeedWithUsers, 200).map((seed) => drawnCase(seed));
+  expect(drawn.filter(hasUsers).length).toBeGreaterThan(120);
+  expect(drawn.filter(({ users }) => users === "certificates").length).toBeGreaterThan(40);
 });
 
 test("a majority of five is three members", () => {

@@ -62,17 +62,27 @@ export function drawnCase(seed: number, place: PlaceName = placeOfSeed(seed)): R
   // Half of the drawn cases have a quirk.
   const one: RepairCase = { id, ...traits, quirk: fitting[hashOf(`${id} quirk`) % (2 * fitting.length)] ?? "none" };
   const scripted = seed < firstSeedWithScripts ? one : withDrawnScript(one);
-  return seed < firstSeedWithCircumstances ? scripted : withDrawnCircumstances(scripted);
+  const drawn = seed < firstSeedWithCircumstances ? scripted : withDrawnCircumstances(scripted);
+  return seed < firstSeedWithUsers ? drawn : withUsers(drawn);
 }
 
 /** Earlier seeds keep the cases under which their evidence is recorded. */
 const firstSeedWithScripts = 400;
 const firstSeedWithCircumstances = 1000;
+export const firstSeedWithUsers = 2000;
+
+/** Most cases have authentication, as new clusters do: by certificates where it can, and else by a password. */
+function withUsers(one: RepairCase): RepairCase {
+  if (hashOf(`${one.id} users`) % 8 === 0) return one;
+  const candidate: RepairCase =
+    one.security === "none" ? { ...one, security: "password" } : { ...one, users: "certificates" };
+  return whyImpossible(candidate) === undefined ? candidate : one;
+}
 
 /** Each circumstance is in half of the cases that it fits. */
 function withDrawnCircumstances(base: RepairCase): RepairCase {
   let one = base;
-  for (const name of circumstanceNames) {
+  for (const name of circumstanceNames.filter((other) => other !== "users")) {
     const candidate = { ...one, [name]: circumstances[name][hashOf(`${one.id} ${name}`) % 2] };
     if (whyImpossible(candidate) === undefined) one = candidate;
   }

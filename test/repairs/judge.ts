@@ -3,7 +3,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
 import { insist, memberList, type Keys } from "../truth/catalogue/etcdctl.js";
 import type { WithEtcdctl } from "../truth/catalogue/place.js";
-import { hostedOf, placeOf, type RepairCase } from "./case.js";
+import { hasUsers, hostedOf, placeOf, type RepairCase } from "./case.js";
 import type { Site } from "./site.js";
 import { ballastPrefix } from "./writes.js";
 
@@ -98,8 +98,8 @@ async function judgeBallast(site: WithEtcdctl, member: string, { megabytes }: Re
 }
 
 /** etcd lets a wrong password pass only while authentication is disabled. */
-async function judgeAuthentication(site: WithEtcdctl, member: string, { security }: RepairCase): Promise<Complaint> {
-  if (security !== "password") return undefined;
+async function judgeAuthentication(site: WithEtcdctl, member: string, one: RepairCase): Promise<Complaint> {
+  if (!hasUsers(one)) return undefined;
   const { code } = await site.etcdctl(member, ["get", "/", "--user=root:wrong"]);
   return code === 0 ? "authentication is disabled" : undefined;
 }

@@ -22,12 +22,13 @@ const path = join(directory, "results.jsonl");
 writeFileSync(path, results.map((result) => `${JSON.stringify(result)}\n`).join(""));
 
 test.each([
-  ["--cases 2", ["units-1", "docker-2"]],
-  ["--cases 4 --continue", ["pods-4"]],
+  ["--cases 2 --from 1", ["units-1", "docker-2"]],
+  ["--cases 4 --from 1 --continue", ["pods-4"]],
   ["--failed", ["docker-2"]],
-  ["--cases 4 --continue --failed", ["docker-2", "pods-4"]],
+  ["--cases 4 --from 1 --continue --failed", ["docker-2", "pods-4"]],
   ["--continue --record", []],
-  ["--cases 1 --continue --release 5bd26f2a", ["units-1"]],
+  ["--cases 1 --from 1 --continue --release 5bd26f2a", ["units-1"]],
+  ["--cases 2", ["pods-2000", "units-2001"]],
   ["--cases 1 --from 9 --place pods", ["pods-9"]],
 ])("after a run, %s runs %j", (args, ids) => {
   expect(optionsOf([...args.split(" "), "--results", path]).due.map(({ id }) => id)).toEqual(ids);

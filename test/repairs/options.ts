@@ -4,7 +4,7 @@ import { parseArgs } from "node:util";
 import { project } from "../lab/folders.js";
 import { releasedCommits } from "../releases/releases.js";
 import { placeOf, places, type RepairCase } from "./case.js";
-import { casesNamed, drawnCase, matrix, plainTraits, withTraits } from "./generate.js";
+import { casesNamed, drawnCase, firstSeedWithUsers, matrix, plainTraits, withTraits } from "./generate.js";
 import { isPass, latestResults, readResults } from "./results.js";
 
 export const usage = `npm run test:repairs -- [--cases N] [--from SEED] [--place units|docker|pods]
@@ -60,7 +60,7 @@ function chosenCases(values: Values, earlier: readonly RepairCase[] | undefined)
   const isDrawn = (values.cases ?? values.from) !== undefined;
   if (!isDrawn && values.traits !== undefined) return [{ id: "plain", ...plainTraits }];
   if (!isDrawn && earlier !== undefined) return earlier.filter((one) => placeOf(one) === (place ?? placeOf(one)));
-  const from = wholeNumber("from", values.from ?? "1");
+  const from = wholeNumber("from", values.from ?? String(firstSeedWithUsers));
   return Array.from({ length: wholeNumber("cases", values.cases ?? "10") }, (_, at) => drawnCase(from + at, place));
 }
 

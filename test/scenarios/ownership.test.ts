@@ -46,7 +46,7 @@ const refused = (surveyed: Survey, options: PlanOptions = {}) =>
     .map(({ member }) => member)
     .join("");
 
-const throughApi = ["compacted", "defragmented", "keys-written", "removed", "writable"];
+const throughApi = ["compacted", "defragmented", "keys-written", "removed", "users-added", "writable"];
 const onHosts = Object.keys(goals).filter((goal) => !throughApi.includes(goal)) as Goal[];
 
 describe.each([

@@ -71,7 +71,7 @@ function servedSerial(url: string): string {
 
 test("a cluster on its own CA changes to the company's in three runs, and is renewed", async () => {
   await cluster.must("up", "--yes");
-  await cluster.must("certs", "issue", "app", "--out", "app");
+  await cluster.must("certs", "issue", "app", "--grant", "readwrite kept", "--out", "app");
   await cluster.export("flannel");
   await follow("Request the certificates");
   sign();
@@ -81,7 +81,7 @@ test("a cluster on its own CA changes to the company's in three runs, and is ren
   expect(await healthyFor(["both.pem", "requests/client.crt", "requests/client.key"])).toBe(3);
   expect(await follow("2. Change the certificates")).not.toMatch(/restart it/);
   expect([await healthyFor(ofOldCa), await healthyFor(ofCompany)]).toEqual([3, 3]);
-  expect((await cluster.asFlannel("get", "kept")).code).toBe(0);
+  expect((await cluster.asFlannel("get", "/kubernetes/network/config")).code).toBe(0);
   expect(await follow("3. Drop the old CA")).toContain("E_CLIENT_CUT_OFF");
   await cluster.export("flannel");
   expect(await cluster.json("status")).toMatchObject({ clients: { problems: [] } });
@@ -103,11 +103,14 @@ test("a new cluster starts on the company's CA, and can be inspected without the
   await follow("Request the certificates");
   sign();
   appendFileSync(cluster.at("requests/ca.pem"), read("issuing.pem"));
+  const withAuth = (enabled: boolean): void =>
+    writeFileSync(cluster.at("cluster.yaml"), read("cluster.yaml").replace(/enabled: \w+/, `enabled: ${enabled}`));
+  withAuth(false);
   await follow("A new cluster");
   expect(await healthyFor(ofCompany)).toBe(3);
   const advice = async (): Promise<string[]> => (await (await cluster.library()).advise()).map(({ id }) => id);
   expect(await advice()).toContain("ca-opens-client-port");
-  appendFileSync(cluster.at("cluster.yaml"), "auth: { enabled: true }\n");
+  withAuth(true);
   await cluster.must("up", "--yes");
 
   rmSync(cluster.at("requests/etcd-1.key"));

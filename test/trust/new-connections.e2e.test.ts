@@ -79,7 +79,7 @@ test("a CRL that the hosts lack is refused", async () => {
 
 test("a host name that only quorate's certificate has names the exported client", async () => {
   site.write(issued);
-  expect((await quorate("export", "flannel", "--out", "flannel")).code).toBe(0);
+  expect((await quorate("export", "flannel", "--out", "flannel", "--accept-full-access")).code).toBe(0);
   const own = opensslLeaf(site.folder, "ca", "own", { names: "DNS:admin.test" });
   site.write(`{ ca: ${pairOf(ca)}, client: ${pairOf(own)} }`, "{ client-cert-allowed-hostname: admin.test }");
   expect((await site.plan()).problems).toMatchObject([{ code: "E_CLIENT_CUT_OFF", client: "flannel" }]);

@@ -44,7 +44,9 @@ export class TrustSite {
         `  m${index}: { client: { port: ${this.#ports[index]} }, peer: { port: ${this.#ports[index + 3]} } }\n`,
     );
     const release = `release: { sources: [given], from: ${etcdFolder(this.#version)} }\n`;
-    const text = `name: trust\nhosts: local\netcd: { version: ${this.#version}, settings: ${settings} }\ntls: ${tls}\nmembers:\n${members.join("")}${release}`;
+    // A new cluster on a supplied CA must say so. These tests are about certificates, under any name.
+    const auth = tls.includes("ca: {") && !tls.includes("clients: any") ? "auth: { enabled: false }\n" : "";
+    const text = `name: trust\nhosts: local\netcd: { version: ${this.#version}, settings: ${settings} }\ntls: ${tls}\n${auth}members:\n${members.join("")}${release}`;
     writeFileSync(this.file, text);
   }
 

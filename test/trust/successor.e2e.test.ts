@@ -29,11 +29,11 @@ test.each([
   await cluster.export("flannel");
   expect((await cluster.killedAt(3, ...rotate)).code).toBe(255);
   expect(await expectExit(cluster, 3, ...rotate)).toMatch(/Continuing[^]*E_CA_WAITS/);
-  expect((await cluster.asFlannel("put", "kept", "yes")).code).toBe(0);
+  expect((await cluster.asFlannel("put", "/kubernetes/network/kept", "yes")).code).toBe(0);
   await cluster.export("flannel");
   await cluster.must(...rotate);
   await cluster.export("flannel");
-  expect((await cluster.asFlannel("get", "kept", "--print-value-only")).stdout).toBe("yes\n");
+  expect((await cluster.asFlannel("get", "/kubernetes/network/kept", "--print-value-only")).stdout).toBe("yes\n");
   const { rows } = await (await cluster.library()).certificates();
   expect(rows.filter(({ issuer }) => issuer.includes("theirs"))).toEqual([]);
   await cluster.must("plan");

@@ -1,7 +1,8 @@
 /** Implements Cluster over gRPC, with one connection per member. */
 import type { UserLogin } from "../../cluster-file/login.js";
-import type { Cluster, Member } from "./cluster.js";
+import { EtcdError, type Cluster, type Member, type MemberStatus } from "./cluster.js";
 import { defragmentOnly } from "./defragment-only.js";
+import { refusalIn } from "./keys/error-names.js";
 import { memberAuth } from "./member-auth.js";
 import { memberChanges } from "./member-changes.js";
 import { memberState } from "./member-state.js";
@@ -22,6 +23,8 @@ export interface ClusterOptions extends Pick<ConnectionOptions, "tls" | "through
   readonly probe?: ConnectionOptions["tls"];
   /** The peer listeners demand a name that this certificate may lack. */
   readonly mayRefuseProbe?: boolean;
+  /** Whether the certificate is a member's, which has no role. A status that is denied is then read in another way. */
+  readonly isBorrowed?: () => Promise<boolean>;
 }
 
 export interface MetricsRoute extends Pick<ConnectionOptions, "through"> {
@@ -77,8 +80,18 @@ function memberOf(caller: Caller, options: ClusterOptions): Member {
   const { url } = caller.connection.address;
   const loaded = (): Promise<ClusterOptions> => withLoadedIdentity(url, options);
   const keys: Member["keys"] = async () => (await import("./keys/client.js")).keyClient(caller);
-  return {
-    ...memberState(caller),
+  const state = memberState(caller);
+  async function statusAfter(error: unknown, deadline: number): Promise<MemberStatus> {
+    const isDenied = error instanceof EtcdError && refusalIn(error.message) !== undefined;
+    if (!isDenied || (await options.isBorrowed?.()) !== true) throw error;
+    const { readPublicStatus } = await import("./public-status.js");
+    const status = await readPublicStatus(url, member, await loaded(), deadline);
+    if (status === undefined) throw error;
+    return status;
+  }
+  const member: Member = {
+    ...state,
+    status: (deadline) => state.status(deadline).catch((error: unknown) => statusAfter(error, deadline)),
     ...memberChanges(caller),
     defragmentOnly: (memberId, deadline) =>
       defragmentOnly({ ...memberState(caller), ...memberChanges(caller) }, caller.connection, memberId, deadline),
@@ -94,6 +107,7 @@ function memberOf(caller: Caller, options: ClusterOptions): Member {
     readKeys: async (reading) => (await import("./keys/read-keys.js")).readKeys((await keys()).kv, reading),
     v2Keys: async (deadline) => (await import("./v2/read-keys.js")).readV2Keys(url, await loaded(), deadline),
   };
+  return member;
 }
 
 /** @param deadline milliseconds for each route */

@@ -210,6 +210,8 @@ export interface ClientIdentity {
    * `ca` where peers do.
    */
   readonly probe: { readonly cert: string; readonly key: string; readonly ca?: string } | undefined;
+  /** It is a member's, from `state rebuild`, and stands in until another CA issues quorate's own. */
+  readonly isBorrowed?: true | undefined;
   /** Absolute paths of `ca`, `cert` and `key`, for `export etcdctl`. */
   readonly files: { readonly ca: string; readonly cert: string; readonly key: string };
 }

@@ -88,6 +88,8 @@ export function clientIdentity(context: TrustContext): ClientPart {
     return sealed({
       ...{ ca: files["ca.pem"]!, cert: files["root.pem"]!, key: files["root-key.pem"]! },
       probe: { cert: files["probe.pem"]!, key: files["probe-key.pem"]! },
+      // quorate's own two certificates always differ.
+      ...(files["root.pem"] === files["probe.pem"] && { isBorrowed: true }),
       files: { ca: join(live, "ca.pem"), cert: join(live, "root.pem"), key: join(live, "root-key.pem") },
     });
   }

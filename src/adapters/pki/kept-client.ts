@@ -39,6 +39,10 @@ export async function keptClient(
 const storedClient = (spec: Spec, name: string): Promise<SetFiles | undefined> =>
   readLive(join(clientsFolder(spec), name), ["ca.pem", "client.pem", "client-key.pem"]);
 
+/** Whether a certificate of this name was ever issued, also if it has expired since. */
+export const hasKeptClient = async (spec: Spec, name: string): Promise<boolean> =>
+  (await storedClient(spec, name)) !== undefined;
+
 /** Whether the stored certificate of this name exists, and has neither expired nor been revoked. */
 export async function isKeptClientValid(spec: Spec, name: string, now: number): Promise<boolean> {
   const pem = (await storedClient(spec, name))?.["client.pem"];

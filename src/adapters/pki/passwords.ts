@@ -11,8 +11,12 @@ export interface PasswordDigest {
 
 /** Passwords of etcd's users, and records of the passwords applied last. */
 export interface Passwords {
-  /** undefined: the cluster file sets none for this user. @throws QuorateError E_AUTH_PASSWORD when it is unreadable */
-  of(user: string): Promise<Hidden | undefined>;
+  /**
+   * @param mayGenerate makes up a generated password that the records lack, or that is to be replaced
+   * @returns undefined when the cluster file sets none for this user, or the records lack a generated one
+   * @throws QuorateError E_AUTH_PASSWORD when it is unreadable
+   */
+  of(user: string, mayGenerate?: boolean): Promise<Hidden | undefined>;
   /** Whether the source still has the password applied last. True when the source is unreadable. Never prompts. */
   isCurrent(user: string): Promise<boolean>;
   /** Why the password cannot be read now; undefined when it can be read or would be prompted for. Never prompts. */

@@ -12,6 +12,7 @@ import type { PasswordSource } from "../../cluster-file/auth-spec.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import type { PasswordDigest, Passwords } from "./passwords.js";
 import { digestPassword, matchesDigest } from "./password-digest.js";
+import { discardPassword, generatePassword, storedPassword } from "./generated-passwords.js";
 import { writeRecord } from "./files.js";
 import { Secret } from "./secret.js";
 
@@ -22,7 +23,7 @@ type Applications = Readonly<Record<string, Applied>>;
 export interface PasswordOptions {
   /** Prompts for a password, at most once for each user. */
   readonly ask?: ((user: string) => Promise<Secret>) | undefined;
-  /** Users whose password is prompted for again, since quorate cannot detect that a typed password has changed. */
+  /** Users whose password is prompted for or generated again. quorate cannot detect that a typed one has changed. */
   readonly anew?: readonly string[] | undefined;
   readonly env?: Readonly<Record<string, string | undefined>>;
 }
@@ -36,7 +37,21 @@ export function openPasswords(
   let records: Applications | undefined;
   const applied = (): Applications => (records ??= readApplications(stateDir));
 
-  async function obtain(user: string, source: PasswordSource): Promise<Secret> {
+  async function generate(user: string): Promise<Secret> {
+    if (due.delete(user)) await discardPassword(stateDir, user);
+    return generatePassword(stateDir, user);
+  }
+
+  /** Records that have neither the password nor its digest leave the user as it is, so that its clients keep working. */
+  async function isGeneratedCurrent(user: string): Promise<boolean> {
+    const record = applied()[user];
+    const stored = await storedPassword(stateDir, user);
+    if (due.has(user) || record === "none") return false;
+    if (stored === undefined || record === undefined) return stored === undefined && record === undefined;
+    return matchesDigest(stored.reveal(), record);
+  }
+
+  async function obtain(user: string, source: Exclude<PasswordSource, { kind: "generated" }>): Promise<Secret> {
     if (source.kind === "env") return fit(user, `$${source.name}`, env[source.name]);
     if (source.kind === "file") return fit(user, source.path, await firstLine(user, source.path));
     if (ask === undefined) throw unusable(user, "it must be typed, but this run cannot prompt for it");
@@ -52,14 +67,16 @@ export function openPasswords(
   };
 
   return {
-    async of(user) {
+    async of(user, mayGenerate = false) {
       const source = auth?.users[user]?.password;
+      if (source?.kind === "generated") return mayGenerate ? generate(user) : storedPassword(stateDir, user);
       return source === undefined ? undefined : obtain(user, source);
     },
     async isCurrent(user) {
       const source = auth?.users[user]?.password;
       const record = applied()[user];
       if (source === undefined) return record === undefined || record === "none";
+      if (source.kind === "generated") return isGeneratedCurrent(user);
       if (record === undefined || record === "none") return false;
       if (source.kind === "prompt") return !due.has(user);
       const text = await obtain(user, source).catch(() => undefined);
@@ -68,7 +85,7 @@ export function openPasswords(
     },
     async problem(user) {
       const source = auth?.users[user]?.password;
-      if (source === undefined || source.kind === "prompt") return undefined;
+      if (source === undefined || source.kind === "prompt" || source.kind === "generated") return undefined;
       return obtain(user, source).then(
         () => undefined,
         (error: unknown) => (error as Error).message,

@@ -98,6 +98,10 @@ export const trustCodes = define({
     title: "quorate must not change a listed client as it is",
     next: "correct the reported problem on the client's host, or remove that host from `clients` in the cluster file",
   },
+  E_FULL_ACCESS: {
+    title: "a certificate would open all keys to somebody who does not need them",
+    next: "enable etcd's authentication, as docs/guides/clients.md describes",
+  },
   E_CLIENT_UNSEEN: { title: "a listed client could not be checked", next: "bring its host back" },
   E_CLIENT_WAITS: {
     title: "a change waits, since it would harm a listed client",

@@ -1,5 +1,7 @@
 /** `quorate certs issue NAME`. */
 import { issueCertificate } from "../../library/certificates/issue.js";
+import { wrap } from "../../render/wrap.js";
+import type { ClientRights } from "../../use-cases/certificates/client-rights.js";
 import type { SecretOptions } from "../secrets.js";
 import { exit, type Session } from "../session.js";
 import { contextOf } from "../world.js";
@@ -9,15 +11,26 @@ interface Options extends SecretOptions {
   readonly days?: number;
   readonly organization?: readonly string[];
   readonly out?: string;
+  readonly grant?: readonly string[];
+  readonly role?: readonly string[];
 }
 
 export async function run(session: Session, [name = ""]: readonly string[], options: Options): Promise<number> {
-  const { commonName, days, organization: organizations, out } = options;
-  const issued = await issueCertificate(contextOf(session, options), { name, commonName, days, organizations, out });
-  session.answer({ name, commonName: issued.commonName, files: issued.files });
+  const { commonName, days, organization: organizations, out, grant: grants, role: roles } = options;
+  const request = { name, commonName, days, organizations, out, grants, roles };
+  const issued = await issueCertificate(contextOf(session, options), request);
+  session.answer({ name, commonName: issued.commonName, files: issued.files, rights: issued.rights });
   session.print(
     `Issued for ${issued.commonName}:`,
     ...Object.entries(issued.files).map(([what, path]) => `  ${what.padEnd(5)} ${path}`),
+    ...wrap(rightsText(issued.rights), session.layout.width),
   );
-  return exit.done;
+  return issued.isUserPending === true ? exit.degraded : exit.done;
+}
+
+function rightsText({ isAuthOn, roles, grants }: ClientRights): string {
+  if (!isAuthOn) return "Rights: full access, since authentication is off.";
+  if (roles.includes("root")) return "Rights: full access, by the role root.";
+  if (grants.length > 0) return `Rights: ${grants.join(", ")}.`;
+  return "Rights: none, so it reads no key. --grant or --role gives its user some.";
 }

@@ -40,6 +40,6 @@ const keyNotice = [
 
 const caNotice = (session: Session, member: string): string[] => [
   `! The CA's key is lost, so nothing can be signed. quorate connects with the certificate of ${member}.`,
-  `! Replace the CA with ${quorateText(invocationOf(session), "certs", "rotate-ca")}. Where etcd's authentication is on, this certificate is no user that`,
-  "! etcd knows: create one of its common name with the role root first, with a password that you have.",
+  `! Replace the CA with ${quorateText(invocationOf(session), "certs", "rotate-ca")}. Where etcd's authentication is on, quorate`,
+  "! cannot take a backup or change the members until then.",
 ];

@@ -24,6 +24,8 @@ const issue: Subcommand = {
     command
       .argument("<name>", "of the client, and by default its common name")
       .option("--common-name <text>", "common name of the new certificate: etcd's user")
+      .option("--grant <rights>", "what that user may do, such as 'readwrite /app/*'; repeatable", collect)
+      .option("--role <name>", "a role of the cluster file for that user, or root; repeatable", collect)
       .option("--organization <text>", "organization, such as system:masters; repeatable", collect)
       .option("--days <number>", "lifetime; default: as in the cluster file, at most that of the CA", days)
       .option(
@@ -31,7 +33,10 @@ const issue: Subcommand = {
         "where to write ca.pem, NAME.pem and NAME-key.pem; default: the cluster's own directory",
       );
     declareSecrets(command, { ca: "make" });
-    examples(command, [["quorate certs issue backup --out ./backup-tls", "for the etcd user backup"]]);
+    examples(command, [
+      ["quorate certs issue app --grant 'readwrite /app/*' --out ./app-tls", "for the keys below /app/"],
+      ["quorate certs issue backup --role root --out ./backup-tls", "snapshots need the role root"],
+    ]);
   },
   run: loading(() => import("../certs/issue.js")),
 };

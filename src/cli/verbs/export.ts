@@ -103,6 +103,7 @@ const flannel: Subcommand = {
   summary: "variables for flanneld, and a certificate",
   declare(command) {
     declareClient(command, "flannel")
+      .option("--accept-full-access", "export the key although authentication is off, so that it opens all keys")
       .option("--write-network", "also write the network's configuration to etcd")
       .option("--replace-network", "write it even if etcd has a different one");
     examples(declareChange(command), [["quorate export flannel --write-network", ""]]);

@@ -37,7 +37,7 @@ export const verb: Verb = {
         "members of a local cluster (default: 3)",
         numberOf("1 to 7", (value) => /^[1-7]$/.test(String(value))),
       )
-      .option("--etcd <version>", "exact version of etcd (default: the newest acceptable one)")
+      .option("--etcd <version>", "exact version (default: the newest acceptable one)")
       .option("--release-from <path>", "directory or archive with etcd, for a machine without a network")
       .option("--allow-single", "accept a single member, which tolerates no failure")
       .option("--allow-even", "accept an even number of members, which tolerates no more failures than one fewer")
@@ -50,6 +50,7 @@ export const verb: Verb = {
       command
         .option("--ca-cert <path>", "certificate of your CA, which then signs in place of a new one")
         .option("--ca-key <path>", "key of that CA; it goes to no host")
+        .option("--no-auth", "no users: every certificate has full access")
         .option("--no-tls", "plaintext; for experiments only"),
     );
     declareLogin(command);

@@ -1,12 +1,16 @@
 /** flanneld with etcd as its store. It reads each of its flags from a variable too. */
+import { posix } from "node:path";
 import type { ClientKind } from "./client-kind.js";
+
+/** flannel joins its prefix and its keys as a path, which drops a doubled slash. */
+export const keysBelow = (flannelPrefix: string): string => posix.join(flannelPrefix, "/");
 
 export const flannel: ClientKind = {
   file: "flanneld.env",
   hostDir: "/etc/flannel/etcd",
   user: "flannel",
   usesGateway: false,
-  prefix: ({ consumers }) => `${consumers.flannelPrefix}/`,
+  prefix: ({ consumers }) => keysBelow(consumers.flannelPrefix),
   text({ spec: { consumers }, endpoints, tls }) {
     const variables = {
       FLANNELD_ETCD_ENDPOINTS: endpoints.join(","),

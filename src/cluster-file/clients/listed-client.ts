@@ -16,6 +16,8 @@ export interface ListedClient {
   readonly unit: string | undefined;
   /** Its user in etcd. */
   readonly user: string;
+  /** The file accepts that its key has full access while authentication is off. */
+  readonly acceptsFullAccess?: true;
   readonly paths: ClientPaths;
 }
 

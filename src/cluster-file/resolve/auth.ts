@@ -32,7 +32,7 @@ function resolveUser(name: string, { roles = [], password }: WrittenUser, contex
 }
 
 function sourceOf(written: NonNullable<WrittenUser["password"]>, context: FileContext): PasswordSource {
-  if (written === "prompt") return { kind: "prompt" };
+  if (written === "prompt" || written === "generated") return { kind: written };
   return "env" in written
     ? { kind: "env", name: written.env }
     : { kind: "file", path: operatorPath(context, written.file) };

@@ -24,6 +24,7 @@ export function resolveClients(file: ClusterFile, context: FileContext): ListedC
         host: resolveSsh({ ...file.ssh, ...written.ssh, ...(user !== undefined && { user }) }, host, context),
         unit: units[kind]?.replace(/\.service$/, ""),
         user: written["etcd-user"] ?? clientKinds[kind].user,
+        ...("accept-full-access" in written && written["accept-full-access"] === "true" && { acceptsFullAccess: true }),
         paths: pathsIn(tidy(written["host-dir"] ?? clientKinds[kind].hostDir), kind),
       };
     });

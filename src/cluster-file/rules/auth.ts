@@ -27,13 +27,13 @@ export function auth({ file, spec }: Candidate): Problem[] {
 /** Anyone who can listen on the network can read a token or password sent in plaintext. */
 const plaintext: Problem = problem([], "users need TLS: without it, their passwords and tokens are sent in plaintext", {
   found: "tls: off",
-  next: "remove `tls: off`, or remove `auth`",
+  next: "remove `tls: off`; or, for a cluster that has not been started, remove `auth`",
 });
 
 /** etcd asks no client for a certificate then, so quorate could not log in as root. */
 const unknownClients: Problem = problem([], "users need members that ask clients for certificates", {
   found: "`any` for tls.clients",
-  next: "remove `tls.clients`, or remove `auth`",
+  next: "remove `tls.clients`; or apply `enabled: false` under `auth` first, and then remove `auth`",
 });
 
 function names(written: Written): Problem[] {

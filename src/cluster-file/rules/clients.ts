@@ -9,6 +9,7 @@ import { kubeadmPaths } from "../kubeadm.js";
 import { missingLines } from "../needed-user.js";
 import { partsOfDestination } from "../resolve/clients.js";
 import { systemFolders, type Spec } from "../spec.js";
+import { additionForClient } from "../user-addition.js";
 import { isSshWord, unfitForSsh } from "./hosts.js";
 
 const unfitHosts = {
@@ -90,11 +91,13 @@ function unitProblems({ kind, unit }: ListedClient): Problem[] {
   return [{ code: "E_SPEC", path: ["clients", kind, "unit"], message, next: "write the name without a directory" }];
 }
 
+/** `up` adds a user that the file lacks, so only one that it may not change is a problem. */
 function userProblems(spec: Spec, { kind, user }: ListedClient): Problem[] {
-  if (spec.auth?.enabled !== true) return [];
-  const prefix = clientKinds[kind].prefix(spec, undefined);
-  const lines = missingLines(spec.auth, { name: user, role: kind, prefix, needsPassword: false });
-  if (lines.length === 0) return [];
+  const { auth, members } = spec;
+  if (auth?.enabled !== true) return [];
+  const needed = { name: user, role: kind, prefix: clientKinds[kind].prefix(spec, undefined), needsPassword: false };
+  const lines = missingLines(auth, needed);
+  if (lines.length === 0 || additionForClient({ auth, members }, needed) !== undefined) return [];
   return [
     {
       code: "E_SPEC_AUTH",

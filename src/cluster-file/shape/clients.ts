@@ -19,7 +19,14 @@ export const clientsShape = z.strictObject({
     "API servers in systemd units.",
   ),
   flannel: optional(
-    z.strictObject({ ...fieldsWith("/etc/flannel/etcd", "flannel"), unit: text("name", "Default: flanneld.") }),
+    z.strictObject({
+      ...fieldsWith("/etc/flannel/etcd", "flannel"),
+      unit: text("name", "Default: flanneld."),
+      "accept-full-access": text(
+        "flag",
+        "Deliver its key although authentication is off, so that each of its hosts can read and write all keys. Default: false.",
+      ),
+    }),
     "flanneld in systemd units.",
   ),
 });

@@ -154,6 +154,7 @@ export const consumers = (description: string) =>
 /** The part of the schema about users and roles of etcd. */
 const password = z.union([
   z.literal("prompt"),
+  z.literal("generated"),
   z.strictObject({ env: one("name", "Environment variable that holds it when quorate runs.") }),
   z.strictObject({ file: one("path", "File whose first line is the password.") }),
 ]);
@@ -172,7 +173,7 @@ export const authShape = z.strictObject({
   ),
   users: optional(
     z.record(z.string(), user),
-    "Users with their `roles`, and either `password: {env: NAME}`, `{file: PATH}` or `prompt`, or `certificate: true`.",
+    "Users with their `roles`, and either `password: {env: NAME}`, `{file: PATH}`, `prompt` or `generated`, or `certificate: true`.",
   ),
 });
 

@@ -101,6 +101,7 @@ export const judges: Readonly<Record<Goal, readonly Check[]>> = {
   restored: [asFileSays, restoreDeviations],
   "restore-undone": [undoDeviations],
   restarted: [service],
+  "users-added": [({ spec }, { observation }) => userDeviations(spec, observation)],
   ...upkeepJudges,
   recovered: [recoveryDeviations, answers],
   rebuilt: [service, membershipAfterRepair, alarms, answers, (_expected, evidence) => dataDeviations(evidence)],

@@ -1,6 +1,7 @@
-/** Reads users, roles and permissions from one member; only when the cluster file has the section `auth`. */
+/** Reads users, roles and permissions from one member. */
 import { EtcdError, type MemberAuth } from "../../adapters/etcd/cluster.js";
 import { rootCommonName } from "../../adapters/pki/names.js";
+import type { LiveUsers } from "../../cluster-file/auth-spec.js";
 import { grantText } from "../../cluster-file/grant.js";
 import { everyone, type Spec } from "../../cluster-file/spec.js";
 import type { World } from "../../world/world.js";
@@ -27,7 +28,8 @@ export type AuthObservation =
     }
   /** No serving voter has answered. */
   | { readonly state: "unasked"; readonly self: string; readonly unreadable: Readonly<Record<string, string>> }
-  | { readonly state: "refused"; readonly self: string; readonly why: string };
+  /** isBorrowed: quorate has only a member's certificate, as after `state rebuild`. */
+  | { readonly state: "refused"; readonly self: string; readonly why: string; readonly isBorrowed?: true };
 
 /** @returns undefined when the cluster file has no section `auth`. Never rejects because of a member. */
 export async function observeAuth(
@@ -37,24 +39,31 @@ export async function observeAuth(
 ): Promise<AuthObservation | undefined> {
   if (spec.auth === undefined) return undefined;
   const voters = everyone(spec).filter(({ name }) => isVoter(etcd[name]));
-  const self = commonNameIn((await world.authority.storedClient())?.cert);
+  const identity = await world.authority.storedClient();
+  const self = commonNameIn(identity?.cert);
   const unreadable = await unreadablePasswords(spec.auth, world);
   for (const voter of voters) {
     const { auth } = world.cluster.member(servingUrl({ etcd }, voter));
     try {
-      const [enabled, roles, users, stale] = await Promise.all([
-        auth.isEnabled(deadline),
-        grantsOf(auth),
-        rolesOfUsers(auth),
-        staleUsers(spec.auth, world),
-      ]);
-      return { state: "seen", self, enabled, roles, users, stale, unreadable };
+      const [live, stale] = await Promise.all([usersAt(auth), staleUsers(spec.auth, world)]);
+      return { state: "seen", self, ...live, stale, unreadable };
     } catch (error) {
       if (!(error instanceof EtcdError)) throw error;
-      if (!isPassing(error)) return { state: "refused", self, why: error.message };
+      if (isPassing(error)) continue;
+      return { state: "refused", self, why: error.message, ...(identity?.isBorrowed && { isBorrowed: true }) };
     }
   }
   return { state: "unasked", self, unreadable };
+}
+
+/** Asks all members at once, whatever the cluster file says. @returns undefined when none tells */
+export function readLiveUsers({ members }: Spec, { cluster }: Pick<World, "cluster">): Promise<LiveUsers | undefined> {
+  return Promise.any(members.map(({ client }) => usersAt(cluster.member(client.url).auth))).catch(() => undefined);
+}
+
+async function usersAt(auth: MemberAuth): Promise<LiveUsers> {
+  const [enabled, roles, users] = await Promise.all([auth.isEnabled(deadline), grantsOf(auth), rolesOfUsers(auth)]);
+  return { enabled, roles, users };
 }
 
 /** gRPC's INVALID_ARGUMENT (a user without a name), PERMISSION_DENIED, FAILED_PRECONDITION and UNAUTHENTICATED. */
@@ -103,8 +112,13 @@ export function commonNameIn(cert: string | undefined): string {
 /** A cluster that is not formed yet has no users. */
 export const nobody: AuthFacts = { self: rootCommonName, enabled: "no", roles: {}, users: {} };
 
-export function authFacts(spec: Spec, observed: AuthObservation | undefined, isNew: boolean): Pick<Facts, "auth"> {
+export function authFacts(
+  spec: Spec,
+  observed: AuthObservation | undefined,
+  isNew: boolean,
+): Pick<Facts, "auth" | "lacksRoot"> {
   if (spec.auth === undefined) return {};
+  if (observed?.state === "refused" && !isNew) return { lacksRoot: true };
   if (observed?.state !== "seen") return isNew ? { auth: { ...nobody, self: observed?.self ?? rootCommonName } } : {};
   const { self, enabled, roles, stale } = observed;
   const users = Object.entries(observed.users).map(

@@ -36,6 +36,8 @@ export interface Facts {
   readonly quorumProven?: true;
   /** Users and roles; absent when the file has no section `auth`, or they could not be read. */
   readonly auth?: AuthFacts | undefined;
+  /** Authentication is on, and quorate's user does not have the role root. */
+  readonly lacksRoot?: true | undefined;
   /** The latest recovery of this cluster; absent when there was none. */
   readonly recovery?: RecoveryRecord | undefined;
   /** The listed clients by name; absent when they were not observed. */

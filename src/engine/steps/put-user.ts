@@ -38,7 +38,7 @@ export const putUser: StepKind<PutUser> = {
     const auth = authAt(step, context);
     const exists = (await auth.users()).includes(user);
     const current = exists && (await passwords.isCurrent(user));
-    const password = current ? undefined : await passwords.of(user);
+    const password = current ? undefined : await passwords.of(user, true);
     if (!exists) await auth.change({ what: "add-user", user, password: password?.reveal() });
     else if (!current) await changeWayIn(auth, step, context, password);
     await setRoles(auth, step);

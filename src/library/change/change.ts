@@ -1,5 +1,6 @@
 /** Prepare, decide, ask and apply: what all jobs share that change a cluster. */
 import type { ContainerState } from "../../adapters/host/host.js";
+import { hasCode } from "../../adapters/pki/files.js";
 import type { Connection } from "../../cluster-file/connection.js";
 import { withUsualRemedies } from "../../use-cases/change/usual-remedies.js";
 import { QuorateError } from "../../base/errors/errors.js";
@@ -7,6 +8,7 @@ import type { Spec } from "../../cluster-file/spec.js";
 import { restOfRepair, withProblemsAfter } from "../../engine/apply/rest-of-repair.js";
 import { problemsLeft } from "../../engine/conformance/problems.js";
 import { proveHealth } from "../../engine/observe/health.js";
+import { goals } from "../../engine/plan/goals/goals.js";
 import { startsMember } from "../../engine/plan/hazards/stop-effects.js";
 import { isEmpty, isRepair, refused, type Plan, type Problem } from "../../engine/plan/plan.js";
 import { applyPlan } from "../../use-cases/change/apply-plan.js";
@@ -104,10 +106,21 @@ export async function prepare(
       const written = await context.readText();
       // The file first: if this run is interrupted, `up` continues it.
       if (rewrite !== undefined && rewrite !== written) await replaceClusterFile(spec.file, rewrite);
+      const { addedUsers } = survey;
+      if (addedUsers !== undefined && goals[plan.goal].fulfilsFile === true) {
+        const { writeUsers } = await import("../clients/users-in-file.js");
+        // A file that cannot be written loses nothing, since the next survey finds the same users.
+        file = (await writeUsers(context, spec, addedUsers).catch(ifReadOnly)) ?? file;
+      }
       file ??= written;
     },
     run: (run) => apply({ ...planning, ...run, spec, world, survey, plan, file, steal: stealsLock }),
   });
+}
+
+function ifReadOnly(error: unknown): undefined {
+  if (hasCode(error, "EACCES", "EPERM", "EROFS")) return undefined;
+  throw error;
 }
 
 const needsTrials = (plan: Plan, { dryRun, skipHostChecks }: Options): boolean =>

@@ -39,7 +39,7 @@ export interface Allowances extends DowntimeOptions, ClientChoices {
   readonly dropOldCa?: boolean | undefined;
   /** Stop serving clients without TLS, on a cluster that had `tls: off`. */
   readonly closePlaintext?: boolean | undefined;
-  /** Users with `password: prompt` for whom `userPassword` is called again. */
+  /** Users whose password is generated again, or with `password: prompt` asked of `userPassword` again. */
   readonly newPassword?: readonly string[] | undefined;
 }
 

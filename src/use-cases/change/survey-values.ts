@@ -2,6 +2,7 @@
 import type { Formed } from "../../adapters/records/ledger.js";
 import type { Connection } from "../../cluster-file/connection.js";
 import type { Spec } from "../../cluster-file/spec.js";
+import type { UserAddition } from "../../cluster-file/user-addition.js";
 import type { NewData } from "../../data/salvage/order.js";
 import type { Diagnosis } from "../../engine/recovery/diagnosis.js";
 import type { HashComparison } from "../../engine/observe/hashes.js";
@@ -51,6 +52,10 @@ export interface Survey<C extends Connection = Spec> {
   readonly later?: LaterRun | undefined;
   /** The clients that exports were made for. */
   readonly clients?: readonly KnownClient[] | undefined;
+  /** The users of listed clients that `spec` has, and that the cluster file gets when a plan for it is applied. */
+  readonly addedUsers?: readonly UserAddition[] | undefined;
+  /** Refuses settings with which etcd would not let quorate in any more. */
+  readonly lockout?: readonly Problem[] | undefined;
   /** Notices of edits of the cluster file for which a plan has no step. */
   readonly deferredEdits?: readonly Problem[] | undefined;
   /** What is to be restored, for that goal. */

@@ -6,6 +6,7 @@
  */
 import { wasFound } from "../../cluster-file/target.js";
 import { platformKeeps } from "../../platforms/of-cluster.js";
+import { lostCertificateLogin } from "./certificate-login.js";
 import { laterRun, laterRunProblem } from "./later-run.js";
 import { factsOf, plannedClusterId } from "../../engine/observe/facts-of.js";
 import { awaitedMembers, nameOf, readListing } from "../../engine/observe/member-list.js";
@@ -18,6 +19,7 @@ import { deviationsFrom } from "../../engine/conformance/judge.js";
 import { problemsOf } from "../../engine/conformance/problems.js";
 import { unexpectedMembersIn } from "../../engine/conformance/unexpected-members.js";
 import { clientProblemsAfter } from "../../engine/plan/clients/client-problems.js";
+import { clientUsersOf } from "../../engine/plan/clients/client-users.js";
 import { knownClients } from "../export/clients/known-clients.js";
 import { checkedPlan } from "../../engine/plan/checked-plan.js";
 import { goalFor, goals } from "../../engine/plan/goals/goals.js";
@@ -106,8 +108,12 @@ export async function survey(fileSpec: Spec, world: World, goal: Goal = "running
   const whole = more ? await observe(spec, world, versions) : observation;
   const latest = { ...(await withProvenVoters(goal, { spec, world }, whole)), ...ofClients };
   const etcd = { ...spec.etcd, settings: pods?.settings ?? spec.etcd.settings };
+  const lockout =
+    connects && goals[goal].changesNoHost !== true ? await lostCertificateLogin({ spec, world }, latest) : [];
+  const clientUsers = clientUsersOf(spec, latest);
   const present = {
     ...(await withStartScripts(spec, world, latest)),
+    ...(clientUsers && { auth: clientUsers.auth }),
     etcd,
     ...observedForUnits(spec, latest),
   };
@@ -128,6 +134,8 @@ export async function survey(fileSpec: Spec, world: World, goal: Goal = "running
       connects && goals[goal].changesNoHost !== true ? await surveyTls({ spec, world }, latest, version) : undefined,
     later: await laterRun(spec, world, observation),
     clients: await knownClients(spec, world),
+    ...(lockout.length > 0 && { lockout }),
+    ...(clientUsers && { addedUsers: clientUsers.additions }),
   };
 }
 
@@ -202,6 +210,7 @@ export function planOf(surveyed: Survey, options: PlanOptions = {}): Plan {
     ...hazards({ ...context, ...ownership }),
     ...differingSourceHazards(context, surveyed.sources),
     ...(surveyed.deferredEdits ?? []),
+    ...(surveyed.lockout ?? []),
   ];
   const fit = checkedPlan({ ...context, ...ownership, unresolved: surveyed.unresolved }, found);
   const planned = withSettingChanges(context, withDropIns(context, fit));

@@ -1,5 +1,9 @@
 /** Observe a cluster and report its problems and risks. Never changes anything. */
 import { asEtcdError } from "../../adapters/etcd/cluster.js";
+import { isKeptClientValid } from "../../adapters/pki/kept-client.js";
+import { certificateNameOf } from "../../cluster-file/clients/every-kind.js";
+import { keysGiveAccess } from "../../engine/observe/full-access.js";
+import { platformKeeps } from "../../platforms/of-cluster.js";
 import { servingUrl, type Observation } from "../../engine/observe/observation.js";
 import { siteOf } from "../../engine/diagnosis/site-of.js";
 import { configurationFlags } from "../../engine/observe/configuration-file.js";
@@ -40,9 +44,25 @@ export async function adviceOf(spec: Spec, world: World): Promise<Advice[]> {
   const verdict = await observeVerdict(spec, world, observation);
   const access = accessTo(spec, (await world.authority.storedClient())?.files);
   const evidence = { ...evidenceOf({ spec, observation }, verdict), access };
-  const isOpenToOutsideCa = spec.tls?.supplied !== undefined && (await isAuthOff(spec, world, observation));
-  const advice = advise({ ...cluster, members, backup, verdict, isOpenToOutsideCa, site: siteOf(evidence) });
+  const exposure = await exposureOf(spec, world, observation);
+  const advice = advise({ ...cluster, members, backup, verdict, ...exposure, site: siteOf(evidence) });
   return withCauses(advice, evidence, world);
+}
+
+/** The certificates of those who need few keys or none, by their names in `quorate certs`. */
+const narrowClients = [certificateNameOf("flannel"), "prometheus-scraper"];
+
+async function exposureOf(
+  spec: Spec,
+  world: World,
+  observation: Observation,
+): Promise<Pick<AdvisedCluster, "isOpenToOutsideCa" | "keysWithFullAccess">> {
+  if (!keysGiveAccess(spec) || platformKeeps(spec, "certificates")) return {};
+  const hasOutsideCa = spec.tls?.ca.kind === "given";
+  const keys: string[] = [];
+  for (const name of narrowClients) if (await isKeptClientValid(spec, name, observation.at)) keys.push(name);
+  if ((!hasOutsideCa && keys.length === 0) || !(await isAuthOff(spec, world, observation))) return {};
+  return { isOpenToOutsideCa: hasOutsideCa, keysWithFullAccess: keys };
 }
 
 const authTimeoutMs = 3_000;

@@ -2,9 +2,10 @@
 import { draftFrom, type InitFlags } from "../../cluster-file/init.js";
 import type { Draft, DraftTls } from "../../cluster-file/draft.js";
 import { writtenPath, type ReadOptions } from "../../cluster-file/file-context.js";
-import { layouts, type LayoutName } from "../../cluster-file/layouts.js";
+import { layouts, layoutUsers, type LayoutName } from "../../cluster-file/layouts.js";
 import { readSpec, type Reading } from "../../cluster-file/load.js";
 import { formatDays } from "../../cluster-file/quantities.js";
+import { resolveConsumers } from "../../cluster-file/resolve/resolve.js";
 import { readNamedText } from "../../cluster-file/text/named-file.js";
 import { writeSpec } from "../../cluster-file/write.js";
 import { QuorateError, QuorateErrors } from "../../base/errors/errors.js";
@@ -24,6 +25,8 @@ export interface InitRequest extends InitFlags, CaFiles {
   readonly profile?: string;
   /** A directory or an archive with etcd, which becomes `release.from`. */
   readonly releaseFrom?: string | undefined;
+  /** false: every certificate of the CA has full access. Default: authentication is on wherever TLS is. */
+  readonly auth?: boolean | undefined;
   readonly allowSingle?: boolean;
   readonly allowEven?: boolean;
 }
@@ -51,6 +54,7 @@ export async function init(request: InitRequest, options: ReadOptions): Promise<
     ...first,
     ...(layout !== undefined && { ...layout, paths: { ...layout.paths, ...first.paths } }),
     ...(tls !== undefined && { tls }),
+    ...(first.tls !== "off" && { auth: authOf(request, first) }),
     ...(releaseFrom !== undefined && { release: { from: writtenPath(releaseFrom, cwd, options.file) } }),
     ...(allowSingle === true && { "allow-single": "true" }),
     ...(allowEven === true && { "allow-even": "true" }),
@@ -62,6 +66,10 @@ export async function init(request: InitRequest, options: ReadOptions): Promise<
     if (!(error instanceof QuorateErrors)) throw error;
     throw new QuorateErrors(error.problems.map((problem) => atInput(problem, request, draft)));
   }
+}
+
+function authOf({ auth = true, layout }: InitRequest, { consumers }: Draft): NonNullable<Draft["auth"]> {
+  return { enabled: String(auth), ...(layout && layoutUsers[layout](resolveConsumers(consumers))) };
 }
 
 function demandCompatible({ layout, caCert, caKey, tls, releaseFrom }: InitRequest, draft: Draft): void {

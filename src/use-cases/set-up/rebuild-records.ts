@@ -1,6 +1,7 @@
 /**
  * Rebuild an operator's lost records from the hosts. The CA's key was only on the lost machine, so it stays lost:
- * quorate uses a member's own certificate as its client certificate until the CA is replaced.
+ * quorate uses a member's own certificate as its client certificate until the CA is replaced. That one has no role in
+ * etcd, and the change of the CA needs none.
  */
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
@@ -26,7 +27,7 @@ export interface Rebuilt {
   readonly read: readonly string[];
   /** Members whose hosts could not be read, and why. */
   readonly unread: readonly { readonly member: string; readonly why: string }[];
-  /** The member whose certificate quorate uses as a client; undefined without TLS, and with kubeadm. */
+  /** The member whose certificate quorate uses as a client; undefined when it needs none of theirs. */
   readonly clientOf: string | undefined;
   /** Names of the runs whose journals were found. */
   readonly runs: readonly string[];
@@ -65,8 +66,12 @@ export async function rebuildRecords(spec: Spec, world: World): Promise<Rebuilt>
   await world.ledger.recordKnownMembers(spec.members);
   const formed: Formed = { clusterId, at: new Date(world.clock.now()).toISOString() };
   await world.ledger.recordFormed(formed);
+  // With the key of a supplied CA, quorate issues its own certificate at once.
+  const isBorrowed = sets.length > 0 && (await world.authority.client())?.isBorrowed === true;
   return {
-    ...{ clusterId, unread, clientOf: sets[0]?.name },
+    clusterId,
+    unread,
+    clientOf: isBorrowed ? sets[0]?.name : undefined,
     read: found.map(({ member }) => member.name),
     runs: [...journals.keys()],
   };

@@ -60,7 +60,7 @@ export function drawnLife(seed: number, operations: number): Life {
     const fault = dice.between(0, 1) < 0.6 ? drawFault(dice, nextFault(), operation) : undefined;
     return fault === undefined ? { operation } : { operation, fault };
   });
-  return { id: String(seed), data, turns };
+  return { id: String(seed), data, ...(seed % 4 === 0 && { lacksAuth: true }), turns };
 }
 
 const ofRootDisk = (kind: DiskFault["kind"], stays: DiskFault["stays"]): DiskFault => ({
@@ -110,8 +110,8 @@ export function lifeNamed(id: string, operations: number): Life {
   const [, seed, chosen] = /^(\d+)@(\d+(?:\+\d+)*)$/.exec(id) ?? [];
   if (chosen !== undefined) {
     const numbers = chosen.split("+").map(Number);
-    const { data, turns } = drawnLife(Number(seed), Math.max(...numbers));
-    return { id, data, turns: turns.filter((_, index) => numbers.includes(index + 1)) };
+    const whole = drawnLife(Number(seed), Math.max(...numbers));
+    return { ...whole, id, turns: whole.turns.filter((_, index) => numbers.includes(index + 1)) };
   }
   const fixed = fixedLives[id];
   if (fixed === undefined) throw new Error(`--only takes seeds, and ${Object.keys(fixedLives).join(", ")}`);

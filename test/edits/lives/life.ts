@@ -58,6 +58,8 @@ export interface Life {
   readonly id: string;
   /** Where the members have their data at first. */
   readonly data: "root-disk" | "own-disk";
+  /** As a cluster of a release before 0.5.0. The others have authentication, as `init` writes it. */
+  readonly lacksAuth?: true;
   readonly turns: readonly Turn[];
   /** How many attempts in a row the writer may lose to restarts and elections; by default three. */
   readonly toleratedFailures?: number;
@@ -78,4 +80,5 @@ function describeFault(fault: Fault): string {
 export const describeTurn = ({ operation, fault }: Turn): string =>
   fault === undefined ? describeOperation(operation) : `${describeOperation(operation)} (${describeFault(fault)})`;
 
-export const describeLife = ({ data, turns }: Life): string => `${data}: ${turns.map(describeTurn).join("; ")}`;
+export const describeLife = ({ data, lacksAuth, turns }: Life): string =>
+  `${data}${lacksAuth ? ", no authentication" : ""}: ${turns.map(describeTurn).join("; ")}`;

@@ -1,6 +1,7 @@
 /** An operator who runs a command, and then follows quorate's advice until the cluster is healthy and the work done. */
 import { adviceIn, type Patient } from "./advice.js";
 import { reasonOf, type Answer } from "./answer.js";
+import { application } from "./clients.js";
 import { clusterName } from "./cluster-file.js";
 import { electionSeconds, isUndoOfRestore, verbOf, type Blow, type Commands, type Scene } from "./commands.js";
 import { seats } from "./life.js";
@@ -38,7 +39,10 @@ export class Operator {
 
   async issue(name: string, blow?: Blow): Promise<void> {
     const directory = this.scene.clients.newDirectory();
-    const answer = await this.commands.run(["certs", "issue", name, "--out", directory], { blow });
+    // The judge also asks for the members' status with the application's certificate.
+    const rights = name === application ? ["--role", "root"] : ["--grant", "readwrite *"];
+    const flags = ["--out", directory, ...(this.scene.site.file.auth === undefined ? [] : rights)];
+    const answer = await this.commands.run(["certs", "issue", name, ...flags], { blow });
     if (answer.code !== 0) throw new Complaint(`no certificate is issued for ${name}: ${reasonOf(answer)}`);
     this.scene.clients.add({ name, directory });
   }

@@ -46,6 +46,7 @@ export class Site {
       { name: clusterName, etcd: { version: usualVersion }, members },
       {
         "ssh.user": "root",
+        "auth.enabled": life.lacksAuth ? undefined : true,
         release: { sources: ["given"], from: etcdFolder(usualVersion) },
         "paths.data": life.data === "own-disk" ? `${disks.first}/etcd` : undefined,
       },

@@ -13,7 +13,9 @@ import type { KeyClient } from "../../../src/adapters/etcd/keys/api.js";
 
 export const everyKind = "{ kubeadm: { hosts: [cp1, cp2] }, kube-apiserver: { hosts: cp3 }, flannel: { hosts: n1 } }";
 
-export function withClients(spec: Spec, clients = everyKind): Spec {
+/** A cluster without the section `auth` accepts flannel's full access. */
+export function withClients(spec: Spec, listed = everyKind): Spec {
+  const clients = spec.auth === undefined ? listed.replace("flannel: {", "$& accept-full-access: true,") : listed;
   const text = `name: x\nmembers: { a: 10.0.0.1, b: 10.0.0.2, c: 10.0.0.3 }\nclients: ${clients}\n`;
   return { ...spec, clients: parseSpec(text, { file: "cluster.yaml" }).clients };
 }
@@ -107,7 +109,10 @@ export class ClientsWorld extends CountingWorld {
         const range: KeyClient["kv"]["range"] = async (key, ...rest) => {
           const answer = await counting.kv.range(key, ...rest);
           if (!String(key).endsWith("/config")) return answer;
-          return { ...answer, count: BigInt(this.networks.some((prefix) => key === `${prefix}/config`)) };
+          const isNetwork = this.networks.some((prefix) => key === `${prefix}/config`);
+          const value = Buffer.from(isNetwork ? '{"Network":"172.30.0.0/16"}' : '{"ttl":30}');
+          const revisions = { createRevision: 1n, modRevision: 1n, version: 1n };
+          return { ...answer, count: 1n, kvs: [{ key: Buffer.from(key), value, lease: 0n, ...revisions }] };
         };
         return { ...counting, kv: { ...counting.kv, range } };
       };

@@ -23,6 +23,8 @@ export interface AdvisedCluster {
   readonly verdict?: ClusterVerdict | undefined;
   /** Somebody else signs with the CA of clients, and etcd has said that authentication is off. */
   readonly isOpenToOutsideCa?: boolean | undefined;
+  /** The valid certificates of flannel and Prometheus, by name, if etcd has said that authentication is off. */
+  readonly keysWithFullAccess?: readonly string[] | undefined;
   /** By default, a cluster file of quorate's own units. */
   readonly site?: Site | undefined;
 }

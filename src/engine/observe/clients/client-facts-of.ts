@@ -127,7 +127,7 @@ function ofSeen(sight: Sight): ClientFacts {
     dependents: seen.dependents,
     interrupts: seen.interrupts ?? [],
     network: seen.network,
-    obstacle: otherEtcd(seen, endpoints, observed) ?? seen.obstacle,
+    obstacle: otherEtcd(seen, endpoints, observed) ?? seen.obstacle ?? fullAccess(seen, observed),
   };
 }
 
@@ -149,6 +149,14 @@ function credentialsOf({ certificate }: SeenTls, { trustAnchors }: Observation):
   // A plan knows only the set of CAs of which one signs.
   const issuer = joinCas(issuers.some((ca) => signing.includes(ca)) ? signing : issuers);
   return { issuer: issuer || noCa, user, names, state };
+}
+
+function fullAccess({ kind }: SeenClient, { clients }: Observed): ClientObstacle | undefined {
+  if (kind !== "flannel" || clients.wouldOpenAllKeys !== true) return undefined;
+  return {
+    text: "would get a key that reads and writes all keys, also Kubernetes' Secrets, since authentication is off",
+    next: "give each other client a user under `auth` in the cluster file, and write `enabled: true` there (docs/guides/clients.md); or write `accept-full-access: true` under clients.flannel",
+  };
 }
 
 function otherEtcd(

@@ -16,6 +16,10 @@ export interface ClientsObservation {
   readonly external: EtcdFlags | { readonly why: string } | undefined;
   /** Whether etcd has flannel's network at the prefix of the cluster file. Only read for a change; absent when unknown. */
   readonly hasNamedNetwork?: boolean | undefined;
+  /** The prefixes in use, besides the file's, at which etcd has flannel's network. Only read with authentication. */
+  readonly flannelPrefixes?: readonly string[] | undefined;
+  /** flannel has never had a key of this cluster, and one would have full access, which the file does not accept. */
+  readonly wouldOpenAllKeys?: true | undefined;
 }
 
 export interface UnseenClient {

@@ -1,28 +1,46 @@
-/** Finds out whether etcd has flannel's network at the prefix of the cluster file, when a flannel uses another one. */
+/** Finds out at which prefixes etcd has flannel's network, when a flannel uses another one than the cluster file. */
 import { EtcdError } from "../../../adapters/etcd/cluster.js";
+import { jsonIn } from "../../../base/files/json.js";
+import { keysBelow } from "../../../cluster-file/clients/flannel.js";
 import { everyone } from "../../../cluster-file/spec.js";
 import type { HostSite } from "../../../world/upkeep-world.js";
 import type { ClientsObservation } from "./client-observation.js";
 
 const deadline = 2_000;
 
+type Hosts = ClientsObservation["hosts"];
+
 /** @returns undefined when no prefix is to change, or no member has answered */
-export async function observeNamedNetwork(
-  site: HostSite,
-  hosts: ClientsObservation["hosts"],
-): Promise<boolean | undefined> {
+export async function observeNamedNetwork(site: HostSite, hosts: Hosts): Promise<boolean | undefined> {
   const { flannelPrefix, isPrefixNamed = false } = site.spec.consumers;
+  return isPrefixNamed && otherPrefixes(site, hosts).length > 0 ? hasNetwork(flannelPrefix, site) : undefined;
+}
+
+/** @returns the other prefixes in use that have a network; none without authentication, where no role needs them */
+export async function observeOtherNetworks(site: HostSite, hosts: Hosts): Promise<string[]> {
+  const prefixes = site.spec.auth?.enabled === true ? otherPrefixes(site, hosts) : [];
+  const answers = await Promise.all(prefixes.map((prefix) => hasNetwork(prefix, site)));
+  return prefixes.filter((_, index) => answers[index] === true);
+}
+
+function otherPrefixes({ spec }: HostSite, hosts: Hosts): string[] {
   const inUse = Object.values(hosts).flatMap((seen) => (seen.state === "unknown" ? [] : (seen.network?.prefix ?? [])));
-  if (!isPrefixNamed || inUse.every((prefix) => prefix === flannelPrefix)) return undefined;
-  const key = `${flannelPrefix}/config`;
-  const answers = await Promise.all(everyone(site.spec).map(({ client }) => hasKey(client.url, key, site)));
+  return [...new Set(inUse)].filter((prefix) => prefix !== spec.consumers.flannelPrefix);
+}
+
+async function hasNetwork(prefix: string, site: HostSite): Promise<boolean | undefined> {
+  const key = `${keysBelow(prefix)}config`;
+  const answers = await Promise.all(everyone(site.spec).map(({ client }) => hasNetworkAt(client.url, key, site)));
   return answers.find((answer) => answer !== undefined);
 }
 
-async function hasKey(url: string, key: string, { world }: HostSite): Promise<boolean | undefined> {
+/** Other programs have a key `config` too, as Patroni does. */
+async function hasNetworkAt(url: string, key: string, { world }: HostSite): Promise<boolean | undefined> {
   try {
     const { kv } = await world.cluster.member(url).keys();
-    return (await kv.range(key, { countOnly: true }, { deadline })).count > 0n;
+    const [found] = (await kv.range(key, {}, { deadline })).kvs;
+    const value = found && jsonIn(Buffer.from(found.value).toString());
+    return typeof value === "object" && value !== null && ("Network" in value || "IPv6Network" in value);
   } catch (error) {
     if (error instanceof EtcdError) return undefined;
     throw error;

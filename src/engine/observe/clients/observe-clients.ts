@@ -7,7 +7,8 @@ import type { Observation } from "../observation.js";
 import type { ClientsObservation } from "./client-observation.js";
 import { externalEtcdIn, readClusterConfiguration } from "./external-etcd.js";
 import { listedClientsOf, observeClient } from "./observe-client.js";
-import { observeNamedNetwork } from "./flannel-networks.js";
+import { wouldOpenAllKeys } from "./first-flannel-key.js";
+import { observeNamedNetwork, observeOtherNetworks } from "./flannel-networks.js";
 
 /**
  * Never rejects because of a host.
@@ -41,11 +42,14 @@ export async function observeClients(
   );
   const hosts = Object.fromEntries(seen);
   const byName = Object.fromEntries(records.map((record) => [record.name, record]));
-  const [external, hasNamedNetwork] = await Promise.all([
+  const [external, hasNamedNetwork, flannelPrefixes, opensAll] = await Promise.all([
     observeExternal(site, hosts),
     observeNamedNetwork(site, hosts),
+    observeOtherNetworks(site, hosts),
+    wouldOpenAllKeys(site, { hosts, records: byName }),
   ]);
-  return { clients: { hosts, memberUrls, records: byName, external, hasNamedNetwork } };
+  const clients = { hosts, memberUrls, records: byName, external, hasNamedNetwork, flannelPrefixes };
+  return { clients: { ...clients, ...(opensAll && { wouldOpenAllKeys: true }) } };
 }
 
 export const withBothSchemes = (url: string): string[] =>

@@ -11,6 +11,7 @@ export { restarted } from "./restarted.js";
 export { restored } from "./restored.js";
 export { running } from "./running.js";
 export { stopped } from "./stopped.js";
+export { usersAdded } from "./users-added.js";
 export { writable } from "./writable.js";
 export { keysWritten } from "./keys-written.js";
 export { recovered } from "./recovered.js";

@@ -1,6 +1,7 @@
 import { authHazards, deniedHazards } from "../hazards/auth.js";
 import { changeHazards, dataHazards } from "../hazards/data.js";
 import { replacementHazards } from "../hazards/expiry.js";
+import { foundingHazards } from "../hazards/founding.js";
 import { hostWhitelistHazards } from "../hazards/host-whitelist.js";
 import { keyAlgorithmHazards } from "../hazards/key-algorithm.js";
 import { lockedOutHazards } from "../hazards/locked-out.js";
@@ -105,6 +106,7 @@ export const running: GoalKind<"running"> = {
     writeLimitHazards,
     deniedHazards,
     authHazards,
+    foundingHazards,
     unfitClientHazards,
   ],
   clients: {

@@ -1,4 +1,5 @@
 import { byHand, quorate } from "../../../base/errors/advice.js";
+import type { Spec } from "../../../cluster-file/spec.js";
 import { adviceFor } from "../../../platforms/of-cluster.js";
 import type { Facts } from "../../observe/facts.js";
 import type { Observation } from "../../observe/observation.js";
@@ -6,8 +7,8 @@ import type { HazardCheck } from "../hazards.js";
 import type { Problem } from "../plan.js";
 
 /** Users and roles that cannot be read are reported, and left as they are. */
-export const authHazards: HazardCheck = ({ facts, observation }) => [
-  ...unseen(facts, observation.auth),
+export const authHazards: HazardCheck = ({ spec, facts, observation }) => [
+  ...unseen(spec, facts, observation.auth),
   ...passwordless(facts, observation.auth),
 ];
 
@@ -45,7 +46,12 @@ function passwordless({ auth }: Facts, observed: Observation["auth"]): Problem[]
     .map(([, message]) => ({ code: "E_AUTH_PASSWORD", member: undefined, message, severity: "refuse" }));
 }
 
-function unseen(facts: Facts, auth: Observation["auth"]): Problem[] {
+function unseen(spec: Spec, facts: Facts, auth: Observation["auth"]): Problem[] {
+  if (auth?.state === "refused" && auth.isBorrowed === true) {
+    const message = `quorate has only the certificate of ${auth.self}, which has no role: it cannot read users, take a backup or change the members`;
+    const remedy = byHand`change the CA with ${quorate("certs", "rotate-ca")}, which makes quorate the user root again`;
+    return [{ code: "E_AUTH_REFUSED", member: undefined, message, ...adviceFor(spec, remedy), severity: "warn" }];
+  }
   if (auth?.state === "refused") {
     const message = `quorate is the user ${auth.self} in etcd, which may not read users and roles: ${auth.why}`;
     return [{ code: "E_AUTH_REFUSED", member: undefined, message, severity: "degraded" }];

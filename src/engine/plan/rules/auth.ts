@@ -22,6 +22,15 @@ export const auth: Rule = (request, now) => {
   return stages.find(({ steps }) => steps.length > 0);
 };
 
+/** Only the users and roles that the spec names. Nothing is removed, and authentication is not switched. */
+export const putUsers: Rule = (request, now) => {
+  const { auth: desired } = request.spec;
+  const at = askedOf(request, now);
+  if (desired === undefined || now.auth === undefined || at === undefined) return undefined;
+  const steps = put(desired, now.auth, at);
+  return steps.length === 0 ? undefined : { title: "set up users and roles", steps };
+};
+
 /** With authentication enabled, quorate's own user would not have the role root, so quorate could not undo anything. */
 export const wouldLockOut = ({ enabled, users }: AuthSpec, { self }: AuthFacts): boolean =>
   enabled && users[self]?.roles.includes("root") !== true;

@@ -31,6 +31,8 @@ export function transferFirst<M extends MemberEndpoint>(
   why: string,
   isReady: (member: M) => boolean,
 ): ProposedStage | undefined {
+  // Only root may ask for a transfer. A leader that is stopped hands leadership over by itself.
+  if (now.lacksRoot === true) return undefined;
   const applies = (one: string): boolean => now.members[one]?.stalled !== true;
   const heir = members.find((member) => isFit(now, member.name) && applies(member.name) && isReady(member));
   return leads(now, name) && applies(name) && heir !== undefined

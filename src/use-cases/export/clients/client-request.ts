@@ -2,6 +2,8 @@
 import { QuorateError } from "../../../base/errors/errors.js";
 import type { ClientKind, ClientName } from "../../../cluster-file/clients/client-kind.js";
 import { clientKinds, isPlainDirectory } from "../../../cluster-file/clients/every-kind.js";
+import { missingLines, type NeededUser } from "../../../cluster-file/needed-user.js";
+import type { Spec } from "../../../cluster-file/spec.js";
 
 export interface ClientExport {
   readonly client: ClientName;
@@ -9,10 +11,12 @@ export interface ClientExport {
   readonly out: string;
   /** Where that folder will be on the client's hosts; absolute. The settings name the certificates there. */
   readonly hostDir?: string | undefined;
-  /** The client's user in etcd. Default: kube-apiserver-etcd-client, flannel or patroni. */
+  /** The client's user in etcd. Default: kube-apiserver-etcd-client, flannel, patroni or patroni-SCOPE. */
   readonly etcdUser?: string | undefined;
   /** The name of Patroni's cluster. Its user then needs only the keys of this cluster. */
   readonly scope?: string | undefined;
+  /** Export flannel's key although authentication is off, so that it reads and writes all keys. */
+  readonly acceptFullAccess?: boolean | undefined;
 }
 
 /** Without a user and a scope, all exports for that program are meant. */
@@ -27,6 +31,8 @@ export interface ExportedClient {
   /** What the cluster file needs for this client before `auth.enabled` becomes true. */
   readonly authLines: readonly string[];
   readonly warnings: readonly string[];
+  /** The cluster exists, but its etcd could not be given the client's user. `up` does that; a warning says why. */
+  readonly isUserPending?: true | undefined;
 }
 
 /** @throws QuorateError E_USAGE for a request that is not valid */
@@ -39,6 +45,18 @@ export function kindOf({ client, hostDir, etcdUser, scope }: ClientExport): Clie
   if (etcdUser !== undefined && !/^[^\s\p{Cc}]{1,128}$/u.test(etcdUser))
     throw invalid("--etcd-user", etcdUser, "1 to 128 characters, without spaces");
   return clientKinds[client];
+}
+
+/** Each of Patroni's clusters gets a user of its own, unless the file has one for all of them. */
+export function neededUserOf(spec: Spec, request: ClientExport): NeededUser {
+  const kind = kindOf(request);
+  const { client, scope, etcdUser } = request;
+  const usual = { name: kind.user, role: client, prefix: kind.prefix(spec, scope), needsPassword: kind.usesGateway };
+  if (etcdUser !== undefined) return { ...usual, name: etcdUser };
+  if (scope === undefined || !kind.usesGateway || spec.auth?.enabled !== true) return usual;
+  const own = `${kind.user}-${scope}`;
+  const isShared = !Object.hasOwn(spec.auth.users, own) && missingLines(spec.auth, usual).length === 0;
+  return isShared ? usual : { ...usual, name: own, role: own };
 }
 
 const invalid = (what: string, found: string, expected: string): QuorateError =>

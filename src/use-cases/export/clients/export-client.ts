@@ -1,16 +1,17 @@
 /** Writes the settings of a program that uses the cluster, and a client certificate of its own. */
 import { join, relative } from "node:path";
-import { issuerOf, keptClient } from "../../../adapters/pki/kept-client.js";
+import { hasKeptClient, issuerOf, keptClient } from "../../../adapters/pki/kept-client.js";
 import { digestPassword } from "../../../adapters/pki/password-digest.js";
 import { QuorateError } from "../../../base/errors/errors.js";
 import type { AuthorityOptions } from "../../../adapters/pki/ca.js";
 import type { Spec } from "../../../cluster-file/spec.js";
+import { fullAccessRefused, keysGiveAccess } from "../../../engine/observe/full-access.js";
 import type { World } from "../../../world/world.js";
 import { demandClient } from "../../inspect/health.js";
 import { withExportErrors } from "../own-files.js";
 import { demandOwnFolder, writeFolder, type FolderFile } from "./client-folder.js";
 import type { ClientKind } from "../../../cluster-file/clients/client-kind.js";
-import { checkLogin } from "./client-login.js";
+import { checkLogin, type ClientUser } from "./client-login.js";
 import { kindOf, type ClientExport, type ExportedClient } from "./client-request.js";
 import { recordExport } from "./record-export.js";
 import {
@@ -24,25 +25,34 @@ import { quorateText } from "../../../base/errors/instructions.js";
 type ExportWorld = Pick<World, "authority" | "passwords" | "ledger">;
 type Signing = Pick<AuthorityOptions, "passphrase" | "warn">;
 
+export interface ExportSituation {
+  readonly user: ClientUser;
+  /** As etcd says, or else the cluster file. */
+  readonly isAuthOn: boolean;
+}
+
 /**
  * @param request with an absolute `out`
- * @throws QuorateError E_USAGE, E_EXPORT, E_SPEC_AUTH, E_AUTH_PASSWORD, and the errors of issuing a certificate
+ * @throws QuorateError E_USAGE, E_EXPORT, E_FULL_ACCESS, E_SPEC_AUTH, E_AUTH_PASSWORD, and the errors of issuing a certificate
  */
 export async function exportClientFiles(
   spec: Spec,
   world: ExportWorld,
   request: ClientExport,
+  { user, isAuthOn }: ExportSituation,
   signing: Signing,
 ): Promise<ExportedClient> {
   const kind = kindOf(request);
-  const { client, out, scope, hostDir = kind.hostDir, etcdUser = kind.user } = request;
+  const { client, out, scope, hostDir = kind.hostDir } = request;
+  const { needed } = user;
   // Also keeps a machine without the cluster's records from creating a CA of its own.
   await demandClient(spec, world);
-  const needed = { name: etcdUser, role: client, prefix: kind.prefix(spec, scope), needsPassword: kind.usesGateway };
-  const { authLines, login, warnings } = await checkLogin(spec, world, needed, request.etcdUser !== undefined);
+  if (client === "flannel" && !isAuthOn && !(await mayHaveFullAccess(spec, world, request)))
+    throw fullAccessRefused(spec, "flannel's key, which goes to every node,");
+  const { authLines, login } = await checkLogin(spec, world, user);
   const trusted = spec.tls && (await world.authority.trusted());
   const names = tlsFilesIn("", client);
-  const commonName = kind.usesGateway ? "" : etcdUser;
+  const commonName = kind.usesGateway ? "" : needed.name;
   const certificate = certificateNameOf(client);
   return withExportErrors(async () => {
     const settings = join(out, kind.file);
@@ -90,9 +100,17 @@ export async function exportClientFiles(
       hostDir,
       certificate: pair && certificate,
       authLines,
-      warnings: [...(lacksPair ? [pairToSupply(names, commonName)] : []), ...warnings, ...warningsOf(spec, kind)],
+      warnings: [...(lacksPair ? [pairToSupply(names, commonName)] : []), ...warningsOf(spec, kind, isAuthOn)],
     };
   });
+}
+
+/** A flannel that has had a key is always renewed. */
+async function mayHaveFullAccess(spec: Spec, { ledger }: ExportWorld, request: ClientExport): Promise<boolean> {
+  if (request.acceptFullAccess === true || !keysGiveAccess(spec)) return true;
+  if (spec.clients?.some(({ acceptsFullAccess }) => acceptsFullAccess) === true) return true;
+  const isRecorded = (await ledger.exports?.())?.some(({ client }) => client === "flannel") === true;
+  return isRecorded || hasKeptClient(spec, certificateNameOf("flannel"));
 }
 
 function noKey(error: unknown): undefined {
@@ -108,12 +126,15 @@ function pairToSupply({ cert, key }: TlsFiles, commonName: string): string {
   );
 }
 
-function warningsOf(spec: Spec, { usesGateway }: ClientKind): string[] {
-  const { tls, auth, etcd } = spec;
+function warningsOf(spec: Spec, { usesGateway }: ClientKind, isAuthOn: boolean): string[] {
+  const { tls, etcd } = spec;
   const warnings: string[] = [];
   if (tls === undefined) warnings.push("the cluster has no TLS: whoever reaches it can read and write all keys");
-  else if (auth?.enabled !== true)
-    warnings.push("unless etcd's authentication is enabled, this client can read and write all keys");
+  else if (!isAuthOn) warnings.push("unless etcd's authentication is enabled, this client can read and write all keys");
+  if (usesGateway && isAuthOn)
+    warnings.push(
+      "use Patroni 4.1.1 or newer: 4.1.0 asks for the members without its login, which etcd refuses from 3.4.42, 3.5.28 and 3.6.9 on",
+    );
   if (usesGateway && etcd.settings["enable-grpc-gateway"] === "false")
     warnings.push(
       `this client needs the HTTP gateway; remove \`enable-grpc-gateway\`, and run ${quorateText(spec, "up")}`,

@@ -58,6 +58,7 @@ async function comparePassword(
   if (user === undefined || user.password?.kind === "prompt") return undefined;
   if ((await passwords.problem(name)) !== undefined) return undefined;
   const password = await passwords.of(name);
+  if (password === undefined && user.password?.kind === "generated") return undefined;
   return password !== undefined && (await matchesDigest(password.reveal(), given.password)) ? "same" : "other";
 }
 

@@ -105,6 +105,15 @@ export const exposure: Check = (cluster) => [
       source: `${security}; CIS 2.7`,
     };
   }),
+  ...(cluster.keysWithFullAccess ?? []).map((name): Draft => ({
+    id: "client-has-full-access",
+    severity: "warn",
+    member: undefined,
+    what: `the certificate ${name} can read and write all keys, since authentication is off`,
+    why: "every host that has a copy of its key can read Kubernetes' Secrets",
+    do: "give each client a user under `auth` in the cluster file, and enable authentication (docs/guides/clients.md)",
+    source: security,
+  })),
   ...spoken(cluster, (settings): Said | undefined =>
     on(settings, "peer-skip-client-san-verification") || on(settings, "experimental-peer-skip-client-san-verification")
       ? {
