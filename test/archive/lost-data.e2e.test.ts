@@ -171,6 +171,8 @@ describe.each(onVersion("3.5.30"))("authentication that was enabled by hand, on 
     await cluster.loseAll();
     expectCode(await cluster.quorate("restore", "1", "--yes"), 1, /E_AUTH_OFF.*quorate restore 1 --accept-no-auth/);
     expect(existsSync(cluster.dataOf("etcd-0"))).toBe(false);
+    expectCode(await cluster.quorate("restore", "1", "--to-dir", "out"), 1, "E_AUTH_OFF");
+    await cluster.must("restore", "1", "--to-dir", "out", "--accept-no-auth");
     expectCode(await cluster.quorate("restore", "1", "--accept-no-auth", "--yes"), 0, "every client gets full access");
     expect(await cluster.asUser(`app:${password}`, "get", "/secret")).toContain("/secret\n1\n");
   });

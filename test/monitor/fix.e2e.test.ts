@@ -110,14 +110,16 @@ test("Fix for a lost quorum shows what a dry run prints, and an unfinished recov
   await cluster.stopMember("etcd-0");
   await cluster.etcdctl("put", "lost", "value");
   await lose("etcd-1", "etcd-2");
-  const { digest, report = [], loses } = await planOf("fix");
+  const { digest, plan, report = [], loses } = await planOf("fix");
   const words = (text: string): string => text.replaceAll(/\s+/g, " ").replace(/jump to \d+/, "jump");
   const shown = words(report.join("\n"));
   expect(shown).toContain("Continuing from etcd-0 means:");
   expect(words((await cluster.must("recover", "--dry-run")).stdout)).toContain(shown.trim());
   expect(loses).toMatch(/^any writes after entry \d+ of etcd-0$/);
   expect((await post("fix", { digest, name: "trial" })).text).toContain("E_NOT_CONFIRMED");
-  expect((await cluster.killedAt(9, "recover", "--yes", "--name", "trial")).code).toBe(255);
+  const untilBegun = plan.stages.slice(0, plan.stages.findIndex(({ title }) => title.startsWith("begin")) + 1);
+  const boundary = 2 * untilBegun.flatMap(({ steps }) => steps).length + 1;
+  expect((await cluster.killedAt(boundary, "recover", "--yes", "--name", "trial")).code).toBe(255);
   const unfinished = await planOf("fix");
   expect([unfinished.cause?.id, unfinished.loses]).toEqual(["unfinished-recovery", undefined]);
   await perform("fix", { digest: unfinished.digest });

@@ -29,7 +29,7 @@ export interface DirectoriesJob {
   readonly kind: "directories";
   readonly access: AccessFlags;
   readonly source: SourceChoice;
-  readonly options: Pick<JobFlags, "initialClusterToken" | "bumpRevision" | "dropV2" | "exact"> & {
+  readonly options: Pick<JobFlags, "initialClusterToken" | "acceptNoAuth" | "bumpRevision" | "dropV2" | "exact"> & {
     readonly folder: string;
     readonly initialCluster: string | undefined;
     readonly names: readonly string[] | undefined;
@@ -106,7 +106,12 @@ function directoryOptions(flags: RestoreFlags): DirectoriesJob["options"] {
     throw new QuorateError("E_USAGE", "writing data directories needs --to-dir", {
       next: "name the directory for them with --to-dir",
     });
-  return { folder, initialCluster, names, ...pick(flags, "initialClusterToken", "bumpRevision", "dropV2", "exact") };
+  return {
+    folder,
+    initialCluster,
+    names,
+    ...pick(flags, "initialClusterToken", "acceptNoAuth", "bumpRevision", "dropV2", "exact"),
+  };
 }
 
 function keyOptions(flags: RestoreFlags): KeysJob["options"] {

@@ -40,7 +40,7 @@ const rules: Readonly<Record<JobKind, Rule>> = {
   },
   directories: {
     chosenBy: ["toFolder", "initialCluster", "initialClusterToken"],
-    takes: [...ofSource, "name", "bumpRevision", "dropV2", "exact"],
+    takes: [...ofSource, "name", "acceptNoAuth", "bumpRevision", "dropV2", "exact"],
     ignores: ["yes"],
   },
   undo: {

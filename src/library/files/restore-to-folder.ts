@@ -1,6 +1,7 @@
 import { resolve } from "node:path";
 import { inWorkFolder } from "../../base/files/work-folder.js";
 import { QuorateError } from "../../base/errors/errors.js";
+import { demandKeptAuth } from "../../use-cases/files/folder-auth.js";
 import {
   planFolders,
   writeFolders,
@@ -41,10 +42,11 @@ export async function restoreToFolder(
   }
   // A mistake in the members is reported before the transfer.
   const given = options.initialCluster === undefined ? undefined : planFolders(choice);
-  return context.inVaults((world) =>
+  return context.inVaults((world, spec) =>
     inWorkFolder(async (folder) => {
       const source = sourceOf(world, context, options);
       const fetched = await inTransfer(options, (transfer) => source.fetch(folder, transfer));
+      if (options.acceptNoAuth !== true) await demandKeptAuth(fetched, spec);
       const plan = given ?? planFolders(choice, await fetched.readMembers?.());
       const now = world.clock.now();
       const written = await inFileWork(options, (progress) => writeFolders(plan, fetched, now, progress));

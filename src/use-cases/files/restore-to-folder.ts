@@ -16,7 +16,7 @@ import type { RestoreChoices } from "../restore/prepare-restore.js";
 import type { FetchedSnapshot } from "../restore/restore-source.js";
 import type { RestoredFolders } from "./restored-folders.js";
 
-export interface FolderChoice extends Pick<RestoreChoices, "bumpRevision" | "dropV2" | "exact"> {
+export interface FolderChoice extends Pick<RestoreChoices, "acceptNoAuth" | "bumpRevision" | "dropV2" | "exact"> {
   /** Gets one folder for each member, with the member's name. */
   readonly folder: string;
   /** All members, as for etcd: NAME=PEER-URL,NAME=PEER-URL. */
