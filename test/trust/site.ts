@@ -45,7 +45,7 @@ export class TrustSite {
     );
     const release = `release: { sources: [given], from: ${etcdFolder(this.#version)} }\n`;
     // A new cluster on a supplied CA must say so. These tests are about certificates, under any name.
-    const auth = tls.includes("ca: {") && !tls.includes("clients: any") ? "auth: { enabled: false }\n" : "";
+    const auth = tls.includes("ca: {") && !/clients:\sany/.test(tls) ? "auth: { enabled: false }\n" : "";
     const text = `name: trust\nhosts: local\netcd: { version: ${this.#version}, settings: ${settings} }\ntls: ${tls}\n${auth}members:\n${members.join("")}${release}`;
     writeFileSync(this.file, text);
   }

@@ -6,7 +6,7 @@ import { mkdir, readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import * as z from "zod/mini";
 import { replaceFile } from "../../base/files/durable-file.js";
-import { jsonIn } from "../../base/files/json.js";
+import { parseRecord, recordText } from "../../base/files/record-format.js";
 import type { ProjectPlace } from "../../cluster-file/compose-project.js";
 
 const fileName = "project.json";
@@ -15,7 +15,7 @@ const shape = z.object({ scope: z.string(), name: z.string(), directories: texts
 
 export async function recordProject(records: string, project: ProjectPlace): Promise<void> {
   await mkdir(records, { recursive: true, mode: 0o700 });
-  await replaceFile(join(records, fileName), `${JSON.stringify(project)}\n`);
+  await replaceFile(join(records, fileName), recordText(fileName, project));
 }
 
 /**
@@ -26,8 +26,9 @@ export async function recordProject(records: string, project: ProjectPlace): Pro
 export async function recordedProjects(clusters: string): Promise<Map<string, ProjectPlace>> {
   const projects = new Map<string, ProjectPlace>();
   for (const key of (await readdir(clusters).catch((): string[] => [])).sort()) {
-    const text = await readFile(join(clusters, key, fileName), "utf8").catch(() => "");
-    const { data } = shape.safeParse(jsonIn(text));
+    const path = join(clusters, key, fileName);
+    const text = await readFile(path, "utf8").catch(() => "");
+    const { data } = shape.safeParse(parseRecord(fileName, text, path).value);
     if (data !== undefined) projects.set(key, data);
   }
   return projects;

@@ -7,7 +7,7 @@ import { join, relative, resolve } from "node:path";
 import * as z from "zod/mini";
 import { replaceFile } from "../../base/files/durable-file.js";
 import { ifThere } from "../../base/files/if-there.js";
-import { jsonIn } from "../../base/files/json.js";
+import { parseRecord, recordText } from "../../base/files/record-format.js";
 import type { KeyFiles } from "./ledger.js";
 
 const fileName = "quorate-key-paths.json";
@@ -20,12 +20,13 @@ const mapped = ({ identities, passphraseFile }: KeyFiles, change: (path: string)
 
 /** Paths are relative, so that they stay right when the records move together with the keys. */
 export function recordKeyFiles(folder: string, files: KeyFiles): Promise<void> {
-  const text = JSON.stringify(mapped(files, (path) => relative(folder, path)));
-  return replaceFile(join(folder, fileName), `${text}\n`);
+  const paths = mapped(files, (path) => relative(folder, path));
+  return replaceFile(join(folder, fileName), recordText(fileName, paths));
 }
 
 /** @returns absolute paths; none for any other directory */
 export async function keyFilesIn(folder: string): Promise<KeyFiles> {
-  const text = await ifThere(readFile(join(folder, fileName), "utf8"));
-  return mapped(shape.safeParse(jsonIn(text ?? "")).data ?? {}, (path) => resolve(folder, path));
+  const file = join(folder, fileName);
+  const { value } = parseRecord(fileName, (await ifThere(readFile(file, "utf8"))) ?? "", file);
+  return mapped(shape.safeParse(value).data ?? {}, (path) => resolve(folder, path));
 }

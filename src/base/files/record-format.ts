@@ -24,6 +24,8 @@ export const recordFormats = {
   "replacements.json": 1,
   "paused.json": 1,
   "last-backup.json": 1,
+  "project.json": 1,
+  "quorate-key-paths.json": 1,
   journal: 1,
 
   "member.json": 1,

@@ -42,6 +42,9 @@ async function connectionToWrite(session: Session, name?: string, passwordFile?:
   return (await connectionFromFlags(session, name)).connection;
 }
 
+/** Options that are true unless their flag `--no-…` is given. */
+const onByDefault: ReadonlySet<string> = new Set(["tls", "auth"]);
+
 function demandOnlyAccessFlags(session: Session, options: object): void {
   const flag = flagTarget(session.access)?.flag;
   if (flag === undefined)
@@ -49,10 +52,12 @@ function demandOnlyAccessFlags(session: Session, options: object): void {
       next: "add --endpoints, --preset or --discovery-srv",
     });
   const other = Object.entries(options).find(
-    ([name, value]) => name !== "name" && !(name in session.access) && !(name === "tls" && value === true),
+    ([name, value]) => name !== "name" && !(name in session.access) && !(onByDefault.has(name) && value === true),
   )?.[0];
   if (other === undefined) return;
-  const written = other === "tls" ? "no-tls" : other.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
+  const written = onByDefault.has(other)
+    ? `no-${other}`
+    : other.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
   throw new QuorateError(
     "E_USAGE",
     `--${written} is for a cluster that quorate builds, and ${flag} for a running one`,

@@ -39,7 +39,7 @@ export async function applyUser(
   if (!isFormed) return `the user ${name} exists once ${up} has started the cluster`;
   const pending = (why: string): string => `etcd lacks the rights of the user ${name} until you run ${up}: ${why}`;
   if (live === undefined || spec.auth === undefined) return pending("no member has answered");
-  const own = { ...spec, auth: { ...only(spec.auth, name), enabled: live.enabled } };
+  const own = { ...spec, auth: { ...withUserAlone(spec.auth, name), enabled: live.enabled } };
   const change = { spec: own, world, planning: { goal: "users-added" as const }, question: applyQuestion(spec) };
   try {
     const { outcome, problems, report } = await makeChange(context, change, { checkHealth: false });
@@ -51,7 +51,7 @@ export async function applyUser(
   }
 }
 
-function only({ users, roles }: AuthSpec, name: string): Omit<AuthSpec, "enabled"> {
+function withUserAlone({ users, roles }: AuthSpec, name: string): Omit<AuthSpec, "enabled"> {
   const held = users[name]?.roles ?? [];
   return {
     exclusive: false,
