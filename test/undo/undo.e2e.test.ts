@@ -67,7 +67,7 @@ it("keeps the history that it has advised for an overwritten value through the n
   await cluster.kv.put("/over/a", "wanted");
   await cluster.kv.put("/over/a", "wrong");
   const { stdout } = await intoLive("/over/", "--before-deletion");
-  const advised = /--revision \d+ --snapshot \S+\.db/.exec(stdout)?.[0].split(" ") ?? [];
+  const advised = /--revision \d+ --snapshot \S+\.db\.age/.exec(stdout)?.[0].split(" ") ?? [];
   await intoLive("/none/", "--before-deletion");
   const ended = await intoLive("/over/", ...advised);
   expect(await keysBelow("/over/"), said(ended)).toEqual({ "/over/a": "wanted" });
