@@ -117,12 +117,10 @@ test("Fix for a lost quorum shows what a dry run prints, and an unfinished recov
   expect(words((await cluster.must("recover", "--dry-run")).stdout)).toContain(shown.trim());
   expect(loses).toMatch(/^any writes after entry \d+ of etcd-0$/);
   expect((await post("fix", { digest, name: "trial" })).text).toContain("E_NOT_CONFIRMED");
-  // Before this stage, the next run would choose the survivor anew.
-  const untilAlone = plan.stages.slice(
-    0,
-    plan.stages.findIndex(({ title }) => title === "record the cluster of one") + 1,
-  );
-  const boundary = 2 * untilAlone.flatMap(({ steps }) => steps).length + 1;
+  // Until its new data is in place, the next run would choose the survivor anew.
+  expect(plan.stages.map(({ title }) => title)).toContain("record the check");
+  const untilChecked = plan.stages.slice(0, plan.stages.findIndex(({ title }) => title === "record the check") + 1);
+  const boundary = 2 * untilChecked.flatMap(({ steps }) => steps).length + 1;
   expect((await cluster.killedAt(boundary, "recover", "--yes", "--name", "trial")).code).toBe(255);
   const unfinished = await planOf("fix");
   expect([unfinished.cause?.id, unfinished.loses]).toEqual(["unfinished-recovery", undefined]);
