@@ -53,6 +53,8 @@ describe.for(singles)("$id", { timeout: 300_000 }, ({ id, base, edits, end }) =>
 
   test("in a cluster's first file hides neither its own removal nor another edit", async () => {
     const site = await FakeSite.of(after);
+    // A cluster on a supplied CA may lose its section `auth`, but is not founded without one.
+    if (id === "users:no-auth") return expect(site).toBeUndefined();
     if (site === undefined) return expect(end).not.toBe("done");
     const unchanged = await site.answerTo(after);
     // The seed chooses a third of all combinations.

@@ -7,6 +7,7 @@ export class FakePasswords implements Passwords {
   /** Why the source of a user cannot be read. */
   readonly unreadable = new Map<string, string>();
   readonly #applied = new Map<string, string | undefined>();
+  readonly #created = new Set<string>();
 
   async of(user: string): Promise<Hidden | undefined> {
     const text = this.sources.get(user);
@@ -26,8 +27,13 @@ export class FakePasswords implements Passwords {
     return this.#applied.get(user) === undefined ? "none" : "password";
   }
 
-  async record(user: string, password: Hidden | undefined): Promise<void> {
+  async record(user: string, password: Hidden | undefined, isCreated = false): Promise<void> {
     this.#applied.set(user, password?.reveal());
+    if (isCreated) this.#created.add(user);
+  }
+
+  async created() {
+    return Array.from(this.#created, (user) => ({ user, isRemoved: !this.#applied.has(user) }));
   }
 
   async forget(user: string): Promise<void> {

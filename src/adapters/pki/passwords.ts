@@ -23,7 +23,9 @@ export interface Passwords {
   problem(user: string): Promise<string | undefined>;
   /** Whether the user last got a password or none; unknown when these records have no entry for the user. */
   kindApplied(user: string): Promise<"password" | "none" | "unknown">;
-  /** Record, as a salted digest, that this password was applied. */
-  record(user: string, password: Hidden | undefined): Promise<void>;
+  /** Record, as a salted digest, that this password was applied. @param isCreated etcd did not have the user before */
+  record(user: string, password: Hidden | undefined, isCreated?: boolean): Promise<void>;
+  /** The users that quorate has created. isRemoved: it has removed the user since, and only a backup has it. */
+  created(): Promise<readonly { readonly user: string; readonly isRemoved: boolean }[]>;
   forget(user: string): Promise<void>;
 }

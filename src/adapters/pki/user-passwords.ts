@@ -20,6 +20,12 @@ import { Secret } from "./secret.js";
 type Applied = "none" | PasswordDigest;
 type Applications = Readonly<Record<string, Applied>>;
 
+interface UserRecords {
+  readonly users: Applications;
+  /** A name stays here when its user is removed, so that no restore brings the user back. */
+  readonly created?: readonly string[];
+}
+
 export interface PasswordOptions {
   /** Prompts for a password, at most once for each user. */
   readonly ask?: ((user: string) => Promise<Secret>) | undefined;
@@ -34,8 +40,9 @@ export function openPasswords(
 ): Passwords {
   const asked = new Map<string, Promise<Secret>>();
   const due = new Set(anew);
-  let records: Applications | undefined;
-  const applied = (): Applications => (records ??= readApplications(stateDir));
+  let records: UserRecords | undefined;
+  const recorded = (): UserRecords => (records ??= readUserRecords(stateDir));
+  const applied = (): Applications => recorded().users;
 
   async function generate(user: string): Promise<Secret> {
     if (due.delete(user)) await discardPassword(stateDir, user);
@@ -60,10 +67,10 @@ export function openPasswords(
     return answer;
   }
 
-  const write = async (next: Applications): Promise<void> => {
+  const write = async (next: UserRecords): Promise<void> => {
     records = next;
     await makeRecordsFolder(stateDir);
-    await writeRecord(stateDir, "users.json", { users: next });
+    await writeRecord(stateDir, "users.json", next);
   };
 
   return {
@@ -95,23 +102,26 @@ export function openPasswords(
       const record = applied()[user];
       return record === undefined ? "unknown" : record === "none" ? "none" : "password";
     },
-    async record(user, password) {
+    async record(user, password, isCreated = false) {
       const record: Applied = password === undefined ? "none" : await digestPassword(password.reveal());
-      await write({ ...applied(), [user]: record });
+      const created = isCreated && { created: [...new Set([...(recorded().created ?? []), user])] };
+      await write({ ...recorded(), ...created, users: { ...applied(), [user]: record } });
       due.delete(user);
     },
+    created: async () =>
+      (recorded().created ?? []).map((user) => ({ user, isRemoved: !Object.hasOwn(applied(), user) })),
     async forget(user) {
       const { [user]: _gone, ...rest } = applied();
-      await write(rest);
+      await write({ ...recorded(), users: rest });
     },
   };
 }
 
 /** Format 1 has the users at the top. */
-function readApplications(stateDir: string): Applications {
+function readUserRecords(stateDir: string): UserRecords {
   const record = readRecordFile("users.json", join(stateDir, "users.json"));
-  if (record === undefined) return {};
-  return record.format === 1 ? (record.value as Applications) : (record.value as { users: Applications }).users;
+  if (record === undefined) return { users: {} };
+  return record.format === 1 ? { users: record.value as Applications } : (record.value as UserRecords);
 }
 
 const unusable = (user: string, why: string, where?: string): QuorateError =>

@@ -83,10 +83,21 @@ export interface SavedSnapshot {
   readonly at: number;
 }
 
+/** The data that a restore has taken from the backup locations. Revisions are decimal. */
+export interface RestoredPoint {
+  readonly backup: string;
+  readonly revision: string;
+  readonly bumpedTo: string;
+  /** When the restore began, in milliseconds since the epoch. */
+  readonly at: number;
+}
+
 export interface Formed {
   readonly clusterId: string;
   /** Revision (decimal) at which a restored cluster began. */
   readonly bumpedTo?: string;
+  /** What the last restore has chosen. The hosts record that too, but may be lost. */
+  readonly restored?: RestoredPoint | undefined;
   /** The restore that made this cluster has not reported its end, so running it again must not restore again. */
   readonly unreported?: true;
   /** Exact version that every member ran after the last successful run. */

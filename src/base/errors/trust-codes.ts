@@ -78,6 +78,10 @@ export const trustCodes = define({
     ...step(byHand`${quorate("certs")} shows every certificate with its name; --json shows serials`),
   },
   E_REVOKE_NEEDED: { title: "a certificate cannot be revoked", next: "replace it, or its CA" },
+  E_STILL_CONNECTED: {
+    title: "the holder of a revoked key may still have access",
+    next: "resolve the cause, and run the same command again",
+  },
   E_REVOCATION_OFF: {
     title: "quorate does not manage this cluster's CRL",
     next: "check `tls.revocation` and `client-crl-file` in the cluster file",

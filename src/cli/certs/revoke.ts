@@ -1,4 +1,6 @@
 /** `quorate certs revoke NAME|SERIAL`. */
+import { startsMember } from "../../engine/plan/hazards/stop-effects.js";
+import { hasEnded } from "../../library/change/result.js";
 import type { JobEvent } from "../../library/events.js";
 import { revokeCertificate, type RevokeOptions } from "../../library/certificates/revoke.js";
 import { problemLines } from "../../render/error-text.js";
@@ -18,8 +20,11 @@ export async function run(
   const following = followChange(session, context, { ...options, onEvent: (event) => print(session, event) });
   const { reason, acceptDowntime } = options;
   const result = await revokeCertificate(context, { ...following, certificate, reason, acceptDowntime });
-  const unrevoked = result.problems.filter(({ code }) => code === "E_REVOKE_NEEDED");
+  const unrevoked = result.problems.filter(({ code }) => code === "E_REVOKE_NEEDED" || code === "E_STILL_CONNECTED");
   session.warn(...unrevoked.flatMap((problem) => ["", ...problemLines(problem, session.layout)]));
+  const restarts = result.plan.stages.some(({ steps }) => steps.some(startsMember));
+  if (reason !== "key-compromise" && hasEnded(result) && !restarts)
+    session.note("Open connections stay. To end them, add `--reason key-compromise`.");
   return printTrustProblems(session, result);
 }
 

@@ -59,7 +59,9 @@ const revoke: Subcommand = {
       .option("--accept-downtime", "restart members although the cluster is unavailable meanwhile (one or two members)")
       .option("-y, --yes", "do not ask");
     declareSecrets(command, { ca: "make" });
-    examples(command, [["quorate certs revoke backup --reason key-compromise", "rejected from its next handshake on"]]);
+    examples(command, [
+      ["quorate certs revoke backup --reason key-compromise", "also ends its connections, by a rolling restart"],
+    ]);
   },
   run: loading(() => import("../certs/revoke.js")),
 };

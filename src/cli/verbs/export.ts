@@ -103,7 +103,7 @@ const flannel: Subcommand = {
   summary: "variables for flanneld, and a certificate",
   declare(command) {
     declareClient(command, "flannel")
-      .option("--accept-full-access", "export the key although authentication is off, so that it opens all keys")
+      .option("--accept-full-access", "export the key although it opens all keys: without authentication, or as root")
       .option("--write-network", "also write the network's configuration to etcd")
       .option("--replace-network", "write it even if etcd has a different one");
     examples(declareChange(command), [["quorate export flannel --write-network", ""]]);
@@ -114,7 +114,9 @@ const flannel: Subcommand = {
 const patroni: Subcommand = {
   summary: "its section etcd3, and a certificate",
   declare(command) {
-    declareClient(command, "patroni").option("--scope <name>", "the name of Patroni's cluster");
+    declareClient(command, "patroni")
+      .option("--scope <name>", "the name of Patroni's cluster")
+      .option("--accept-full-access", "export the login although its user has the role root");
     examples(command, [["quorate export patroni --scope orders", ""]]);
   },
   run: runClient("patroni"),

@@ -30,6 +30,15 @@ export function withFileUsers(base: AuthData, file: AuthSpec, hashes: ReadonlyMa
   };
 }
 
+/** Without these users, and without the roles that only they have. */
+export function withoutUsers(base: AuthData, names: readonly string[]): AuthData {
+  const users = new Map([...base.users].filter(([name]) => !names.includes(name)));
+  const heldIn = (all: AuthData["users"], role: string): boolean =>
+    [...all.values()].some(({ roles }) => roles.includes(role));
+  const roles = [...base.roles].filter(([role]) => heldIn(users, role) || !heldIn(base.users, role));
+  return { ...base, users, roles: new Map(roles) };
+}
+
 /** Whether both have the same users with the same roles, and the same roles with the same permissions. */
 export const hasSameRights = (one: AuthData, other: AuthData): boolean => rightsIn(one) === rightsIn(other);
 

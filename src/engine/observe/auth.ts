@@ -6,7 +6,8 @@ import { grantText } from "../../cluster-file/grant.js";
 import { everyone, type Spec } from "../../cluster-file/spec.js";
 import type { World } from "../../world/world.js";
 import { servingUrl, type Observation } from "./observation.js";
-import type { AuthFacts, Facts } from "./facts.js";
+import { retiredUsers } from "./retired-users.js";
+import type { AuthFacts, Facts, UserFacts } from "./facts.js";
 import { parseCertificate } from "../../base/tls/parse.js";
 
 /** Milliseconds for one request. */
@@ -23,6 +24,8 @@ export type AuthObservation =
       readonly users: Readonly<Record<string, readonly string[]>>;
       /** Users in the cluster file whose password is not known to be the one that the file specifies. */
       readonly stale: readonly string[];
+      /** Users that quorate has created, and that are to go with their lines in the cluster file. */
+      readonly retired?: readonly string[];
       /** By user: why the password could not be read. */
       readonly unreadable: Readonly<Record<string, string>>;
     }
@@ -46,7 +49,10 @@ export async function observeAuth(
     const { auth } = world.cluster.member(servingUrl({ etcd }, voter));
     try {
       const [live, stale] = await Promise.all([usersAt(auth), staleUsers(spec.auth, world)]);
-      return { state: "seen", self, ...live, stale, unreadable };
+      const retired = (await retiredUsers(spec.auth, world))
+        .filter(({ user, isRemoved }) => !isRemoved && user !== self && Object.hasOwn(live.users, user))
+        .map(({ user }) => user);
+      return { state: "seen", self, ...live, stale, ...(retired.length > 0 && { retired }), unreadable };
     } catch (error) {
       if (!(error instanceof EtcdError)) throw error;
       if (isPassing(error)) continue;
@@ -120,10 +126,14 @@ export function authFacts(
   if (spec.auth === undefined) return {};
   if (observed?.state === "refused" && !isNew) return { lacksRoot: true };
   if (observed?.state !== "seen") return isNew ? { auth: { ...nobody, self: observed?.self ?? rootCommonName } } : {};
-  const { self, enabled, roles, stale } = observed;
-  const users = Object.entries(observed.users).map(
-    ([name, has]) =>
-      [name, { roles: has, password: stale.includes(name) ? ("stale" as const) : ("current" as const) }] as const,
-  );
+  const { self, enabled, roles, stale, retired = [] } = observed;
+  const users = Object.entries(observed.users).map(([name, has]): [string, UserFacts] => [
+    name,
+    {
+      roles: has,
+      password: stale.includes(name) ? "stale" : "current",
+      ...(retired.includes(name) && { isRetired: true }),
+    },
+  ]);
   return { auth: { self, enabled: enabled ? "yes" : "no", roles, users: Object.fromEntries(users) } };
 }

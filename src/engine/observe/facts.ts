@@ -95,6 +95,8 @@ export interface UserFacts {
   readonly roles: readonly string[];
   /** stale: not known to be the password in the cluster file. Users that are not in the file are "current". */
   readonly password: "current" | "stale";
+  /** quorate has created it, and the cluster file no longer names it. */
+  readonly isRetired?: true;
 }
 
 export type TriState = "yes" | "no" | "unknown";

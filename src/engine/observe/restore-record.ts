@@ -1,5 +1,6 @@
 /** What each host records of a restore, so that any operator can continue it without the backup. */
 import { join } from "node:path";
+import type { RestoredPoint } from "../../adapters/records/ledger.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import { parseRecord } from "../../base/files/record-format.js";
 import { reachableHost, type Observation } from "./observation.js";
@@ -20,6 +21,8 @@ export interface RestoreRecord {
   readonly asked: string;
   /** What is restored, in words. */
   readonly source: string;
+  /** The name of the backup that it is, or that it continues. */
+  readonly backup?: string | undefined;
   /** Revision (decimal) of the restored data, and the one at which the cluster continues. */
   readonly revision: string;
   readonly bumpedTo: string;
@@ -45,6 +48,17 @@ export interface RestoreRecord {
 export const lowestRevision = ({ tried, revision, bumpedTo }: RestoreRecord): bigint =>
   tried === true || bumpedTo === revision ? BigInt(bumpedTo) : BigInt(bumpedTo) - BigInt(revision);
 
+/** @returns undefined unless the restore has given all that was asked of a backup location, and stands */
+export const pointOf = ({
+  backup,
+  revision,
+  bumpedTo,
+  at,
+  missing,
+  undone,
+}: RestoreRecord): RestoredPoint | undefined =>
+  backup === undefined || missing !== undefined || undone === true ? undefined : { backup, revision, bumpedTo, at };
+
 export type PhasedRecord = RestoreRecord & { readonly phase: RestorePhase };
 
 export const restoreRecordPath = ({ paths }: MemberSpec): string => join(paths.state, "restore.json");
@@ -57,7 +71,7 @@ export const keptPath = ({ paths }: MemberSpec): string => join(paths.state, "re
 
 type RequiredField = Exclude<
   keyof PhasedRecord,
-  "tried" | "fenced" | "leavesOutKeys" | "missing" | "unsetPasswords" | "undone"
+  "backup" | "tried" | "fenced" | "leavesOutKeys" | "missing" | "unsetPasswords" | "undone"
 >;
 
 /** Some fields become parts of paths. */

@@ -43,7 +43,7 @@ export const putUser: StepKind<PutUser> = {
     else if (!current) await changeWayIn(auth, step, context, password);
     await setRoles(auth, step);
     // Record the password only after etcd has accepted it, so that the next run repeats an interrupted change.
-    if (!current) await passwords.record(user, password);
+    if (!current) await passwords.record(user, password, !exists);
   },
 };
 

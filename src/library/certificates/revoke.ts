@@ -8,6 +8,7 @@ import { hasEnded, type ChangeResult } from "../change/result.js";
 import { demandTls } from "../check-options.js";
 import { obtainConsent } from "../consent.js";
 import type { Context } from "../context.js";
+import { shutOut } from "./shut-out.js";
 import { demandRealRun, type TrustOptions } from "./trust-options.js";
 
 export interface RevokeOptions extends TrustOptions, Pick<Allowances, "acceptDowntime"> {
@@ -16,11 +17,14 @@ export interface RevokeOptions extends TrustOptions, Pick<Allowances, "acceptDow
   readonly reason?: Reason | undefined;
 }
 
-/** Revoke a certificate, and update every member's CRL. Each of the two is confirmed. */
+/**
+ * Revoke a certificate, and update every member's CRL. For a leaked key, a rolling restart also ends its connections.
+ * Each part is confirmed.
+ */
 export async function revokeCertificate(context: Context, options: RevokeOptions): Promise<ChangeResult> {
   demandNotKept(await context.readSpec(), "CA");
-  return context.inWorld({ check: true }, async (spec, world) => {
-    const { certificate, reason } = options;
+  const { certificate, reason } = options;
+  const { result, names, unrecorded } = await context.inWorld({ check: true }, async (spec, world) => {
     demandRealRun(options);
     demandTls(spec, context.file);
     const text = `Revoke ${certificate}? This cannot be undone.`;
@@ -29,14 +33,19 @@ export async function revokeCertificate(context: Context, options: RevokeOptions
     const revocation = await revoke(spec, world, certificate, { reason, passphrase: context.options.passphrase });
     options.onEvent?.({ type: "revoked", revocation });
     const planning = { downtime: options.acceptDowntime };
-    const names = new Set([...revocation.added, ...revocation.already].map(({ name }) => name));
-    const left = await unrecordedCertificates(spec, world, [...names]);
-    const result = await makeChange(context, { spec, world, planning, question: applyQuestion(spec) }, options);
-    if (left.length === 0) return result;
+    const revoked = [...new Set([...revocation.added, ...revocation.already].map(({ name }) => name))];
     return {
-      ...result,
-      outcome: hasEnded(result) ? "degraded" : result.outcome,
-      problems: [...result.problems, ...left],
+      names: revoked,
+      unrecorded: await unrecordedCertificates(spec, world, revoked),
+      result: await makeChange(context, { spec, world, planning, question: applyQuestion(spec) }, options),
     };
   });
+  const isLeak = reason === "key-compromise" && hasEnded(result);
+  const left = [...unrecorded, ...(isLeak ? await shutOut(context, names, result, options) : [])];
+  if (left.length === 0) return result;
+  return {
+    ...result,
+    outcome: hasEnded(result) ? "degraded" : result.outcome,
+    problems: [...result.problems, ...left],
+  };
 }

@@ -2,7 +2,7 @@ import { readFile } from "node:fs/promises";
 import { parseSpec } from "../../cluster-file/load.js";
 import { demandCurrentFile } from "../../cluster-file/replacements.js";
 import { adviceFor, demandNotKept } from "../../platforms/of-cluster.js";
-import { wayBack } from "../../use-cases/change/undo.js";
+import { earlierFile, wayBack } from "../../use-cases/change/undo.js";
 import { obtainConsent } from "../consent.js";
 import type { Context } from "../context.js";
 import { replaceClusterFile } from "../write-cluster-file.js";
@@ -20,22 +20,24 @@ export async function undo(context: Context, options: UndoOptions = {}): Promise
   const current = await context.readSpec();
   demandNotKept(current, "settings");
   demandCurrentFile(current);
-  const { past, undone, lasting = [] } = await context.inWorld({}, (_spec, world) => wayBack(world, options.run ?? ""));
-  const spec = parseSpec(past.file, { file: current.file, cwd: context.cwd, env: context.options.env });
+  const way = await context.inWorld({}, (_spec, world) => wayBack(world, options.run ?? ""));
+  const { undone, lasting = [] } = way;
   const present = await readFile(current.file, "utf8");
+  const earlier = earlierFile(way, present, context.file);
+  const spec = parseSpec(earlier, { file: current.file, cwd: context.cwd, env: context.options.env });
   const usersStay = current.auth !== undefined && spec.auth === undefined;
   const staying = lasting.map(({ remedy, ...run }) => ({ ...run, ...adviceFor(current, remedy) }));
-  options.onEvent?.({ type: "undoing", undone, staying, present, earlier: past.file, usersStay });
+  options.onEvent?.({ type: "undoing", undone, staying, present, earlier, usersStay });
   const result = await context.inWorld({ spec, check: true, newPasswords: options.newPassword }, (_spec, world) => {
     const planning = planningOf(spec, options);
-    const change = { spec, world, planning, rewrite: past.file, question: applyQuestion(spec) };
+    const change = { spec, world, planning, rewrite: earlier, question: applyQuestion(spec) };
     return changeAndCheck(context, change, options);
   });
   // A run that was stopped before its first change leaves only the file to undo.
-  if (hasEnded(result) && result.report === undefined && options.dryRun !== true && present !== past.file) {
+  if (hasEnded(result) && result.report === undefined && options.dryRun !== true && present !== earlier) {
     const text = `The cluster needs no change. Write the earlier cluster file of "${spec.name}" back?`;
     await obtainConsent(options, { cluster: spec.name, text, plan: result.plan, needsName: false });
-    await replaceClusterFile(spec.file, past.file);
+    await replaceClusterFile(spec.file, earlier);
   }
   return result;
 }

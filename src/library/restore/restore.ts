@@ -119,7 +119,7 @@ async function restoreIn(
   const named = sourceOf(world, context, options);
   const source: RestoreSource = {
     ...named,
-    fetch: (folder, _, isServed) => inTransfer(options, (transfer) => named.fetch(folder, transfer, isServed)),
+    fetch: (folder, _, present) => inTransfer(options, (transfer) => named.fetch(folder, transfer, present)),
   };
   const isReal = options.dryRun !== true && options.isRehearsal !== true;
   const { unattended = options.confirm === undefined } = options;

@@ -1,10 +1,10 @@
 /** The rights that `certs issue` is asked for, and those that its certificate then has. Pure. */
-import { byHand, quorate } from "../../base/errors/advice.js";
+import { adviceWord, byHand, quorate } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
-import type { LiveUsers } from "../../cluster-file/auth-spec.js";
+import type { AuthSpec, LiveUsers } from "../../cluster-file/auth-spec.js";
 import { grantText, parseGrant } from "../../cluster-file/grant.js";
 import type { Spec } from "../../cluster-file/spec.js";
-import { additionFor, obstacleTo, type UserAddition } from "../../cluster-file/user-addition.js";
+import { additionFor, obstacleTo, type UserAddition, type WantedRights } from "../../cluster-file/user-addition.js";
 import { isAuthOn } from "../../engine/observe/full-access.js";
 
 export interface RightsRequest {
@@ -43,12 +43,28 @@ export function additionAskedFor(
   if (unknown !== undefined)
     throw usage("--role", "the cluster file has no such role", Object.keys(auth.roles).join(", "), unknown);
   const wanted = { name, role: name, roles: [...new Set(roles)], grants: grantTexts(grants), hasPassword: false };
+  demandNoFurtherRights(auth, wanted, file);
   const addition = additionFor(auth, wanted, live);
   const obstacle = obstacleTo({ auth, members }, addition, live);
   if (obstacle === undefined) return addition;
   throw new QuorateError("E_SPEC_AUTH", `${obstacle}; nothing was issued`, {
     where: file,
     next: "name another user with --common-name",
+  });
+}
+
+/** etcd judges a certificate by its name, so it has every role that its user has already. */
+function demandNoFurtherRights(auth: AuthSpec, { name, roles, grants }: WantedRights, file: string): void {
+  if (roles.includes("root") || !Object.hasOwn(auth.users, name)) return;
+  const isAskedFor = (role: string): boolean =>
+    roles.includes(role) || (role !== "root" && (auth.roles[role] ?? []).every((grant) => grants.includes(grant)));
+  const further = (auth.users[name]?.roles ?? []).filter((role) => !isAskedFor(role));
+  if (further.length === 0) return;
+  const message = `the user ${name} has rights that were not asked for, and the certificate would have them too; nothing was issued`;
+  throw new QuorateError("E_SPEC_AUTH", message, {
+    where: file,
+    found: `${further.length === 1 ? "the role" : "the roles"} ${further.join(", ")}`,
+    next: `name another user with --common-name; or, to keep these rights, add ${further.map((role) => `--role ${adviceWord(role)}`).join(" ")}`,
   });
 }
 

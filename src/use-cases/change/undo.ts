@@ -4,9 +4,11 @@
  */
 import { byHand, quorate } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
+import { differingSections, withSections } from "../../cluster-file/text/sections.js";
 import type { World } from "../../world/world.js";
 import { applied, runNamed } from "../inspect/log.js";
 import { parseJournal } from "../../engine/apply/journal.js";
+import type { Plan } from "../../engine/plan/plan.js";
 import { lastingEffectOf, revocationEffect, type LastingEffect } from "./lasting-effects.js";
 
 export interface PastRun {
@@ -20,6 +22,8 @@ export interface PastRun {
 export interface WayBack {
   /** The run whose cluster file is to be applied again. */
   readonly past: PastRun;
+  /** The cluster file that was applied last. */
+  readonly last: string;
   /** The runs that this undoes, oldest first. */
   readonly undone: readonly PastRun[];
   /** The runs since then that have done what no cluster file takes back, oldest first. */
@@ -28,7 +32,35 @@ export interface WayBack {
 
 export type LastingRun = Pick<PastRun, "run" | "command"> & LastingEffect;
 
-/** A run that has applied a cluster file. */
+/** They take effect without a run, so they are no part of what a run has changed. */
+const withoutRun: readonly string[] = ["backup", "drill", "consumers", "maintenance", "heal"];
+
+const editedSections = (one: string, other: string): string[] =>
+  differingSections(one, other).filter((name) => !withoutRun.includes(name));
+
+/**
+ * The cluster file that takes back the edits of these runs, and no others.
+ * @param present the text of the cluster file now
+ * @throws QuorateError E_NO_WAY_BACK when it has edits that no run has applied, and that would be lost
+ */
+export function earlierFile({ past, last }: WayBack, present: string, where: string): string {
+  const notYetBack = editedSections(past.file, present);
+  const unapplied = editedSections(last, present).filter((name) => notYetBack.includes(name));
+  if (unapplied.length === 0) return withSections(past.file, present, withoutRun);
+  throw new QuorateError(
+    "E_NO_WAY_BACK",
+    "the cluster file has edits that no run has applied, and undo would drop them",
+    {
+      where,
+      found: `edits of ${unapplied.join(", ")}`,
+      remedies: [
+        byHand`take these edits out, and run the same command again; or change the cluster file by hand, and see ${quorate("plan")}`,
+      ],
+    },
+  );
+}
+
+/** A run that has applied a cluster file, or has added a user to it. */
 interface Applied {
   readonly past: PastRun;
   readonly changesFile: boolean;
@@ -56,7 +88,12 @@ export async function wayBack(world: World, runName: string): Promise<WayBack> {
   demandEditOfFile(name, since);
   const lasting = since.flatMap(({ past: { run, command }, effect }) => (effect ? [{ run, command, ...effect }] : []));
   const undone = since.filter(({ effect }) => effect === undefined).map(({ past }) => past);
-  return { past: before.past, undone, ...(lasting.length > 0 && { lasting }) };
+  return {
+    past: before.past,
+    last: (since.at(-1) ?? before).past.file,
+    undone,
+    ...(lasting.length > 0 && { lasting }),
+  };
 }
 
 /** Otherwise the command would revert some other edit of the file, and leave what the operator wants to be rid of. */
@@ -79,17 +116,21 @@ function demandEditOfFile(name: string, since: readonly Applied[]): void {
 
 async function appliedRuns({ ledger, authority, clock }: World, names: readonly string[]): Promise<Applied[]> {
   const journals = await Promise.all(names.map((run) => ledger.read(run)));
-  const starts = journals.flatMap((journal, index) => {
-    const [past, begun] = [pastOf(names[index] ?? "", journal), applied(journal)];
-    if (past === undefined || begun === undefined) return [];
-    return [{ past, plan: begun.plan, at: begun.at, hasEnded: hasComeToEnd(journal, past.run) }];
-  });
+  const starts: { past: PastRun; plan: Plan; at: string; hasEnded: boolean }[] = [];
+  for (const [index, journal] of journals.entries()) {
+    const run = names[index] ?? "";
+    const past = pastOf(run, journal) ?? additionOf(run, journal, starts.at(-1)?.past);
+    const [begun] = past === undefined ? [] : parseJournal(journal, run);
+    if (past !== undefined && begun?.type === "run-started")
+      starts.push({ past, plan: begun.plan, at: begun.at, hasEnded: hasComeToEnd(journal, run) });
+  }
   const revocations = authority.describe?.({}, clock.now()).revocations ?? [];
   return starts.map(({ past, at, plan }, index): Applied => {
     const earlier = starts[index - 1];
-    const changesFile = past.file !== earlier?.past.file;
+    const changesFile = earlier === undefined || editedSections(earlier.past.file, past.file).length > 0;
     // A revocation is recorded first, and the next run takes it to the members.
-    const revoked = revocations.filter((one) => one.at > (earlier?.at ?? "") && one.at <= at);
+    const since = starts.slice(0, index).findLast((one) => one.plan.goal !== "users-added")?.at ?? "";
+    const revoked = revocations.filter((one) => plan.goal !== "users-added" && one.at > since && one.at <= at);
     // A later run has finished a repair that was interrupted.
     const hasEnded = starts.slice(index).some((later) => later.plan.goal === plan.goal && later.hasEnded);
     return { past, changesFile, effect: lastingEffectOf({ plan, hasEnded, changesFile }) ?? revocationEffect(revoked) };
@@ -121,4 +162,17 @@ function hasComeToEnd(journal: string, run: string): boolean {
 function pastOf(run: string, journal: string): PastRun | undefined {
   const { command, file } = applied(journal) ?? {};
   return command === undefined || file === undefined ? undefined : { run, command, file };
+}
+
+/** Such a run applies only users, so the rest of its file counts as that of the run before. */
+function additionOf(run: string, journal: string, before: PastRun | undefined): PastRun | undefined {
+  const [begun] = parseJournal(journal, run);
+  if (begun?.type !== "run-started" || begun.plan.goal !== "users-added") return undefined;
+  if (before === undefined || begun.file === undefined) return undefined;
+  const isOnlyEdit = differingSections(before.file, begun.file).every((name) => name === "auth");
+  return {
+    run,
+    command: begun.command,
+    file: isOnlyEdit ? begun.file : withSections(before.file, begun.file, ["auth"]),
+  };
 }

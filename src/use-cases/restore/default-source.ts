@@ -1,17 +1,24 @@
 /** What a restore takes when the operator names nothing. */
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
+import type { RestoredPoint } from "../../adapters/records/ledger.js";
+import { byHand, otherwise, quorate } from "../../base/errors/advice.js";
+import { QuorateError } from "../../base/errors/errors.js";
 import type { Chain } from "../../data/archive/chain.js";
 import type { Reached } from "../../data/archive/events.js";
 import { lastState, laterData, type LaterData } from "../../data/archive/last-state.js";
 import { snapshotOf } from "../../data/archive/snapshot-at.js";
-import type { Backup } from "../../data/backup/backup.js";
+import type { Backup, Catalogue } from "../../data/backup/backup.js";
 import { readCatalogue } from "../../data/backup/catalogue.js";
 import { chooseBackup } from "../../data/backup/choose.js";
+import { asFailure } from "../../data/backup/failure.js";
+import { ownAndEarlier } from "../../data/backup/owner.js";
 import type { BackupWorld } from "../../world/world.js";
 import {
+  backupSource,
   checkReplayed,
   fetchBackup,
+  momentSource,
   reportOrigin,
   type FetchedSnapshot,
   type Fetching,
@@ -27,7 +34,7 @@ interface Listeners {
 export const defaultSource = (world: BackupWorld, { onNotes, onReached }: Listeners = {}): RestoreSource => ({
   asked: "",
   words: [],
-  async fetch(folder, transfer, isServed) {
+  async fetch(folder, transfer, { isServed, lastRestore } = {}) {
     const store = await world.backups();
     const catalogue = await readCatalogue(store);
     const tested = chooseBackup(catalogue);
@@ -35,8 +42,13 @@ export const defaultSource = (world: BackupWorld, { onNotes, onReached }: Listen
     const fetching = { world, store, catalogue, transfer };
     const later = await laterData(store, catalogue, tested);
     const file = join(folder, "snapshot.db");
+    const last = later?.last ?? BigInt(tested.manifest.revision);
+    const point = lastRestore && givesUp(lastRestore, catalogue, last) ? lastRestore : undefined;
+    const isAtStake = later !== undefined || point !== undefined;
+    const serves = isAtStake && (await isServed?.((later?.chains[0]?.backup ?? tested).manifest, last)) === true;
+    if (point !== undefined && !serves) return fetchAgain(fetching, point, folder, { onNotes, onReached });
     if (later === undefined) return { ...(await fetchBackup(fetching, tested, file)), hasLater: false };
-    if ((await isServed?.((later.chains[0]?.backup ?? tested).manifest, later.last)) === true) {
+    if (serves) {
       const isAmbiguous = later.obstacle !== undefined || later.chains.some(({ segments }) => segments.length > 0);
       return { ...(await fetchBackup(fetching, tested, file)), hasLater: true, isAmbiguous };
     }
@@ -45,6 +57,38 @@ export const defaultSource = (world: BackupWorld, { onNotes, onReached }: Listen
     return fetched;
   },
 });
+
+/** Whether the locations end with writes that this restore has given up, and have nothing from after it. */
+const givesUp = ({ revision, bumpedTo, at }: RestoredPoint, catalogue: Catalogue, last: bigint): boolean =>
+  BigInt(revision) < last &&
+  last < BigInt(bumpedTo) &&
+  ownAndEarlier(catalogue).backups.every(({ manifest }) => Date.parse(manifest.takenAt) <= at);
+
+/** @throws QuorateError E_WHICH_POINT when that data can no longer be had */
+async function fetchAgain(
+  { world, transfer, catalogue }: Fetching,
+  point: RestoredPoint,
+  folder: string,
+  { onNotes, onReached }: Listeners,
+): Promise<FetchedSnapshot> {
+  const { backup: name, revision } = point;
+  const isWholeBackup = catalogue.backups.some((one) => one.name === name && one.manifest.revision === revision);
+  const source = isWholeBackup
+    ? backupSource(world, name)
+    : momentSource(world, { name, revision: BigInt(revision) }, onReached);
+  const lost = `the last restore has given up the writes after revision ${revision}, and no backup was taken since`;
+  const fetched = await source.fetch(folder, transfer).catch(asFailure);
+  if (fetched instanceof QuorateError)
+    throw new QuorateError("E_WHICH_POINT", `${lost}; its data cannot be fetched again`, {
+      found: fetched.message,
+      remedies: [
+        byHand`name a backup of ${quorate("backups")}, or a point with \`--time\` or \`--revision\``,
+        otherwise(byHand`to get those writes back too, run ${quorate("restore", "--revision", "latest")}`),
+      ],
+    });
+  onNotes?.([`This repeats the last restore, which has given up the writes after revision ${revision}.`]);
+  return fetched;
+}
 
 interface State extends FetchedSnapshot {
   readonly revision: bigint;

@@ -3,8 +3,9 @@ import type { Hidden } from "../../adapters/pki/passwords.js";
 import { byHand, otherwise, quorate, withFile } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { AuthSpec } from "../../cluster-file/auth-spec.js";
-import { hasSameRights, withFileUsers } from "../../data/salvage/file-users.js";
+import { hasSameRights, withFileUsers, withoutUsers } from "../../data/salvage/file-users.js";
 import { usersInFile, type AuthData } from "../../data/salvage/stored-users.js";
+import { retiredUsers } from "../../engine/observe/retired-users.js";
 import type { AuthOutcome } from "../../engine/plan/restoration.js";
 import { hashPasswords } from "./hash-passwords.js";
 import { presentAuth, type AuthSearch, type PresentAuth } from "./present-auth.js";
@@ -34,13 +35,16 @@ export async function keepAuth(keeping: AuthKeeping): Promise<KeptAuth> {
   if (file === undefined && wasEnabled) return {};
   if (file?.enabled === false) return wasEnabled ? {} : { outcome: "off-by-file" };
   const stored = usersInFile(fetched.file);
-  if (file !== undefined && wasEnabled)
-    return hasSameRights(withFileUsers(stored, file, new Map()), stored) ? {} : ofFile(file, stored, keeping);
+  const retired = file === undefined ? [] : (await retiredUsers(file, keeping.world)).map(({ user }) => user);
+  if (file !== undefined && wasEnabled) {
+    const base = withoutUsers(stored, retired);
+    return hasSameRights(withFileUsers(base, file, new Map()), stored) ? {} : ofFile(file, base, keeping);
+  }
   const present = await presentAuth(keeping);
   const users = present?.isEnabled === true ? await present.readUsers() : undefined;
   // Users that the data has without authentication were never in force, or may have been removed since.
   const nobody: AuthData = { revision: stored.revision, users: new Map(), roles: new Map() };
-  if (file !== undefined) return ofFile(file, users ?? nobody, keeping);
+  if (file !== undefined) return ofFile(file, withoutUsers(users ?? nobody, retired), keeping);
   if (users !== undefined) return { outcome: "present-users", data: users };
   if (present?.isEnabled === false) return {};
   if (present === undefined && login?.user === undefined) return { outcome: "off-unknown" };

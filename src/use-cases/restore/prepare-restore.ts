@@ -6,7 +6,7 @@ import { judgeCopies } from "../../engine/copies/judge-copies.js";
 import { servedCopy } from "../../engine/copies/served-copy.js";
 import { factsOf, plannedClusterId } from "../../engine/observe/facts-of.js";
 import { servingIn } from "../../engine/observe/observation.js";
-import { latestRestore, type RestoreRecord } from "../../engine/observe/restore-record.js";
+import { latestRestore, pointOf, type RestoreRecord } from "../../engine/observe/restore-record.js";
 import type { PreparedRestore } from "../../engine/plan/restoration.js";
 import { revisionAfter, type KnownRevision } from "../../engine/plan/revision-bump.js";
 import { compareVersions } from "../../base/versions/versions.js";
@@ -64,7 +64,8 @@ export async function prepareRestore(
   choices: RestoreChoices,
 ): Promise<PreparedRestore> {
   const { spec, observation, formed } = surveyed;
-  const earlier = latestRestore(spec, observation)?.record;
+  const latest = latestRestore(spec, observation);
+  const earlier = latest?.record;
   const { formed: old, recovery } = factsOf(spec, observation, [], formed);
   const jumps = [
     ...bumps(surveyed, earlier),
@@ -72,7 +73,9 @@ export async function prepareRestore(
     ...(recovery === undefined ? [] : [{ revision: BigInt(recovery.bumpTo), at: observation.at }]),
   ];
   const isServed = choices.isRehearsal === true ? undefined : servedIn(surveyed, world, jumps);
-  const stored = await choices.source.fetch(choices.folder, undefined, isServed);
+  const onHosts = earlier && latest?.phases.includes("done") === true ? pointOf(earlier) : undefined;
+  const lastRestore = earlier === undefined || (formed?.restored?.at ?? 0) > earlier.at ? formed?.restored : onHosts;
+  const stored = await choices.source.fetch(choices.folder, undefined, { isServed, lastRestore });
   if (choices.unattended === true) demandUnambiguous(stored);
   const content = await contentOf(stored);
   const { coordination, values, definitionsRead } = await keepDefinitions(surveyed, world, {
@@ -139,6 +142,7 @@ export async function prepareRestore(
     replaces: old,
     asked: choices.source.asked,
     source: fetched.title,
+    ...(fetched.name !== undefined && { backup: fetched.name }),
     version,
     at,
     keys,

@@ -17,6 +17,7 @@ import type { Store } from "../../data/backup/store.js";
 import { unpackSnapshot, type UnpackOptions } from "../../data/backup/unpack/unpack-snapshot.js";
 import { fetchV2Keys } from "../../data/backup/v2-part.js";
 import type { ListedMember, V2Key } from "../../adapters/etcd/cluster.js";
+import type { RestoredPoint } from "../../adapters/records/ledger.js";
 import type { KnownRevision } from "../../engine/plan/revision-bump.js";
 import type { BackupWorld } from "../../world/world.js";
 
@@ -27,9 +28,15 @@ export interface RestoreSource {
   readonly words?: readonly string[];
   /**
    * Not called when a restore continues.
-   * @param folder for the file @param isServed absent: the data counts as lost
+   * @param folder for the file
    */
-  readonly fetch: (folder: string, transfer?: Transfer, isServed?: IsServed) => Promise<FetchedSnapshot>;
+  readonly fetch: (folder: string, transfer?: Transfer, present?: PresentCluster) => Promise<FetchedSnapshot>;
+}
+
+export interface PresentCluster {
+  /** Absent: the data counts as lost. */
+  readonly isServed?: IsServed | undefined;
+  readonly lastRestore?: RestoredPoint | undefined;
 }
 
 /** Whether the cluster serves the history of a backup, up to this revision at least. */

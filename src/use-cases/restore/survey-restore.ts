@@ -6,7 +6,7 @@ import { factsOf } from "../../engine/observe/facts-of.js";
 import { reachableHost, servingIn } from "../../engine/observe/observation.js";
 import { observe } from "../../engine/observe/observe.js";
 import { restoreFolders } from "../../engine/observe/restore-folders.js";
-import { latestRestore, restoreOn, type RestoreRecord } from "../../engine/observe/restore-record.js";
+import { pointOf, latestRestore, restoreOn, type RestoreRecord } from "../../engine/observe/restore-record.js";
 import type { PreparedRestore } from "../../engine/plan/restoration.js";
 import type { World } from "../../world/world.js";
 import { prepareRestore, type RestoreChoices } from "./prepare-restore.js";
@@ -48,7 +48,9 @@ export function restoreSurveyor(
       const formed = await world.ledger.formed();
       // The record of a restore that was concluded before may have later facts.
       if (choices.continue === true && formed?.clusterId === clusterId && formed.unreported !== true) return;
-      await world.ledger.recordFormed({ clusterId, version, bumpedTo, at: new Date(at).toISOString() });
+      const restored = pointOf(prepared.record);
+      const time = new Date(at).toISOString();
+      await world.ledger.recordFormed({ clusterId, version, bumpedTo, at: time, ...(restored && { restored }) });
     },
   };
 }

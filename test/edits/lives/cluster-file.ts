@@ -15,7 +15,7 @@ type Member = File["members"][number] & { readonly paths?: Paths };
 export interface LifeFile extends File {
   readonly members: readonly Member[];
   readonly paths?: Paths;
-  readonly auth?: object;
+  readonly auth?: { readonly users?: Readonly<Record<string, object>> };
   readonly metrics?: readonly string[];
   readonly service?: {
     readonly user?: string;

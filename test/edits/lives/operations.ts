@@ -149,6 +149,9 @@ export class Performance {
     const lasting = run === "lasting" ? this.commands.lastLastingRun : undefined;
     const answer = await this.#tryOnce(["undo", ...(lasting === undefined ? [] : [lasting.run])]);
     if (lasting !== undefined) complain(silentUndo(lasting.verb, answer));
+    const { auth } = this.scene.site.file;
+    for (const client of this.scene.clients.with("allowed"))
+      if (auth !== undefined && auth.users?.[client.name] === undefined) client.access = "changing";
     const isChanged = JSON.stringify(this.scene.site.file) !== JSON.stringify(this.#before);
     this.operator.hasEdits ||= answer.code !== 0 && (isChanged || hasRun(answer));
     await this.operator.finish(nothingElse, hasRun(answer) ? { ...answer, words: ["up"] } : undefined);

@@ -11,6 +11,7 @@ import { createLab, type Lab } from "../../lab/lab.js";
 import { etcdFolder } from "../../support/etcd-binaries.js";
 import { plainOutput } from "../../support/plain-output.js";
 import { usualVersion } from "../cases.js";
+import { application } from "./clients.js";
 import { clusterName, disks, edited, memberAt, urlOf, type LifeFile, type Member } from "./cluster-file.js";
 import { seats, type Life, type Seat, type Turn } from "./life.js";
 
@@ -47,6 +48,8 @@ export class Site {
       {
         "ssh.user": "root",
         "auth.enabled": life.lacksAuth ? undefined : true,
+        // Otherwise an undo could take the application's user away.
+        [`auth.users.${application}`]: life.lacksAuth ? undefined : { certificate: true, roles: ["root"] },
         release: { sources: ["given"], from: etcdFolder(usualVersion) },
         "paths.data": life.data === "own-disk" ? `${disks.first}/etcd` : undefined,
       },

@@ -57,7 +57,8 @@ function put(desired: AuthSpec, is: AuthFacts, at: At): Step[] {
     .map(([role, grants]): Step => ({ kind: "put-role", ...at, role, grants, isNew: is.roles[role] === undefined }));
   const users = Object.entries(desired.users).flatMap(([name, user]) => putUser(name, user, is, at) ?? []);
   const ofRoot = (step: Step): boolean =>
-    ("role" in step && step.role === "root") || ("user" in step && step.user === "root");
+    ("role" in step && desired.users.root?.roles.includes(step.role) === true) ||
+    ("user" in step && step.user === "root");
   const all = [...roles, ...users];
   return [...all.filter(ofRoot), ...all.filter((step) => !ofRoot(step))];
 }
@@ -77,11 +78,25 @@ function putUser(
 
 /** Users are removed before the roles that they have. */
 function drop(desired: AuthSpec, is: AuthFacts, at: At): Step[] {
-  if (!desired.exclusive) return [];
+  if (!desired.exclusive) return dropRetired(desired, is, at);
   const { users, roles } = unnamed(desired, is);
   return [
     ...users.map((user): Step => ({ kind: "drop-user", ...at, user })),
     ...roles.map((role): Step => ({ kind: "drop-role", ...at, role })),
+  ];
+}
+
+/** The roles go first, since after an interruption only their user would still lead to them. */
+function dropRetired(desired: AuthSpec, is: AuthFacts, at: At): Step[] {
+  const extra = unnamed(desired, is);
+  const users = extra.users.filter((user) => is.users[user]?.isRetired === true);
+  const roles = extra.roles.filter((role) => {
+    const holders = Object.keys(is.users).filter((user) => is.users[user]?.roles.includes(role) === true);
+    return holders.length > 0 && holders.every((user) => users.includes(user));
+  });
+  return [
+    ...roles.map((role): Step => ({ kind: "drop-role", ...at, role })),
+    ...users.map((user): Step => ({ kind: "drop-user", ...at, user })),
   ];
 }
 

@@ -15,7 +15,7 @@ export interface ClientExport {
   readonly etcdUser?: string | undefined;
   /** The name of Patroni's cluster. Its user then needs only the keys of this cluster. */
   readonly scope?: string | undefined;
-  /** Export flannel's key although authentication is off, so that it reads and writes all keys. */
+  /** Export although the client then reads and writes all keys: flannel without authentication, or a user with the role root. */
   readonly acceptFullAccess?: boolean | undefined;
 }
 

@@ -2,6 +2,7 @@
 import { join, relative } from "node:path";
 import { hasKeptClient, issuerOf, keptClient } from "../../../adapters/pki/kept-client.js";
 import { digestPassword } from "../../../adapters/pki/password-digest.js";
+import { byHand } from "../../../base/errors/advice.js";
 import { QuorateError } from "../../../base/errors/errors.js";
 import type { AuthorityOptions } from "../../../adapters/pki/ca.js";
 import type { Spec } from "../../../cluster-file/spec.js";
@@ -49,6 +50,7 @@ export async function exportClientFiles(
   await demandClient(spec, world);
   if (client === "flannel" && !isAuthOn && !(await mayHaveFullAccess(spec, world, request)))
     throw fullAccessRefused(spec, "flannel's key, which goes to every node,");
+  if (isAuthOn && needed.prefix !== undefined) await demandNoRoot(spec, world, request, needed.name);
   const { authLines, login } = await checkLogin(spec, world, user);
   const trusted = spec.tls && (await world.authority.trusted());
   const names = tlsFilesIn("", client);
@@ -111,6 +113,20 @@ async function mayHaveFullAccess(spec: Spec, { ledger }: ExportWorld, request: C
   if (spec.clients?.some(({ acceptsFullAccess }) => acceptsFullAccess) === true) return true;
   const isRecorded = (await ledger.exports?.())?.some(({ client }) => client === "flannel") === true;
   return isRecorded || hasKeptClient(spec, certificateNameOf("flannel"));
+}
+
+/** For a client that needs only a prefix. One that has had this user is always renewed. */
+async function demandNoRoot(spec: Spec, { ledger }: ExportWorld, request: ClientExport, user: string): Promise<void> {
+  if (request.acceptFullAccess === true || spec.auth?.users[user]?.roles.includes("root") !== true) return;
+  const earlier = ((await ledger.exports?.()) ?? []).filter(({ client }) => client === request.client);
+  if (earlier.some(({ given }) => given === undefined || given.user.name === user)) return;
+  const message = `the user ${user} has the role root, so ${request.client} could read and write all keys; nothing was written`;
+  throw new QuorateError("E_FULL_ACCESS", message, {
+    remedies: [
+      byHand`name a new user with --etcd-user, which quorate then creates`,
+      byHand`or add --accept-full-access`,
+    ],
+  });
 }
 
 function noKey(error: unknown): undefined {
