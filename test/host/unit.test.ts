@@ -4,8 +4,8 @@ import {
   type UnitValue,
   unitArgument,
   unitAssignment,
-  unitLine,
 } from "../../src/adapters/host/places/systemd/unit.js";
+import { unitLine } from "../../src/adapters/host/places/systemd/unit-lines.js";
 
 const value: UnitValue = {
   description: "etcd member a of demo",

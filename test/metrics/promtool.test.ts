@@ -23,7 +23,8 @@ function complaints(args: readonly string[], input = ""): string {
 
 async function site(more = "") {
   const folder = mkdtempSync(join(root, "site-"));
-  const text = `name: x\nmembers: { a: 10.0.0.1, "no": 10.0.0.2, c: 10.0.0.3 }\n${more}`;
+  const auth = more === "tls: off" ? "" : "auth: { enabled: true }\n";
+  const text = `name: x\nmembers: { a: 10.0.0.1, "no": 10.0.0.2, c: 10.0.0.3 }\n${auth}${more}`;
   const spec = parseSpec(text, { file: join(folder, "cluster.yaml") });
   await (await openClusterApi(spec)).authority.client();
   const at = (name: string): string => join(folder, "out", name);

@@ -125,7 +125,7 @@ function withUnits(context: HazardContext): HazardContext {
   if (goal !== "restarted" && goal !== "drilled") return context;
   const units = spec.members.map(({ name, paths }) => {
     const texts = { [paths.unit]: `QUORATE_CONFIG=${facts.members[name]?.config}\nEnvironmentFile=${paths.state}/` };
-    return [name, { reach: "reachable", texts }];
+    return [name, { reach: "reachable", texts, data: { kind: "absent" } }];
   });
   return { ...context, observation: { ...observation, hosts: { ...Object.fromEntries(units), ...observation.hosts } } };
 }

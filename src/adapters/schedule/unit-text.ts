@@ -1,5 +1,6 @@
 /** systemd units that run quorate itself on the operator's machine. Pure. */
-import { unitArgument, unitAssignment, unitLine } from "../host/places/systemd/unit.js";
+import { unitArgument, unitAssignment } from "../host/places/systemd/unit.js";
+import { unitLine } from "../host/places/systemd/unit-lines.js";
 import type { Secret } from "../pki/secret.js";
 
 export interface Job {

@@ -1,6 +1,6 @@
 import { silent, withMember } from "../observe/facts.js";
 import { markerPath, type HostAction } from "../../adapters/host/host.js";
-import { logCondition } from "../../adapters/host/places/systemd/unit.js";
+import { logCondition } from "../../adapters/host/places/systemd/unit-lines.js";
 import { bringBack, returnable } from "./drop-ins.js";
 import { vacatedBy } from "./move-aside.js";
 import { unlinking } from "./put-links.js";

@@ -1,4 +1,3 @@
-import { readFile } from "node:fs/promises";
 import { parseSpec } from "../../cluster-file/load.js";
 import { demandCurrentFile } from "../../cluster-file/replacements.js";
 import { adviceFor, demandNotKept } from "../../platforms/of-cluster.js";
@@ -22,7 +21,7 @@ export async function undo(context: Context, options: UndoOptions = {}): Promise
   demandCurrentFile(current);
   const way = await context.inWorld({}, (_spec, world) => wayBack(world, options.run ?? ""));
   const { undone, lasting = [] } = way;
-  const present = await readFile(current.file, "utf8");
+  const present = (await context.readText()) ?? "";
   const earlier = earlierFile(way, present, context.file);
   const spec = parseSpec(earlier, { file: current.file, cwd: context.cwd, env: context.options.env });
   const usersStay = current.auth !== undefined && spec.auth === undefined;

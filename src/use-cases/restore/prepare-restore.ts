@@ -73,7 +73,7 @@ export async function prepareRestore(
     ...(recovery === undefined ? [] : [{ revision: BigInt(recovery.bumpTo), at: observation.at }]),
   ];
   const isServed = choices.isRehearsal === true ? undefined : servedIn(surveyed, world, jumps);
-  const onHosts = earlier && latest?.phases.includes("done") === true ? pointOf(earlier) : undefined;
+  const onHosts = latest?.phases.includes("done") === true ? pointOf(latest.record) : undefined;
   const lastRestore = earlier === undefined || (formed?.restored?.at ?? 0) > earlier.at ? formed?.restored : onHosts;
   const stored = await choices.source.fetch(choices.folder, undefined, { isServed, lastRestore });
   if (choices.unattended === true) demandUnambiguous(stored);

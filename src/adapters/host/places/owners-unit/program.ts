@@ -2,7 +2,8 @@
 import { variableOf } from "../../../../cluster-file/flags/lines.js";
 import type { MachinePlace } from "../../../../cluster-file/place.js";
 import type { OwnersProgram } from "../supervisor.js";
-import { unitArgument, unitAssignment, unitLine } from "../systemd/unit.js";
+import { unitArgument, unitAssignment } from "../systemd/unit.js";
+import { unitLine } from "../systemd/unit-lines.js";
 
 export function programOf({ program, container }: MachinePlace): OwnersProgram | undefined {
   if (program === undefined || container !== undefined) return undefined;

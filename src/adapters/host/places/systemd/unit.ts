@@ -1,5 +1,6 @@
 /** Renders the systemd unit of one member, and quotes its values. Pure; see systemd.syntax(7), systemd.service(5). */
 import { QuorateError } from "../../../../base/errors/errors.js";
+import { logCondition, unitLine } from "./unit-lines.js";
 
 export interface UnitValue {
   readonly description: string;
@@ -88,10 +89,6 @@ export function renderUnit(unit: UnitValue): string {
   ].join("\n")}\n`;
 }
 
-/** etcd takes a folder without such a file for no data, whatever else is in it. The bar makes it one of several. */
-export const logCondition = (logFolder: string): string =>
-  `ConditionPathExistsGlob=|${unitLine(`${logFolder.replace(/[*?[\]{}\\]/g, "\\$&")}/*.wal`)}`;
-
 /** The unit's conditions as a script. Its arguments are the bootstrap file and the folder of the log. */
 const mayStart =
   'for file in "$1" "$2"/*.wal; do test -e "$file" && exit 0; done; echo "$2 has no WAL, so etcd is not started"; exit 1';
@@ -171,16 +168,3 @@ export const unitAssignment = (name: string, value: string): string => quoted(`$
 
 /** A path in a setting that takes a list of paths. @throws QuorateError E_HOST_VALUE */
 export const unitPath = (path: string): string => quoted(path);
-
-/** The rest of a line, such as a description. @throws QuorateError E_HOST_VALUE */
-export function unitLine(text: string): string {
-  // oxlint-disable-next-line no-control-regex -- control characters are what is refused
-  if (/[\u0000-\u001f\u007f]/.test(text) || text.endsWith("\\")) {
-    throw new QuorateError(
-      "E_HOST_VALUE",
-      "a line for a systemd unit holds a control character or ends with a backslash",
-      { found: JSON.stringify(text) },
-    );
-  }
-  return text.replaceAll("%", "%%");
-}
