@@ -1,6 +1,6 @@
 /** Compares and exchanges the top-level sections of two texts of a cluster file. Comments and layout do not count. */
 import { isDeepStrictEqual } from "node:util";
-import { isMap, isNode, isScalar, parseDocument, visit, type Document } from "yaml";
+import { isMap, parseDocument, visit, type Document } from "yaml";
 import { withLineFeeds } from "../../base/files/user-text.js";
 
 const parsed = (text: string): Document => parseDocument(withLineFeeds(text), { schema: "failsafe" });
@@ -14,7 +14,8 @@ function sectionsOf(text: string): ReadonlyMap<string, unknown> {
 
 export function differingSections(one: string, other: string): string[] {
   if (one === other) return [];
-  const [first, second] = [sectionsOf(one), sectionsOf(other)];
+  const first = sectionsOf(one);
+  const second = sectionsOf(other);
   const names = new Set([...first.keys(), ...second.keys()]);
   return [...names].filter((name) => !isDeepStrictEqual(first.get(name), second.get(name)));
 }
@@ -22,21 +23,20 @@ export function differingSections(one: string, other: string): string[] {
 /** `text` with these sections as `source` has them. It stays as it is if they say the same already. */
 export function withSections(text: string, source: string, names: readonly string[]): string {
   const taken = differingSections(text, source).filter((name) => names.includes(name));
-  const [document, from] = [parsed(text), parsed(source)];
-  if (taken.length === 0 || !isMap(document.contents) || !isMap(from.contents)) return text;
-  const values = sectionsOf(source);
+  if (taken.length === 0) return text;
+  const document = withoutAliases(parsed(text));
+  const from = withoutAliases(parsed(source));
+  if (!isMap(document.contents) || !isMap(from.contents)) return text;
   for (const name of taken) {
-    const pair = from.contents.items.find(({ key }) => isScalar(key) && key.value === name);
-    if (pair === undefined) document.delete(name);
-    // An alias would lose its anchor in another document.
-    else document.set(name, hasAlias(pair.value) ? document.createNode(values.get(name)) : pair.value);
+    if (from.has(name)) document.set(name, from.get(name, true));
+    else document.delete(name);
   }
   const merged = document.toString({ lineWidth: 0 });
   return text.includes("\r\n") ? merged.replaceAll("\n", "\r\n") : merged;
 }
 
-function hasAlias(node: unknown): boolean {
-  let isFound = false;
-  if (isNode(node)) visit(node, { Alias: () => void (isFound = true) });
-  return isFound;
+/** An alias could lose its anchor with an exchanged section, so it becomes a copy. */
+function withoutAliases(document: Document): Document {
+  visit(document, { Alias: (_, alias) => document.createNode(alias.resolve(document)?.toJS(document)) });
+  return document;
 }
