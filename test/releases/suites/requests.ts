@@ -1,6 +1,6 @@
 /** The keys and requests of `certs csr`: each release from f9c5b45 on writes them, and a CA may answer weeks later. */
 import { execFileSync } from "node:child_process";
-import { copyFileSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { appendFileSync, copyFileSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { expect, it, onTestFinished } from "vitest";
 import { healthLines } from "../../cli/quorate.js";
 import { testAuthority } from "../../support/test-certificates.js";
@@ -29,6 +29,8 @@ export function requestsOf(release: Release): void {
       });
     }
     writeFileSync(cluster.at("cluster.yaml"), `${read("cluster.yaml").replace(/^tls:.*\n(?: .*\n)*/m, "")}${lines}`);
+    // The upgrade step of 0.5.0 for a file that founds a cluster on a supplied CA.
+    appendFileSync(cluster.at("cluster.yaml"), "auth: { enabled: false }\n");
     await cluster.must("up", "--yes");
     expect((await cluster.must("health")).stdout.match(healthLines)).toHaveLength(3);
 

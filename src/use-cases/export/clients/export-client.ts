@@ -50,7 +50,7 @@ export async function exportClientFiles(
   await demandClient(spec, world);
   if (client === "flannel" && !isAuthOn && !(await mayHaveFullAccess(spec, world, request)))
     throw fullAccessRefused(spec, "flannel's key, which goes to every node,");
-  if (isAuthOn && needed.prefix !== undefined) await demandNoRoot(spec, world, request, needed.name);
+  if (isAuthOn && user.isNamed && needed.prefix !== undefined) await demandNoRoot(spec, world, request, needed.name);
   const { authLines, login } = await checkLogin(spec, world, user);
   const trusted = spec.tls && (await world.authority.trusted());
   const names = tlsFilesIn("", client);
@@ -115,7 +115,7 @@ async function mayHaveFullAccess(spec: Spec, { ledger }: ExportWorld, request: C
   return isRecorded || hasKeptClient(spec, certificateNameOf("flannel"));
 }
 
-/** For a client that needs only a prefix. One that has had this user is always renewed. */
+/** For a client that needs only a prefix, and is to borrow a user. One that has had this user is always renewed. */
 async function demandNoRoot(spec: Spec, { ledger }: ExportWorld, request: ClientExport, user: string): Promise<void> {
   if (request.acceptFullAccess === true || spec.auth?.users[user]?.roles.includes("root") !== true) return;
   const earlier = ((await ledger.exports?.()) ?? []).filter(({ client }) => client === request.client);
