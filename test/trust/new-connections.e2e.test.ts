@@ -100,7 +100,10 @@ test("a direct change to a CA without its key is refused, with the three runs", 
   const pair = opensslLeaf(site.folder, "company", "of-company", { names });
   site.write(`{ ca: { cert: ${company.cert} }, certificates: ${pairOf(pair)} }`);
   const { problems } = await site.plan();
-  expect(problems).toMatchObject([{ code: "E_TRUST_REPLACED", next: expect.stringContaining("three times") }]);
+  expect(problems).toMatchObject([
+    { code: "E_TRUST_REPLACED", next: expect.stringContaining("three times") },
+    { code: "E_AUTH_UNSEEN" },
+  ]);
 });
 
 test("a certificate whose fault no rule knows reaches one member, and is taken back", async () => {

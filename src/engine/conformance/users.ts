@@ -5,6 +5,8 @@ import { deviates, notSeen, transient, type Deviation } from "./deviation.js";
 
 export function userDeviations({ auth: desired }: Spec, { auth: observed }: Observation): Deviation[] {
   if (desired === undefined) return [];
+  // Rebuilt records cannot see users until the CA is changed, and the plan says so.
+  if (observed?.state === "refused" && observed.isBorrowed === true) return [];
   if (observed?.state !== "seen") {
     const why = observed?.state === "refused" ? "etcd does not show them to this user" : "no member could be asked";
     return [transient(notSeen(undefined, "the users and roles of the file", why))];

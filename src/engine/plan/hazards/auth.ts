@@ -57,6 +57,6 @@ function unseen(spec: Spec, facts: Facts, auth: Observation["auth"]): Problem[] 
     return [{ code: "E_AUTH_REFUSED", member: undefined, message, severity: "degraded" }];
   }
   if (auth?.state !== "unasked" || facts.formed === "no") return [];
-  const message = "no member serves, so users and roles could not be read and are left as they are for now";
+  const message = "no member has answered, so users and roles could not be read and are left as they are for now";
   return [{ code: "E_AUTH_UNSEEN", member: undefined, message, severity: "warn" }];
 }
