@@ -32,8 +32,7 @@ const floors = [
   "engine/upgrade",
   "engine/conformance",
   "engine/apply",
-  "use-cases",
-  "library",
+  "jobs",
   "render",
   "serve/monitor",
   "serve/web",
@@ -61,8 +60,8 @@ module.exports = {
       ),
     between(
       "one-composition-root",
-      "modules receive the world as a parameter; only the command line and the library open it",
-      "^src/(?!cli/|library/|index\\.ts$)",
+      "modules receive the world as a parameter; only the command line and the jobs open it",
+      "^src/(?!cli/|jobs/|index\\.ts$)",
       "^src/world/open\\.ts$",
     ),
     {
@@ -89,7 +88,7 @@ module.exports = {
     between(
       "adapters-in-one-place",
       "only the composition roots import real hosts, clusters, authorities and releases",
-      "^src/(engine/(members|observe|copies|triage|diagnosis|plan|steps|apply)|render|use-cases/(export/formats|change/(survey|apply-plan|upgrade)|inspect/health|adopt/adopt\\.ts$))",
+      "^src/(engine/(members|observe|copies|triage|diagnosis|plan|steps|apply)|render|jobs/export/formats)",
       "^src/adapters/(host|etcd|pki|release)/",
       {
         to: shared,
@@ -116,8 +115,8 @@ module.exports = {
     between(
       "reading-is-not-reaching",
       "adoption observes a cluster through the interfaces of the world",
-      "^src/use-cases/(discovery/|adopt/(?!adopt\\.ts$))",
-      "^src/(adapters/(host|etcd|pki|release)/|use-cases/(?!(adopt|discovery)/))",
+      "^src/jobs/(connect/discovery/|adopt/(?!adopt(-members)?\\.ts$))",
+      "^src/(adapters/(host|etcd|pki|release)/|jobs/(?!(adopt|connect/discovery)/))",
       {
         to: `${shared}|^src/adapters/pki/(pem|judge|validity|key-file|leaf-certificate|secret)\\.ts$`,
       },
@@ -125,19 +124,13 @@ module.exports = {
     between(
       "members-are-read-once",
       "what is done with members that were found does not reach into how doctor or adoption uses them",
-      "^src/use-cases/(discovery|found|here|workload)/",
-      "^src/use-cases/(adopt|doctor)/",
-    ),
-    between(
-      "members-are-read-once",
-      "members are found below the code that asks them or repairs them",
-      "^src/use-cases/(found|doctor/hosts)/",
-      "^src/use-cases/(here|workload|adopt)/",
+      "^src/jobs/connect/",
+      "^src/jobs/(adopt|doctor)/",
     ),
     between(
       "through-the-world",
-      "the command line and the use cases reach hosts and etcd only through the world",
-      "^src/(cli|library(?!/deprecated)|serve/monitor|use-cases)/",
+      "the command line and the jobs reach hosts and etcd only through the world",
+      "^src/(cli|jobs(?!/deprecated)|serve/monitor)/",
       "^src/adapters/(host|etcd|release)/",
       { to: shared },
     ),
@@ -169,19 +162,19 @@ module.exports = {
       "clients-stand-apart",
       "test clients import only the API of etcd",
       "^test/(etcd-client|workload/clients)/",
-      "^src/(?!adapters/etcd/|use-cases/drill/)",
+      "^src/(?!adapters/etcd/|jobs/drill/)",
     ),
     between(
       "clients-stand-apart",
       "the clients of a drill and their oracle know nothing of hosts and plans",
-      "^src/use-cases/drill/(clients|oracle)/",
-      "^src/(?!adapters/etcd/|use-cases/drill/|base/errors/)",
+      "^src/jobs/drill/(clients|oracle)/",
+      "^src/(?!adapters/etcd/|jobs/drill/|base/errors/)",
     ),
     {
       name: "judging-is-pure",
       comment: "the oracle judges a recorded history and does no I/O, so that a history can be judged again",
       severity: "error",
-      from: { path: "^src/use-cases/drill/(oracle/|history\\.ts$|verdict\\.ts$)" },
+      from: { path: "^src/jobs/drill/(oracle/|history\\.ts$|verdict\\.ts$)" },
       to: {
         path: "^(node:)?(fs|fs/promises|child_process|dns|net|http|https|http2|tls|dgram|worker_threads)$",
         reachable: true,
@@ -191,7 +184,7 @@ module.exports = {
       name: "rendering-is-pure",
       comment: "rendering turns values into text and does no I/O",
       severity: "error",
-      from: { path: "^src/(render|use-cases/export/formats)/" },
+      from: { path: "^src/(render|jobs/export/formats)/" },
       to: { path: "^(node:)?(fs|fs/promises|child_process|http|https|http2|tls|net)$", reachable: true },
     },
     between(

@@ -1,7 +1,7 @@
 /** Runs clients of a local cluster, in a separate process, while the cluster is changed. */
 import { spawn, type ChildProcess } from "node:child_process";
 import type { ProcessOptions } from "../test/workload/process.js";
-import type { Verdict } from "../src/use-cases/drill/verdict.js";
+import type { Verdict } from "../src/jobs/drill/verdict.js";
 import { verdictLine } from "../test/workload/verdict-line.js";
 import { clientOptions, startClients } from "../test/workload/child.js";
 import type { LocalCluster } from "./local-cluster.js";

@@ -1,7 +1,7 @@
 /** `quorate upgrade --check`. */
 import { QuorateError } from "../base/errors/errors.js";
 import type { UpgradeCheck } from "../engine/upgrade/check.js";
-import { checkUpgrade, checkUpgradeOfFiles } from "../library/upgrade-check/check-upgrade.js";
+import { checkUpgrade, checkUpgradeOfFiles } from "../jobs/upgrade/check.js";
 import { upgradeCheckLines } from "../render/upgrade-check-text.js";
 import { flagTarget } from "./connection/target.js";
 import { followJob } from "./follow-job.js";

@@ -3,10 +3,10 @@ import { resolve } from "node:path";
 import type { Command } from "commander";
 import type { DrillReport, LeftOutDrill } from "../adapters/records/drill-report.js";
 import { drillName } from "../cluster-file/drill.js";
-import type { JobEvent } from "../library/events.js";
+import type { JobEvent } from "../jobs/events.js";
 import { drillLines, leftOutLines } from "../render/drill-text.js";
 import { problemLines } from "../render/error-text.js";
-import { demandWritable, writeOutput } from "../use-cases/doctor/output-file.js";
+import { demandWritable, writeOutput } from "../jobs/run/output-file.js";
 import type { Session } from "./session.js";
 
 export interface DrillFiles {

@@ -1,9 +1,9 @@
 /** `quorate export etcdctl` and `quorate export env`: variables for a shell. */
-import { demandMembers } from "../library/check-options.js";
+import { demandMembers } from "../jobs/run/check-options.js";
 import { demandNotKept } from "../platforms/of-cluster.js";
-import { etcdctlEnvironment } from "../use-cases/export/formats/etcdctl-environment.js";
-import { tutorialEnvironment } from "../use-cases/export/formats/tutorial-environment.js";
-import { demandClient } from "../use-cases/inspect/health.js";
+import { etcdctlEnvironment } from "../jobs/export/formats/etcdctl-environment.js";
+import { tutorialEnvironment } from "../jobs/export/formats/tutorial-environment.js";
+import { demandClient } from "../jobs/connect/ask-health.js";
 import { exit, type Session } from "./session.js";
 import { inCluster, specOf } from "./world.js";
 

@@ -2,7 +2,7 @@
 import { join, relative, resolve } from "node:path";
 import { InvalidArgumentError, type Command } from "commander";
 import { adviceWord } from "../base/errors/advice.js";
-import { defaultServeUrl, type ServeTarget } from "../use-cases/export/formats/prometheus/scrape.js";
+import { defaultServeUrl, type ServeTarget } from "../jobs/export/formats/prometheus/scrape.js";
 import { wrap } from "../render/wrap.js";
 import { secretsOf, type SecretOptions } from "./secrets.js";
 import { exit, type Session } from "./session.js";
@@ -30,7 +30,7 @@ export async function exportMonitoring(
   what: "prometheus" | "grafana",
   options: MonitoringOptions,
 ): Promise<number> {
-  const { exportGrafana, exportPrometheus } = await import("../use-cases/export/export-monitoring.js");
+  const { exportGrafana, exportPrometheus } = await import("../jobs/export/monitoring.js");
   const { cwd } = session.terminal;
   const { out = "monitoring", serve, acceptFullAccess } = options;
   const folder = resolve(cwd, out);

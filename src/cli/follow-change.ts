@@ -1,12 +1,12 @@
 /** Prints the plans, runs and results of a job that changes a cluster, and puts its questions to the operator. */
-import type { ChangeOptions } from "../library/change/options.js";
-import type { Question } from "../library/consent.js";
-import type { Context } from "../library/context.js";
-import type { JobEvent } from "../library/events.js";
+import type { ChangeOptions } from "../jobs/run/options.js";
+import type { Question } from "../jobs/run/consent.js";
+import type { Context } from "../jobs/connect/context.js";
+import type { JobEvent } from "../jobs/events.js";
 import { isEmpty, refused } from "../engine/plan/plan.js";
 import { planLines } from "../render/plan-text.js";
 import { fitted, wrap } from "../render/wrap.js";
-import type { Survey } from "../use-cases/change/survey.js";
+import type { Survey } from "../jobs/run/survey/survey.js";
 import { demandConsent } from "./ask.js";
 import { followJob, type OnEvent } from "./follow-job.js";
 import { viewOf, type View } from "./live-view.js";

@@ -1,8 +1,8 @@
 /** Shows the progress of a job's transfers, and lets Ctrl-C abort the job while it transfers or applies. */
 import { milliseconds } from "../base/time/monotonic.js";
 import { restOfRepair, type RestOfRepair } from "../engine/apply/rest-of-repair.js";
-import type { JobEvent } from "../library/events.js";
-import type { JobOptions } from "../library/job.js";
+import type { JobEvent } from "../jobs/events.js";
+import type { JobOptions } from "../jobs/run/job.js";
 import { movedText, transferLine } from "../render/progress.js";
 import { leavingSignal, onInterrupt, type Interrupt } from "./interrupt.js";
 import type { Session } from "./session.js";

@@ -6,7 +6,7 @@ import { afterEvent, notBegun, progressLines, type Progress } from "../render/pr
 import { eventJson } from "../render/run-json.js";
 import { spreadLines } from "../render/table.js";
 import { cut, fitted } from "../render/wrap.js";
-import type { Survey } from "../use-cases/change/survey.js";
+import type { Survey } from "../jobs/run/survey/survey.js";
 import type { Session } from "./session.js";
 
 export interface View {

@@ -1,6 +1,6 @@
 /** Flags of `plan`, `up`, `upgrade` and `undo` that allow what a plan does not do by default. */
 import type { Command } from "commander";
-import type { Allowances } from "../library/change/options.js";
+import type { Allowances } from "../jobs/run/options.js";
 import { declareSecrets, type SecretOptions } from "./secrets.js";
 import { collect, underHeading } from "./verb.js";
 

@@ -3,7 +3,7 @@ import { adviceWord } from "../base/errors/advice.js";
 import { isOfClient } from "../engine/plan/clients/client-problems.js";
 import { relocationIn } from "../engine/steps/kinds.js";
 import { keptBy } from "../engine/steps/relocation.js";
-import type { ChangeResult } from "../library/change/result.js";
+import type { ChangeResult } from "../jobs/run/result.js";
 import {
   failureLines,
   problemBlocks,

@@ -3,7 +3,7 @@ import { join, relative } from "node:path";
 import { adviceWord } from "../base/errors/advice.js";
 import type { Spec } from "../cluster-file/spec.js";
 import { currentLink } from "../engine/observe/question.js";
-import { hasEnded, type ChangeResult } from "../library/change/result.js";
+import { hasEnded, type ChangeResult } from "../jobs/run/result.js";
 import { healthJson } from "../render/health-lines.js";
 import { printHealth } from "./print-health.js";
 import { codeOf } from "./print-result.js";

@@ -1,8 +1,8 @@
 /** Prints what a recovery reports besides its plan and its run. */
 import { quorateText } from "../base/errors/instructions.js";
 import { hasSuccessor } from "../cluster-file/replaced-member.js";
-import type { JobEvent } from "../library/events.js";
-import type { RecoverResult } from "../library/upkeep/recover.js";
+import type { JobEvent } from "../jobs/events.js";
+import type { RecoverResult } from "../jobs/recover/recover.js";
 import { diagnosisJson, setAsideJson } from "../render/diagnosis-json.js";
 import { diagnosisLines } from "../render/diagnosis-text.js";
 import { setAsideLines } from "../render/set-aside-text.js";

@@ -1,7 +1,7 @@
 /** `--rehearse` of restore, recover and rebuild. */
 import { Option, type Command } from "commander";
-import type { Context } from "../library/context.js";
-import { rehearse, type RehearsedChoice } from "../library/rehearse/rehearse.js";
+import type { Context } from "../jobs/connect/context.js";
+import { rehearse, type RehearsedChoice } from "../jobs/rehearse/rehearse.js";
 import { rehearsalLines } from "../render/rehearsal-text.js";
 import { followJob } from "./follow-job.js";
 import { exit, type Session } from "./session.js";

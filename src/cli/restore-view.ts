@@ -2,7 +2,7 @@
 import type { Spec } from "../cluster-file/spec.js";
 import { longestSilenceMs } from "../engine/apply/silence.js";
 import type { RestoreRecord } from "../engine/observe/restore-record.js";
-import { hasEnded } from "../library/change/result.js";
+import { hasEnded } from "../jobs/run/result.js";
 import { reachedLines } from "../render/archive-text.js";
 import { elapsed } from "../render/duration.js";
 import { keysAccessOf, restoredLines, restoreJson, restoreLines } from "../render/restore-text.js";

@@ -3,7 +3,7 @@ import type { Command } from "commander";
 import type { Connection } from "../cluster-file/connection.js";
 import { adviceWord } from "../base/errors/advice.js";
 import { QuorateError } from "../base/errors/errors.js";
-import type { Context } from "../library/context.js";
+import type { Context } from "../jobs/connect/context.js";
 import { ask } from "./ask.js";
 import type { Session } from "./session.js";
 

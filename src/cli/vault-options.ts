@@ -3,7 +3,7 @@ import { resolve } from "node:path";
 import type { Command } from "commander";
 import type { StoreOptions } from "../data/backup/store.js";
 import { Secret } from "../adapters/pki/secret.js";
-import type { Reader } from "../library/files/reader.js";
+import type { Reader } from "../jobs/connect/snapshot/reader.js";
 import { ask } from "./ask.js";
 import type { Session } from "./session.js";
 import { collect, headings, underHeading } from "./verb.js";

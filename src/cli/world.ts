@@ -1,7 +1,7 @@
 /** The session as the context of the library's jobs. */
 import type { Spec } from "../cluster-file/spec.js";
-import type { Context } from "../library/context.js";
-import { fileContext } from "../library/file-context.js";
+import type { Context } from "../jobs/connect/context.js";
+import { fileContext } from "../jobs/connect/file-context.js";
 import { warningLines } from "../render/error-text.js";
 import type { ClusterApi } from "../world/open.js";
 import type { World } from "../world/world.js";
@@ -11,7 +11,7 @@ import { secretsOf, type SecretOptions } from "./secrets.js";
 import type { Session } from "./session.js";
 import { storeOptionsOf, type VaultOptions } from "./vault-options.js";
 
-export { demandFitTrust } from "../library/file-context.js";
+export { demandFitTrust } from "../jobs/connect/file-context.js";
 
 export function contextOf(session: Session, flags: SecretOptions & VaultOptions & ConnectionFlags = {}): Context {
   const { cwd, env, interactive } = session.terminal;

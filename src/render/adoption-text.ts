@@ -1,8 +1,8 @@
 /** The text of an adoption: the cluster's members, the audit, and what else the first change will bring. */
 import { count } from "../base/errors/count.js";
-import type { AnyAdoption } from "../use-cases/adopt/report-types.js";
-import type { Difference } from "../use-cases/adopt/differences.js";
-import { nameOf, type InspectedMember } from "../use-cases/discovery/discovered-member.js";
+import type { AnyAdoption } from "../jobs/adopt/report-types.js";
+import type { Difference } from "../jobs/adopt/differences.js";
+import { nameOf, type InspectedMember } from "../jobs/connect/discovery/discovered-member.js";
 import { adviceLines } from "./advice-text.js";
 import { diffLines } from "./diff-text.js";
 import type { TextLayout } from "./error-text.js";

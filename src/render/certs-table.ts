@@ -1,6 +1,6 @@
 /** Certificates as a table with one line each, and remarks below. */
 import { count } from "../base/errors/count.js";
-import type { CertificateRow, Certificates } from "../use-cases/certificates/certificate-rows.js";
+import type { CertificateRow, Certificates } from "../jobs/certs/certificate-rows.js";
 import type { TextLayout } from "./error-text.js";
 import { titledTable } from "./table.js";
 import { fitted } from "./wrap.js";

@@ -1,7 +1,7 @@
 /** Reports of drills, for people. */
 import type { DrillPromise, DrillReport, LeftOutDrill } from "../adapters/records/drill-report.js";
 import { allDrills, drillName } from "../cluster-file/drill.js";
-import { electionMsOf } from "../use-cases/drill/report.js";
+import { electionMsOf } from "../jobs/drill/report.js";
 import { elapsed } from "./duration.js";
 import type { TextLayout } from "./error-text.js";
 import { titledTable } from "./table.js";

@@ -1,6 +1,6 @@
 /** The data folders that a restore has written, as text and as JSON. */
 import { lineOf } from "../base/versions/versions.js";
-import type { RestoredFolders } from "../use-cases/files/restored-folders.js";
+import type { RestoredFolders } from "../jobs/restore/to-dir/restored-folders.js";
 import { coordinationLines } from "./coordination-text.js";
 import type { TextLayout } from "./error-text.js";
 import { titledTable } from "./table.js";

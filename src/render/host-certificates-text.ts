@@ -10,7 +10,7 @@ import type {
   HostCertificates,
   RenewalEvent,
   RenewalPlan,
-} from "../use-cases/renew-in-place/report.js";
+} from "../jobs/certs/on-hosts/report.js";
 import type { TextLayout } from "./error-text.js";
 import { fitted } from "./wrap.js";
 

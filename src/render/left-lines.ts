@@ -1,5 +1,5 @@
 /** The end of a repair that has failed: how each member is left. */
-import type { MemberState } from "../use-cases/change/member-states.js";
+import type { MemberState } from "../jobs/run/member-states.js";
 import { fitted, hanging } from "./wrap.js";
 
 const processes: Readonly<Record<MemberState["process"], string>> = {

@@ -1,5 +1,5 @@
 /** The answer of `doctor --measure`. */
-import type { DiskMeasurement, Measurement, RoundTripMeasurement } from "../use-cases/doctor/measure/measurement.js";
+import type { DiskMeasurement, Measurement, RoundTripMeasurement } from "../jobs/doctor/measure/measurement.js";
 import { diffLines } from "./diff-text.js";
 import { unifiedDiff } from "./diff.js";
 import type { TextLayout } from "./error-text.js";

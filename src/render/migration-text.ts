@@ -1,5 +1,5 @@
 /** The plan of a migration, and its end. */
-import type { MigrateResult, MigrationPlan } from "../use-cases/migrate/report.js";
+import type { MigrateResult, MigrationPlan } from "../jobs/migrate/report.js";
 import { fitted, hanging } from "./wrap.js";
 
 /** @param isApplied false when only manifests are written */

@@ -1,7 +1,7 @@
 /** A plan and the events of a run, as `--json` prints them: what each step does, and its released fields. */
 import type { RunEvent } from "../engine/apply/events.js";
-import { factsJson } from "../library/deprecated/facts.js";
-import { stepFieldsJson, type StepSurroundings } from "../library/deprecated/steps.js";
+import { factsJson } from "../jobs/deprecated/facts.js";
+import { stepFieldsJson, type StepSurroundings } from "../jobs/deprecated/steps.js";
 import type { Plan } from "../engine/plan/plan.js";
 import { kindOf, type Step } from "../engine/steps/kinds.js";
 

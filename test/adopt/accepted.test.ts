@@ -1,13 +1,13 @@
 /** How the planner treats adopted members: it changes nothing until the cluster file changes. */
 import { beforeAll, describe, expect, test } from "vitest";
-import { acceptance } from "../../src/use-cases/adopt/adopt.js";
+import { acceptance } from "../../src/jobs/adopt/adopt-members.js";
 import type { EtcdStart, HostObservation, ServiceFact } from "../../src/adapters/host/host.js";
 import { acceptedIn, markerText, readMarker, type AdoptedMarker } from "../../src/engine/observe/member-marker.js";
 import { reachableHost } from "../../src/engine/observe/observation.js";
 import { desiredOf } from "../../src/engine/plan/desired.js";
 import { digestOf } from "../../src/base/files/digest.js";
 import { hopsBetween } from "../../src/base/versions/hops.js";
-import { planOf, survey, type Survey } from "../../src/use-cases/change/survey.js";
+import { planOf, survey, type Survey } from "../../src/jobs/run/survey/survey.js";
 import { effectOf, kindOf } from "../../src/engine/steps/kinds.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 import type { Spec } from "../../src/cluster-file/spec.js";

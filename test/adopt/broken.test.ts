@@ -1,8 +1,8 @@
 /** What `adopt` reads of clusters that are broken, and of those whose keys it does not get. */
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { inspectCluster } from "../../src/use-cases/adopt/inspect-cluster.js";
-import type { AnyAdoption } from "../../src/use-cases/adopt/report-types.js";
+import { inspectCluster } from "../../src/jobs/adopt/inspect-cluster.js";
+import type { AnyAdoption } from "../../src/jobs/adopt/report-types.js";
 import { opensslCa, opensslLeaf } from "../pki/openssl.js";
 import { everyName, setUpAdopt, type AdoptOptions, type AdoptSetup } from "./adopting.js";
 import { unitFact, type ForeignHost } from "./foreign-world.js";

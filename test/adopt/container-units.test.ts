@@ -1,13 +1,13 @@
 /** Units that run a container, on fake hosts. */
 import { describe, expect, test } from "vitest";
 import type { ContainerFact, EtcdRunners, Host, ProcessFact } from "../../src/adapters/host/host.js";
-import { isRunByUnit } from "../../src/use-cases/discovery/containers/in-unit.js";
-import { dataFolderOf, valueOf } from "../../src/use-cases/discovery/discovered-member.js";
-import { readHost } from "../../src/use-cases/discovery/read-host.js";
-import { findMember } from "../../src/use-cases/discovery/find-member.js";
-import { subjectOfFound } from "../../src/use-cases/doctor/hosts/found-subject.js";
-import { endpointsOf } from "../../src/use-cases/here/endpoints.js";
-import { findAllHere, findHere } from "../../src/use-cases/here/find-here.js";
+import { isRunByUnit } from "../../src/jobs/connect/discovery/containers/in-unit.js";
+import { dataFolderOf, valueOf } from "../../src/jobs/connect/discovery/discovered-member.js";
+import { readHost } from "../../src/jobs/connect/discovery/read-host.js";
+import { findMember } from "../../src/jobs/connect/discovery/find-member.js";
+import { subjectOfFound } from "../../src/jobs/doctor/hosts/found-subject.js";
+import { endpointsOf } from "../../src/jobs/connect/here/endpoints.js";
+import { findAllHere, findHere } from "../../src/jobs/connect/here/find-here.js";
 import { foreignWorld, processIn, unitFact } from "./foreign-world.js";
 
 const address = "10.64.3.7";

@@ -1,9 +1,9 @@
 /** The search of the machine on which quorate runs, on fake hosts. */
 import { afterAll, describe, expect, test } from "vitest";
 import type { Host } from "../../src/adapters/host/host.js";
-import type { RancherData } from "../../src/use-cases/discovery/pods.js";
-import { endpointsOf, type OwnEndpoints } from "../../src/use-cases/here/endpoints.js";
-import { findAllHere, type FoundHere } from "../../src/use-cases/here/find-here.js";
+import type { RancherData } from "../../src/jobs/connect/discovery/pods.js";
+import { endpointsOf, type OwnEndpoints } from "../../src/jobs/connect/here/endpoints.js";
+import { findAllHere, type FoundHere } from "../../src/jobs/connect/here/find-here.js";
 import { setUpAdopt } from "./adopting.js";
 import { foreignWorld, processIn, unitFact, type ForeignHost } from "./foreign-world.js";
 import { addresses, debian, kubeadmPod, kubespray } from "./layouts.js";

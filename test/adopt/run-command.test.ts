@@ -8,7 +8,7 @@ import {
   publishedBy,
   variablesOf,
   wordsOf,
-} from "../../src/use-cases/discovery/containers/run-command.js";
+} from "../../src/jobs/connect/discovery/containers/run-command.js";
 
 const read = (line: string) => engineCommandIn(line.split(" "))!;
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { QuorateError } from "../../src/base/errors/errors.js";
-import { targetOf, targetsOf } from "../../src/use-cases/discovery/target.js";
+import { targetOf, targetsOf } from "../../src/jobs/connect/discovery/target.js";
 
 describe("a host on the command line", () => {
   test.each([

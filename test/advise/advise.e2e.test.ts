@@ -1,11 +1,11 @@
 import { spawn } from "node:child_process";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { openWorld } from "../../src/world/open.js";
-import { adviceOf } from "../../src/use-cases/inspect/advise.js";
+import { adviceOf } from "../../src/jobs/advise/collect-advice.js";
 import { readSpecFile } from "../../src/cluster-file/load.js";
-import { applyPlan } from "../../src/use-cases/change/apply-plan.js";
-import { planAgain } from "../../src/use-cases/change/plan-again.js";
-import { planOf, survey } from "../../src/use-cases/change/survey.js";
+import { applyPlan } from "../../src/jobs/run/apply-plan.js";
+import { planAgain } from "../../src/jobs/run/plan-again.js";
+import { planOf, survey } from "../../src/jobs/run/survey/survey.js";
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

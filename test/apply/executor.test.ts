@@ -1,10 +1,10 @@
 /** Applying a plan: waiting, the lock, the journal, and the observation before the first step. */
 import { describe, expect, it, vi } from "vitest";
-import { applyPlan, type ApplyPlanOptions } from "../../src/use-cases/change/apply-plan.js";
+import { applyPlan, type ApplyPlanOptions } from "../../src/jobs/run/apply-plan.js";
 import type { RunEvent } from "../../src/engine/apply/events.js";
 import { QuorateError } from "../../src/base/errors/errors.js";
 import type { Plan } from "../../src/engine/plan/plan.js";
-import { planOf, survey } from "../../src/use-cases/change/survey.js";
+import { planOf, survey } from "../../src/jobs/run/survey/survey.js";
 import { attempt, factsNow } from "../fake/attempt.js";
 import { keyCanary } from "../fake/fake-authority.js";
 import { FakeWorld, fakeOperator } from "../fake/fake-world.js";

@@ -7,7 +7,7 @@ import type { Expectation } from "../../src/engine/conformance/expectation.js";
 import { EtcdError, type Member } from "../../src/adapters/etcd/cluster.js";
 import { QuorateError } from "../../src/base/errors/errors.js";
 import type { Observation } from "../../src/engine/observe/observation.js";
-import { expectationOf, survey } from "../../src/use-cases/change/survey.js";
+import { expectationOf, survey } from "../../src/jobs/run/survey/survey.js";
 import { attempt } from "../fake/attempt.js";
 import { FakeWorld, type FakeSession } from "../fake/fake-world.js";
 import { sampleSpec } from "../fake/sample-spec.js";

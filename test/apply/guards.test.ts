@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { factsOf } from "../../src/engine/observe/facts-of.js";
 import type { Facts, MemberFacts } from "../../src/engine/observe/facts.js";
 import { promoteMember } from "../../src/engine/steps/promote-member.js";
-import { survey } from "../../src/use-cases/change/survey.js";
+import { survey } from "../../src/jobs/run/survey/survey.js";
 import { attempt, factsNow } from "../fake/attempt.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import { sampleSpec } from "../fake/sample-spec.js";

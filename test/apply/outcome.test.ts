@@ -6,7 +6,7 @@ import { QuorateError } from "../../src/base/errors/errors.js";
 import { EtcdError } from "../../src/adapters/etcd/cluster.js";
 import type { Goal, Problem } from "../../src/engine/plan/plan.js";
 import { kindOf, type Step } from "../../src/engine/steps/kinds.js";
-import { expectationOf, planOf, survey } from "../../src/use-cases/change/survey.js";
+import { expectationOf, planOf, survey } from "../../src/jobs/run/survey/survey.js";
 import { attempt } from "../fake/attempt.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import { sampleSpec } from "../fake/sample-spec.js";

@@ -4,7 +4,7 @@ import { recordKnownMembers, recordUnexpectedMembers } from "../../src/engine/ap
 import { memberNamed } from "../../src/cluster-file/spec.js";
 import type { Observation } from "../../src/engine/observe/observation.js";
 import type { Plan } from "../../src/engine/plan/plan.js";
-import { survey } from "../../src/use-cases/change/survey.js";
+import { survey } from "../../src/jobs/run/survey/survey.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import { running } from "../fake/restoring.js";
 import { sampleSpec } from "../fake/sample-spec.js";

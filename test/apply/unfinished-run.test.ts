@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { unfinishedRun } from "../../src/use-cases/inspect/unfinished-run.js";
+import { unfinishedRun } from "../../src/jobs/status/unfinished-run.js";
 import { attempt } from "../fake/attempt.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import { sampleSpec } from "../fake/sample-spec.js";

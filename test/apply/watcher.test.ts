@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { changedSources, Watcher } from "../../src/engine/apply/watcher.js";
 import type { MemberFacts } from "../../src/engine/observe/facts.js";
 import type { Observation } from "../../src/engine/observe/observation.js";
-import { survey } from "../../src/use-cases/change/survey.js";
+import { survey } from "../../src/jobs/run/survey/survey.js";
 import { attempt } from "../fake/attempt.js";
 import { FakeHost } from "../fake/fake-host.js";
 import { FakeWorld } from "../fake/fake-world.js";

@@ -8,7 +8,7 @@ import type { Moment } from "../../src/data/archive/moment.js";
 import { withBackupKeys } from "../../src/data/archive/replayed.js";
 import { readSpecFile } from "../../src/cluster-file/load.js";
 import type { KeyValue, Kv } from "../../src/adapters/etcd/keys/api.js";
-import { runArchive } from "../../src/use-cases/archive/archive.js";
+import { runArchive } from "../../src/jobs/archive/run-archive.js";
 import { openWorld } from "../../src/world/open.js";
 import { DatabaseCluster } from "../maintenance/database-cluster.js";
 import { until } from "../support/until.js";

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import type { ArchiveEvent } from "../../src/data/archive/events.js";
-import { runArchive } from "../../src/use-cases/archive/archive.js";
+import { runArchive } from "../../src/jobs/archive/run-archive.js";
 import { until } from "../support/until.js";
 import { archivedCluster, rangeAt, type ArchivedCluster } from "./archived-cluster.js";
 

@@ -4,9 +4,9 @@ import { setTimeout } from "node:timers/promises";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import type { ArchiveEvent } from "../../src/data/archive/events.js";
 import { op } from "../../src/adapters/etcd/keys/txn.js";
-import { runArchive } from "../../src/use-cases/archive/archive.js";
-import { backupState } from "../../src/use-cases/backup/backup-state.js";
-import { takeBackup } from "../../src/use-cases/backup/take-backup.js";
+import { runArchive } from "../../src/jobs/archive/run-archive.js";
+import { backupState } from "../../src/jobs/backup/backup-state.js";
+import { takeBackup } from "../../src/jobs/backup/take-backup.js";
 import { until } from "../support/until.js";
 import { archivedCluster, rangeAt, type ArchivedCluster } from "./archived-cluster.js";
 

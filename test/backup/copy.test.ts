@@ -8,12 +8,12 @@ import { noteStored, unfilled } from "../../src/data/backup/notes.js";
 import { openWorld, pruneBackups, readCatalogue } from "../../src/index.js";
 import { openCluster } from "../../src/serve/monitor/open-cluster.js";
 import { dueCopies } from "../../src/serve/monitor/runs/backup-tasks.js";
-import { copyRound } from "../../src/use-cases/backup/backup-round.js";
-import { backupState } from "../../src/use-cases/backup/backup-state.js";
-import { copyInto, fillLocations } from "../../src/use-cases/backup/copy-backups.js";
-import { changePin } from "../../src/use-cases/backup/pin-backup.js";
-import { pruneAhead, reasonsByBackup } from "../../src/use-cases/backup/prune-backups.js";
-import { timelinesOf } from "../../src/use-cases/backup/timeline.js";
+import { copyRound } from "../../src/jobs/backup/backup-round.js";
+import { backupState } from "../../src/jobs/backup/backup-state.js";
+import { copyInto, fillLocations } from "../../src/jobs/backup/copy-backups.js";
+import { changePin } from "../../src/jobs/backup/pin-backup.js";
+import { pruneAhead, reasonsByBackup } from "../../src/jobs/backup/prune-backups.js";
+import { timelinesOf } from "../../src/jobs/backup/timeline.js";
 import { flipByte } from "./site.js";
 import { putBackup, specWith, storeWith } from "./stores.js";
 

@@ -11,7 +11,7 @@ import { revisionKey } from "../../src/adapters/etcd/database/mvcc.js";
 import { appendDigest } from "../../src/adapters/etcd/database/snapshot-writer.js";
 import { KeyValue } from "../../src/adapters/etcd/proto/kv.js";
 import { gzipped } from "../../src/data/backup/gzip.js";
-import { openSnapshot } from "../../src/library/files/open-snapshot.js";
+import { openSnapshot } from "../../src/jobs/open-snapshot.js";
 
 const mebibyte = 2 ** 20;
 

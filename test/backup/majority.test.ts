@@ -2,9 +2,9 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import { majorityAmong } from "../../src/data/backup/majority.js";
 import { askMembers } from "../../src/data/backup/source.js";
-import { lastResorts } from "../../src/use-cases/backup/choose-copy.js";
+import { lastResorts } from "../../src/jobs/backup/choose-copy.js";
 import { EtcdError, type Member } from "../../src/adapters/etcd/cluster.js";
-import { compareSources, hasMajorityReached } from "../../src/use-cases/backup/compare-sources.js";
+import { compareSources, hasMajorityReached } from "../../src/jobs/backup/compare-sources.js";
 
 /** In place of a hash: the member does not answer that request. */
 const never = -1;

@@ -7,7 +7,7 @@ import { readCatalogue } from "../../src/data/backup/catalogue.js";
 import { chooseBackup } from "../../src/data/backup/choose.js";
 import { workloadStoreOf } from "../../src/data/backup/open-store.js";
 import { isOfOtherCluster } from "../../src/data/backup/owner.js";
-import { backupState } from "../../src/use-cases/backup/backup-state.js";
+import { backupState } from "../../src/jobs/backup/backup-state.js";
 import { clock } from "../../src/world/real-clock.js";
 import { putBackup, storeWith, testFolder } from "./stores.js";
 

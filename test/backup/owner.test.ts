@@ -9,7 +9,7 @@ import { followingStore } from "../../src/data/backup/following-store.js";
 import { connectionStoreOf, forCluster } from "../../src/data/backup/open-store.js";
 import { demandSameCluster } from "../../src/data/backup/owner.js";
 import type { Connected, Store } from "../../src/data/backup/store.js";
-import { pruneBackups } from "../../src/use-cases/backup/prune-backups.js";
+import { pruneBackups } from "../../src/jobs/backup/prune-backups.js";
 import { putBackup, testFolder } from "./stores.js";
 
 const connection = connectionTo({ endpoints: ["127.0.0.1:1"] });

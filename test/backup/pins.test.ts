@@ -2,7 +2,7 @@
 import { readdirSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { chooseBackup, pruneBackups, readCatalogue } from "../../src/index.js";
-import { changePin } from "../../src/use-cases/backup/pin-backup.js";
+import { changePin } from "../../src/jobs/backup/pin-backup.js";
 import { putBackup, storeWith } from "./stores.js";
 
 async function threeBackups() {

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { EtcdError, type Member } from "../../src/adapters/etcd/cluster.js";
 import { majorityAmong } from "../../src/data/backup/majority.js";
 import { askMembers } from "../../src/data/backup/source.js";
-import { hasMajorityReached } from "../../src/use-cases/backup/compare-sources.js";
+import { hasMajorityReached } from "../../src/jobs/backup/compare-sources.js";
 
 /** One member, whose reads take as many milliseconds as `pace` says. */
 function candidate(pace: { readMs: number }, leaderId = "1") {

@@ -1,7 +1,7 @@
 /** Several writers find at once that a backup is needed. */
 import { afterAll, expect, onTestFinished, test } from "vitest";
 import { open } from "../../src/index.js";
-import { inBackupTurn } from "../../src/use-cases/backup/backup-turn.js";
+import { inBackupTurn } from "../../src/jobs/backup/backup-turn.js";
 import { openWorld } from "../../src/world/open.js";
 import { eventually, startMonitor } from "../monitor/started.js";
 import { BackupSite } from "./site.js";

@@ -7,7 +7,7 @@ import { evidenceOf } from "../../src/engine/diagnosis/evidence/of-observation.j
 import { withoutSecrets } from "../../src/engine/diagnosis/evidence/without-secrets.js";
 import { judgeCluster } from "../../src/engine/diagnosis/verdict/judge-cluster.js";
 import { verdictOn } from "../../src/engine/diagnosis/verdict/observe-answers.js";
-import { evidenceShape } from "../../src/use-cases/doctor/bundle-shape.js";
+import { evidenceShape } from "../../src/jobs/doctor/bundle-shape.js";
 import { answering, refusing } from "./evidence.js";
 import { answersWith, type NodeChange } from "./nodes.js";
 

@@ -1,6 +1,6 @@
 /** Upgrades and downgrades while clients write and read through all members. */
 import { afterEach, describe, expect, it } from "vitest";
-import type { Verdict } from "../../src/use-cases/drill/verdict.js";
+import type { Verdict } from "../../src/jobs/drill/verdict.js";
 import { compareVersions } from "../../src/base/versions/versions.js";
 import { verdictLine } from "../workload/verdict-line.js";
 import { said } from "../cli/quorate.js";

@@ -1,7 +1,7 @@
 /** `quorate destroy` when the hosts have no data of the cluster: only the records are deleted, and under the lock. */
 import { expect, it } from "vitest";
 import { destroyCluster } from "../../src/cli/verbs/destroy.js";
-import { worldContext } from "../../src/library/world-context.js";
+import { worldContext } from "../../src/jobs/connect/world-context.js";
 import { attempt } from "../fake/attempt.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import { sampleSpec } from "../fake/sample-spec.js";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { sectionOf } from "../../src/use-cases/inspect/explain.js";
+import { sectionOf } from "../../src/jobs/explain/explain.js";
 import { quorate } from "./memory-terminal.js";
 import { manualLines } from "../../src/render/manual-text.js";
 

@@ -1,7 +1,7 @@
 /** Shapes of the output of `--json`, by verb. schema/output.schema.json is generated from them. */
 import { z } from "zod";
 import { drill, leftOutDrill } from "./output-drills.js";
-import { printedStepFields } from "../../src/library/deprecated/step-fields.js";
+import { printedStepFields } from "../../src/jobs/deprecated/step-fields.js";
 import { unseen, verdict } from "./output-verdict.js";
 import { examination, healing, measurement } from "./output-doctor.js";
 import { ifRemedies, problem } from "./output-instructions.js";

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { openSession } from "../../src/cli/session.js";
 import { surveyView } from "../../src/cli/survey-view.js";
-import { inSurvey } from "../../src/library/job.js";
+import { inSurvey } from "../../src/jobs/run/job.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 import { collect, fakeTerminal } from "./fake-terminal.js";
 import { screenOf } from "./screen.js";

@@ -6,8 +6,8 @@ import { afterAll, expect, test } from "vitest";
 import { parse } from "yaml";
 import { targetOf } from "../../src/base/versions/hops.js";
 import { loadSpec } from "../../src/cluster-file/load.js";
-import { withVersion } from "../../src/use-cases/change/upgrade.js";
-import { init, type InitRequest } from "../../src/use-cases/set-up/init.js";
+import { withVersion } from "../../src/jobs/run/survey/upgrade-path.js";
+import { init, type InitRequest } from "../../src/jobs/init/init.js";
 import { misfit, wholeSchema } from "./json-schema.js";
 import { baseOptions, problemsOf, read, three, warningsOf } from "./reading.js";
 

@@ -8,12 +8,12 @@ import type { QuorateErrors } from "../../src/base/errors/errors.js";
 import { readConnectionText } from "../../src/cluster-file/load-connection.js";
 import { parseSpec } from "../../src/cluster-file/load.js";
 import { fileChange, withReplacements } from "../../src/cluster-file/replacements.js";
-import { plan } from "../../src/library/change/plan.js";
-import { undo } from "../../src/library/change/undo.js";
-import { up } from "../../src/library/change/up.js";
-import { upgrade } from "../../src/library/change/upgrade.js";
-import { fileContext } from "../../src/library/file-context.js";
-import { worldContext } from "../../src/library/world-context.js";
+import { plan } from "../../src/jobs/up/plan.js";
+import { undo } from "../../src/jobs/up/undo.js";
+import { up } from "../../src/jobs/up/up.js";
+import { upgrade } from "../../src/jobs/upgrade/upgrade.js";
+import { fileContext } from "../../src/jobs/connect/file-context.js";
+import { worldContext } from "../../src/jobs/connect/world-context.js";
 import { attempt } from "../fake/attempt.js";
 import { fakeOperator, FakeWorld } from "../fake/fake-world.js";
 

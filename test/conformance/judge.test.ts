@@ -7,7 +7,7 @@ import type { MemberStatus } from "../../src/adapters/etcd/cluster.js";
 import type { Reachable } from "../../src/adapters/host/host.js";
 import type { Observation } from "../../src/engine/observe/observation.js";
 import type { Goal } from "../../src/engine/plan/plan.js";
-import { expectationOf, survey, type Survey } from "../../src/use-cases/change/survey.js";
+import { expectationOf, survey, type Survey } from "../../src/jobs/run/survey/survey.js";
 import { attempt } from "../fake/attempt.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import { sampleSpec } from "../fake/sample-spec.js";

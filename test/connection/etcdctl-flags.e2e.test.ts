@@ -5,7 +5,7 @@ import { mkdtempSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { connectionTo } from "../../src/cluster-file/connection-to.js";
-import { connect } from "../../src/library/open.js";
+import { connect } from "../../src/jobs/open.js";
 import { openConnection } from "../../src/world/open.js";
 import { quorate, type Said } from "../cli/memory-terminal.js";
 import { etcdFolder } from "../support/etcd-binaries.js";

@@ -10,7 +10,7 @@ import { EtcdError, type Cluster } from "../../src/adapters/etcd/cluster.js";
 import { QuorateError } from "../../src/base/errors/errors.js";
 import { connectionTo } from "../../src/cluster-file/connection-to.js";
 import type { Spec } from "../../src/cluster-file/spec.js";
-import { explainExpiry, explainSilence } from "../../src/use-cases/inspect/explain-no-quorum.js";
+import { explainExpiry, explainSilence } from "../../src/jobs/connect/explain-no-quorum.js";
 import type { ConnectionWorld } from "../../src/world/world.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 import { testAuthority, type PemPair } from "../support/test-certificates.js";

@@ -5,7 +5,7 @@ import { openCluster } from "../../src/adapters/etcd/grpc-cluster.js";
 import { Secret } from "../../src/adapters/pki/secret.js";
 import type { Connection } from "../../src/cluster-file/connection.js";
 import type { Login } from "../../src/cluster-file/login.js";
-import { health } from "../../src/use-cases/inspect/health.js";
+import { health } from "../../src/jobs/connect/ask-health.js";
 import { clusterOptionsOf, openLoginFiles } from "../../src/world/login-files.js";
 import type { ConnectionWorld } from "../../src/world/world.js";
 import type { ClusterVerdict } from "../../src/engine/observe/verdict.js";

@@ -4,11 +4,11 @@ import type { Connection } from "../../src/cluster-file/connection.js";
 import { adviseOnRehearsals } from "../../src/engine/diagnosis/advice/rehearsals.js";
 import { accessTo } from "../../src/engine/diagnosis/evidence/access.js";
 import { siteOf } from "../../src/engine/diagnosis/site-of.js";
-import { withMembersFound } from "../../src/library/workloads/of-file.js";
+import { withMembersFound } from "../../src/jobs/connect/workload/of-file.js";
 import { siteOfCluster } from "../../src/platforms/of-cluster.js";
 import { kubectl } from "../../src/platforms/statefulset/pods.js";
 
-vi.mock("../../src/library/workloads/find-workload.js", () => {
+vi.mock("../../src/jobs/connect/workload/find-workload.js", () => {
   const place = { kind: "pod", kubectl: { context: "prod" }, namespace: "shop", pod: "etcd-0", container: "etcd" };
   const found = {
     name: "etcd",

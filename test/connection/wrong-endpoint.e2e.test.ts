@@ -5,8 +5,8 @@ import { createServer, type AddressInfo, type Server, type Socket } from "node:n
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import type { Login } from "../../src/cluster-file/login.js";
 import { observeMembers } from "../../src/engine/observe/observe-members.js";
-import { explainAccess } from "../../src/use-cases/inspect/explain-access.js";
-import { currentMember } from "../../src/use-cases/keys/cluster-keys.js";
+import { explainAccess } from "../../src/jobs/connect/explain-access.js";
+import { currentMember } from "../../src/jobs/connect/cluster-keys.js";
 import { answer, fakeGrpcServer, type Handler } from "../support/fake-grpc-server.js";
 import { freePorts } from "../support/free-ports.js";
 import { realEtcd, type RealEtcd } from "../support/real-etcd.js";

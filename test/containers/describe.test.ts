@@ -3,11 +3,11 @@ import { inspect } from "node:util";
 import { describe, expect, test } from "vitest";
 import type { FoundContainer } from "../../src/adapters/host/host.js";
 import { specOfWorkload } from "../../src/cluster-file/workload-spec.js";
-import { placeInContainer } from "../../src/use-cases/upgrade-check/places.js";
-import { clustersOf } from "../../src/use-cases/workload/clusters.js";
-import { connectionOf } from "../../src/use-cases/workload/connection.js";
-import { membersOf } from "../../src/use-cases/workload/members.js";
-import { readStart } from "../../src/use-cases/workload/read-start.js";
+import { placeInContainer } from "../../src/jobs/upgrade/check/places.js";
+import { clustersOf } from "../../src/jobs/connect/workload/clusters.js";
+import { connectionOf } from "../../src/jobs/connect/workload/connection.js";
+import { membersOf } from "../../src/jobs/connect/workload/members.js";
+import { readStart } from "../../src/jobs/connect/workload/read-start.js";
 import { container, memberFlags, pod } from "./found.js";
 import { runsEtcd } from "../../src/cluster-file/runs-etcd.js";
 

@@ -4,9 +4,9 @@ import type { Host } from "../../src/adapters/host/host.js";
 import { QuorateError } from "../../src/base/errors/errors.js";
 import type { Container, ContainerState } from "../../src/adapters/host/places/container/container.js";
 import type { MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import { examineContainers } from "../../src/use-cases/doctor/examine-containers.js";
-import { connectionOf } from "../../src/use-cases/workload/connection.js";
-import { readStart } from "../../src/use-cases/workload/read-start.js";
+import { examineContainers } from "../../src/jobs/doctor/examine-containers.js";
+import { connectionOf } from "../../src/jobs/connect/workload/connection.js";
+import { readStart } from "../../src/jobs/connect/workload/read-start.js";
 import { pod } from "./found.js";
 
 function unused(): never {

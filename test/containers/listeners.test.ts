@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { podRouteTo } from "../../src/adapters/host/places/container/listeners.js";
 import { metricsListenersOf } from "../../src/cluster-file/metrics-urls.js";
-import { membersOf } from "../../src/use-cases/workload/members.js";
-import { readStart } from "../../src/use-cases/workload/read-start.js";
+import { membersOf } from "../../src/jobs/connect/workload/members.js";
+import { readStart } from "../../src/jobs/connect/workload/read-start.js";
 import { pod } from "./found.js";
 
 test.each([

@@ -2,9 +2,9 @@ import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
 import { specOfWorkload } from "../../src/cluster-file/workload-spec.js";
 import { joinsOnSnapshot } from "../../src/engine/steps/first-log.js";
-import { connectionOf } from "../../src/use-cases/workload/connection.js";
-import { membersOf } from "../../src/use-cases/workload/members.js";
-import { readStart } from "../../src/use-cases/workload/read-start.js";
+import { connectionOf } from "../../src/jobs/connect/workload/connection.js";
+import { membersOf } from "../../src/jobs/connect/workload/members.js";
+import { readStart } from "../../src/jobs/connect/workload/read-start.js";
 import { pod } from "./found.js";
 
 test.each([

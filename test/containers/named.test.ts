@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { demandForwarding } from "../../src/adapters/host/places/container/pod/forward.js";
 import { Kubectl } from "../../src/adapters/host/places/container/pod/kubectl.js";
-import { findWorkload } from "../../src/library/workloads/find-workload.js";
+import { findWorkload } from "../../src/jobs/connect/workload/find-workload.js";
 import { mockEngine } from "./mock-engine.js";
 
 const peerVariable = "ETCD_INITIAL_ADVERTISE_PEER_URLS";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { clustersOf, containerName, undecidedProjects } from "../../src/use-cases/workload/clusters.js";
-import { readStart } from "../../src/use-cases/workload/read-start.js";
+import { clustersOf, containerName, undecidedProjects } from "../../src/jobs/connect/workload/clusters.js";
+import { readStart } from "../../src/jobs/connect/workload/read-start.js";
 import { container, memberFlags } from "./found.js";
 
 const withPeers = "--listen-peer-urls=http://0.0.0.0:2380";

@@ -7,7 +7,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { searchEngines } from "../../src/adapters/host/places/container/engine/find.js";
 import { machineAt } from "../../src/adapters/host/places/container/engine/machine.js";
 import { openContainers } from "../../src/adapters/host/places/container/open-containers.js";
-import { findWorkload } from "../../src/library/workloads/find-workload.js";
+import { findWorkload } from "../../src/jobs/connect/workload/find-workload.js";
 import { isOther } from "../../src/world/strangers.js";
 import { mockEngine, type MockContainer } from "./mock-engine.js";
 import { dialTarget } from "../../src/cluster-file/route.js";

@@ -5,7 +5,7 @@ import type { ClusterEvidence, MemberEvidence } from "../../src/engine/diagnosis
 import { digestLines } from "../../src/engine/diagnosis/evidence/log/digest/digest-lines.js";
 import { processExited } from "../../src/engine/diagnosis/judges/ending/process-exited.js";
 import { runs } from "../../src/engine/diagnosis/judges/peers/member-state.js";
-import { examineContainers } from "../../src/use-cases/doctor/examine-containers.js";
+import { examineContainers } from "../../src/jobs/doctor/examine-containers.js";
 import type { Containers } from "../../src/world/world.js";
 import { pod } from "./found.js";
 

@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import type { MemberStatus } from "../../src/adapters/etcd/cluster.js";
 import { openCluster } from "../../src/adapters/etcd/grpc-cluster.js";
-import { findWorkload } from "../../src/library/workloads/find-workload.js";
+import { findWorkload } from "../../src/jobs/connect/workload/find-workload.js";
 import { openWorkload } from "../../src/world/open-workload.js";
 import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
 import { mockEngine } from "./mock-engine.js";

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { demandNotLone, OnlyLoneMember, possibleSources } from "../../src/data/backup/source-identity.js";
 import type { Answers, Source } from "../../src/data/backup/source.js";
-import { lastResorts } from "../../src/use-cases/backup/choose-copy.js";
+import { lastResorts } from "../../src/jobs/backup/choose-copy.js";
 import { specWith } from "../backup/stores.js";
 import { specOf } from "./node.js";
 

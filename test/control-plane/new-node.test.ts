@@ -2,9 +2,9 @@
 import { expect, test } from "vitest";
 import { parseAllDocuments } from "yaml";
 import type { MemberSpec } from "../../src/cluster-file/spec.js";
-import { makeNode } from "../../src/use-cases/control-plane/make-node.js";
-import { configurationFiles, podFor } from "../../src/use-cases/control-plane/node-configuration.js";
-import { leftToOperator, placeProblems, programProblems } from "../../src/use-cases/control-plane/node-problems.js";
+import { makeNode } from "../../src/jobs/restore/control-plane/make-node.js";
+import { configurationFiles, podFor } from "../../src/jobs/restore/control-plane/node-configuration.js";
+import { leftToOperator, placeProblems, programProblems } from "../../src/jobs/restore/control-plane/node-problems.js";
 import { MemoryNode, pki, specOf, usualPart } from "./node.js";
 
 const part = await usualPart();

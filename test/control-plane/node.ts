@@ -4,7 +4,7 @@ import type { Host, HostAction } from "../../src/adapters/host/host.js";
 import type { ControlPlaneReading } from "../../src/data/backup/control-plane-part.js";
 import type { Source } from "../../src/data/backup/source.js";
 import { parseSpec, type Spec } from "../../src/index.js";
-import { readControlPlane } from "../../src/use-cases/control-plane/read-control-plane.js";
+import { readControlPlane } from "../../src/jobs/backup/control-plane/read-control-plane.js";
 
 export const pki = "/etc/kubernetes/pki";
 

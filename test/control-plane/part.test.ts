@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { generateIdentity, identityToRecipient } from "age-encryption";
 import { expect, test } from "vitest";
 import { open, pruneBackups, readCatalogue, type Store } from "../../src/index.js";
-import { savedControlPlane } from "../../src/use-cases/control-plane/saved-control-plane.js";
+import { savedControlPlane } from "../../src/jobs/restore/control-plane/saved-control-plane.js";
 import { flipByte } from "../backup/site.js";
 import { putBackup, storeWith, testFolder } from "../backup/stores.js";
 import { MemoryNode, pki, readNodes, specOf, usualPart } from "./node.js";

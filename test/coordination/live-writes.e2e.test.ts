@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { open } from "../../src/index.js";
-import type { RestoreKeysOptions } from "../../src/library/keys/restore-keys.js";
+import type { RestoreKeysOptions } from "../../src/jobs/keys/restore.js";
 import { said } from "../cli/quorate.js";
 import { until } from "../support/until.js";
 import { LeasedCluster, lineOfType } from "./leased-cluster.js";

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, statSync, truncateSync, writeFileSyn
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
-import { bundleText } from "../../src/use-cases/doctor/bundle.js";
+import { bundleText } from "../../src/jobs/doctor/bundle.js";
 import { quorate, type Said } from "../cli/memory-terminal.js";
 import { demandDescribed } from "../cli/output.js";
 import { healthy, withSilent, withVerdict } from "./sample-evidence.js";

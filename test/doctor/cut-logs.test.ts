@@ -9,7 +9,7 @@ import type { Command } from "../../src/adapters/host/commands/command.js";
 import { readLogs } from "../../src/adapters/host/examine/examine-commands.js";
 import type { LogSource } from "../../src/adapters/host/examine/examination.js";
 import type { HostLogs } from "../../src/adapters/host/host.js";
-import { logWindow } from "../../src/use-cases/doctor/hosts/log-window.js";
+import { logWindow } from "../../src/jobs/doctor/hosts/log-window.js";
 
 /** Every limit is a second, so that a stall costs little. */
 const shortTimeout = 'shift; PATH=${PATH#*:} exec timeout 1 "$FAKES/run" "$@"';

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
 import type { ClusterEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import { isOutageExplained } from "../../src/use-cases/doctor/sampling-end.js";
+import { isOutageExplained } from "../../src/jobs/doctor/sampling-end.js";
 import { readRecordings } from "../repairs/recordings.js";
 
 const cases = readRecordings()

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
 import { accessToFiles } from "../../src/engine/diagnosis/evidence/access.js";
-import { examineData } from "../../src/use-cases/doctor/examine-data.js";
+import { examineData } from "../../src/jobs/doctor/examine-data.js";
 import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
 
 let etcd: RealEtcd;

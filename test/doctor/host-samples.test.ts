@@ -9,8 +9,8 @@ import { sampleIn } from "../../src/adapters/host/examine/parse-sample.js";
 import type { Host, HostLogs, HostSample } from "../../src/adapters/host/host.js";
 import { Sections } from "../../src/adapters/host/observe/observe-sections.js";
 import { diskOf, limitsOf, loadOf, processOf } from "../../src/engine/diagnosis/evidence/host-rates.js";
-import { hostWithDeadline } from "../../src/use-cases/doctor/hosts/deadline.js";
-import { logWindow } from "../../src/use-cases/doctor/hosts/log-window.js";
+import { hostWithDeadline } from "../../src/jobs/connect/machines/deadline.js";
+import { logWindow } from "../../src/jobs/doctor/hosts/log-window.js";
 import { settingsOf } from "../../src/engine/observe/settings/values.js";
 import { localTrial, type LocalTrial } from "../host/local-trial.js";
 

@@ -7,7 +7,7 @@ import type { Connection } from "../../src/cluster-file/connection.js";
 import { readCatalogue } from "../../src/data/backup/catalogue.js";
 import { noteLastTaken } from "../../src/data/backup/last-taken.js";
 import type { Store } from "../../src/data/backup/store.js";
-import { knownBackupOf, type BackupSearch, type KnownBackup } from "../../src/use-cases/doctor/known-backup.js";
+import { knownBackupOf, type BackupSearch, type KnownBackup } from "../../src/jobs/doctor/known-backup.js";
 import { openBackups } from "../../src/world/open-backups.js";
 import { putBackup, storeWith, testFolder } from "../backup/stores.js";
 

@@ -12,9 +12,9 @@ import { repairFor } from "../../src/engine/diagnosis/repair.js";
 import { judgeCluster } from "../../src/engine/diagnosis/verdict/judge-cluster.js";
 import { observeAnswers } from "../../src/engine/diagnosis/verdict/observe-answers.js";
 import { observe } from "../../src/engine/observe/observe.js";
-import { doctorWithoutCluster } from "../../src/library/inspect/doctor.js";
-import { bundleText } from "../../src/use-cases/doctor/bundle.js";
-import { withListedClients } from "../../src/use-cases/doctor/examine-clients.js";
+import { doctorWithoutCluster } from "../../src/jobs/doctor/doctor.js";
+import { bundleText } from "../../src/jobs/doctor/bundle.js";
+import { withListedClients } from "../../src/jobs/doctor/examine-clients.js";
 import { ClientsWorld } from "../fake/clients/clients-world.js";
 import { only } from "../scenarios/changes.js";
 

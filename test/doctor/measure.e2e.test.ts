@@ -19,9 +19,9 @@ import type { Host } from "../../src/adapters/host/host.js";
 import { ShellHost } from "../../src/adapters/host/shell-host.js";
 import { shellProgram } from "../../src/adapters/host/shell-loop.js";
 import { Shell } from "../../src/adapters/host/shell.js";
-import { fileContext } from "../../src/library/file-context.js";
-import { measure } from "../../src/library/inspect/measure.js";
-import { measureFolder } from "../../src/use-cases/doctor/measure/measure-cluster.js";
+import { fileContext } from "../../src/jobs/connect/file-context.js";
+import { measure } from "../../src/jobs/doctor/measure.js";
+import { measureFolder } from "../../src/jobs/doctor/measure/measure-cluster.js";
 import { needProgram } from "../support/programs.js";
 
 const delayMs = 150;

@@ -2,9 +2,9 @@
 import { expect, test } from "vitest";
 import { observe } from "../../src/engine/observe/observe.js";
 import { reachableHost } from "../../src/engine/observe/observation.js";
-import { examinedHostOf } from "../../src/use-cases/doctor/hosts/examined-host.js";
-import { subjectOf } from "../../src/use-cases/doctor/hosts/examine-hosts.js";
-import { startFiles } from "../../src/use-cases/doctor/hosts/start-files.js";
+import { examinedHostOf } from "../../src/jobs/doctor/hosts/examined-host.js";
+import { subjectOf } from "../../src/jobs/doctor/hosts/examine-hosts.js";
+import { startFiles } from "../../src/jobs/doctor/hosts/start-files.js";
 import type { FakeMachine } from "../fake/fake-machine.js";
 import { running } from "../fake/restoring.js";
 import { addDropIn, dropInPath, replaceCommand } from "../fake/with-drop-in.js";

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { parseSpec } from "../../src/cluster-file/load.js";
 import { unifiedDiff } from "../../src/render/diff.js";
-import type { Measurement, Proposal } from "../../src/use-cases/doctor/measure/measurement.js";
-import { percentilesOf } from "../../src/use-cases/doctor/measure/percentiles.js";
-import { proposeQuota, proposeTimeouts, type Room } from "../../src/use-cases/doctor/measure/propose.js";
-import { withSetting } from "../../src/use-cases/doctor/measure/with-setting.js";
+import type { Measurement, Proposal } from "../../src/jobs/doctor/measure/measurement.js";
+import { percentilesOf } from "../../src/jobs/doctor/measure/percentiles.js";
+import { proposeQuota, proposeTimeouts, type Room } from "../../src/jobs/doctor/measure/propose.js";
+import { withSetting } from "../../src/jobs/doctor/measure/with-setting.js";
 
 const values = (proposals: readonly Proposal[]): string[] =>
   proposals.map(({ setting, value }) => `${setting} ${value}`);

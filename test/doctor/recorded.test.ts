@@ -6,7 +6,7 @@ import { afterAll, expect, test } from "vitest";
 import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
 import { doctorLines } from "../../src/render/doctor-text.js";
 import { plain } from "../../src/render/style.js";
-import { readBundle } from "../../src/use-cases/doctor/bundle.js";
+import { readBundle } from "../../src/jobs/doctor/bundle.js";
 import { grade } from "./trials/grade.js";
 import { nameOf, recordedFolder, recordings } from "./trials/recordings.js";
 

@@ -8,13 +8,13 @@ import { effectsOfProbe } from "../../src/adapters/host/places/liveness-probe.js
 import { allDrills, type Fault } from "../../src/cluster-file/drill.js";
 import { disturbanceOf } from "../../src/engine/plan/rules/drill.js";
 import { kindOf } from "../../src/engine/steps/kinds.js";
-import { drillAll } from "../../src/library/drill/drill-all.js";
-import type { JobEvent } from "../../src/library/events.js";
-import { worldContext } from "../../src/library/world-context.js";
+import { drillAll } from "../../src/jobs/drill/drill-all.js";
+import type { JobEvent } from "../../src/jobs/events.js";
+import { worldContext } from "../../src/jobs/connect/world-context.js";
 import { runTask } from "../../src/serve/monitor/runs/task.js";
 import { jobs } from "../../src/serve/monitor/schedule/jobs.js";
-import { dependentsLeftDown } from "../../src/use-cases/drill/effects.js";
-import { planDrill } from "../../src/use-cases/drill/plan-drill.js";
+import { dependentsLeftDown } from "../../src/jobs/drill/effects.js";
+import { planDrill } from "../../src/jobs/drill/plan-drill.js";
 import { attempt } from "../fake/attempt.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import { sampleSpec } from "../fake/sample-spec.js";

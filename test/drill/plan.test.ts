@@ -1,6 +1,6 @@
 /** Which fault a drill plans, and when it refuses. */
 import { describe, expect, it } from "vitest";
-import { reportOf } from "../../src/use-cases/drill/report.js";
+import { reportOf } from "../../src/jobs/drill/report.js";
 import { parseSpec, planDrill, type DrillOptions } from "../../src/index.js";
 import { withMember } from "../../src/engine/observe/facts.js";
 import { kindOf } from "../../src/engine/steps/kinds.js";

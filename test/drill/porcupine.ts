@@ -2,8 +2,8 @@
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { History } from "../../src/use-cases/drill/history.js";
-import { judge } from "../../src/use-cases/drill/oracle/judge.js";
+import type { History } from "../../src/jobs/drill/history.js";
+import { judge } from "../../src/jobs/drill/oracle/judge.js";
 import { builtFromGo } from "../support/built-from-go.js";
 
 /** Builds the program once. @returns its path */

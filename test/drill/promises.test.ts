@@ -1,17 +1,11 @@
 /** What a freeze and a cut promise, judged on a history and on the members' statuses. The member a has the fault. */
 import { describe, expect, it } from "vitest";
-import { witnessName, type History } from "../../src/use-cases/drill/history.js";
-import { judge } from "../../src/use-cases/drill/oracle/judge.js";
-import { promisesOfFault, promisesOfHealing, type FaultSeen } from "../../src/use-cases/drill/promises.js";
-import { reportOf } from "../../src/use-cases/drill/report.js";
-import {
-  electionsIn,
-  raisedTermAlone,
-  wasCutOff,
-  wasFrozen,
-  type Sighting,
-} from "../../src/use-cases/drill/sightings.js";
-import { timelineOf } from "../../src/use-cases/drill/timeline.js";
+import { witnessName, type History } from "../../src/jobs/drill/history.js";
+import { judge } from "../../src/jobs/drill/oracle/judge.js";
+import { promisesOfFault, promisesOfHealing, type FaultSeen } from "../../src/jobs/drill/promises.js";
+import { reportOf } from "../../src/jobs/drill/report.js";
+import { electionsIn, raisedTermAlone, wasCutOff, wasFrozen, type Sighting } from "../../src/jobs/drill/sightings.js";
+import { timelineOf } from "../../src/jobs/drill/timeline.js";
 import { soundHistory } from "../workload/sample-history.js";
 
 const span = { from: 400, to: 1_000, isWhole: true };

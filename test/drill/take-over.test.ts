@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import type { DrillReport } from "../../src/adapters/records/drill-report.js";
 import type { Step } from "../../src/engine/steps/kinds.js";
-import { planDrill } from "../../src/use-cases/drill/plan-drill.js";
-import { unfinishedReport } from "../../src/use-cases/drill/report.js";
-import { memberToTakeOver, takeOverLostMember } from "../../src/use-cases/drill/take-over.js";
+import { planDrill } from "../../src/jobs/drill/plan-drill.js";
+import { unfinishedReport } from "../../src/jobs/drill/report.js";
+import { memberToTakeOver, takeOverLostMember } from "../../src/jobs/run/take-over-drill.js";
 import { attempt } from "../fake/attempt.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import { sampleSpec } from "../fake/sample-spec.js";

@@ -3,7 +3,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { completeStatus } from "../../src/adapters/etcd/cluster.js";
-import { health } from "../../src/use-cases/inspect/health.js";
+import { health } from "../../src/jobs/connect/ask-health.js";
 import { bytesIn, enableAuth, loggedIn, must, userOf, verdictOf } from "../connection/logged-in.js";
 import { needOldEtcd } from "../support/old-etcd.js";
 import { realEtcd, type RealEtcd } from "../support/real-etcd.js";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { kindOf } from "../../src/use-cases/export/clients/client-request.js";
+import { kindOf } from "../../src/jobs/export/clients/client-request.js";
 import { missingLines } from "../../src/cluster-file/needed-user.js";
 
 const flannel = { name: "flannel", role: "flannel", prefix: "/net/", needsPassword: false };

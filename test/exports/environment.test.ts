@@ -1,9 +1,9 @@
 import { execFileSync } from "node:child_process";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { etcdctlEnvironment } from "../../src/use-cases/export/formats/etcdctl-environment.js";
-import { exportLine } from "../../src/use-cases/export/formats/shell-words.js";
-import { tutorialEnvironment } from "../../src/use-cases/export/formats/tutorial-environment.js";
+import { etcdctlEnvironment } from "../../src/jobs/export/formats/etcdctl-environment.js";
+import { exportLine } from "../../src/jobs/export/formats/shell-words.js";
+import { tutorialEnvironment } from "../../src/jobs/export/formats/tutorial-environment.js";
 import { draftFrom } from "../../src/cluster-file/init.js";
 import { parseSpec } from "../../src/cluster-file/load.js";
 import { writeSpec } from "../../src/cluster-file/write.js";

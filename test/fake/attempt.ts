@@ -1,5 +1,5 @@
 /** One run of quorate in a fake world: survey, plan, and apply the plan unless it is empty or refused. */
-import { applyPlan, type ApplyPlanOptions } from "../../src/use-cases/change/apply-plan.js";
+import { applyPlan, type ApplyPlanOptions } from "../../src/jobs/run/apply-plan.js";
 import type { Report } from "../../src/engine/apply/apply.js";
 import type { RunEvent } from "../../src/engine/apply/events.js";
 import { deviationsFrom } from "../../src/engine/conformance/judge.js";
@@ -10,7 +10,7 @@ import { factsOf } from "../../src/engine/observe/facts-of.js";
 import { observe } from "../../src/engine/observe/observe.js";
 import { isEmpty, refused, type Goal, type Plan } from "../../src/engine/plan/plan.js";
 import type { Spec } from "../../src/cluster-file/spec.js";
-import { expectationOf, planOf, survey, type PlanOptions, type Survey } from "../../src/use-cases/change/survey.js";
+import { expectationOf, planOf, survey, type PlanOptions, type Survey } from "../../src/jobs/run/survey/survey.js";
 import type { FakeOperator, FakeSession, FakeWorld } from "./fake-world.js";
 import { Killed } from "./killed.js";
 import { atEachBoundary } from "../support/step-boundaries.js";

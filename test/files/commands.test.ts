@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { appendFileSync, mkdirSync, readdirSync, truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { openSnapshot } from "../../src/library/files/open-snapshot.js";
+import { openSnapshot } from "../../src/jobs/open-snapshot.js";
 import { quorate, type Said } from "../cli/memory-terminal.js";
 import { demandDescribed } from "../cli/output.js";
 import { testFolder } from "../pki/test-folder.js";

@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import { viewOf } from "../../src/adapters/etcd/database/byte-view.js";
 import { NameTable } from "../../src/data/keys/name-table.js";
 import type { NamedAmounts } from "../../src/data/keys/usage/usage.js";
-import { openSnapshot, type Snapshot } from "../../src/library/files/open-snapshot.js";
+import { openSnapshot, type Snapshot } from "../../src/jobs/open-snapshot.js";
 import { testFolder } from "../pki/test-folder.js";
 import { databaseOf, withDigest, type Write } from "./sample-database.js";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { EtcdError } from "../../src/adapters/etcd/cluster.js";
-import { readMemberList } from "../../src/use-cases/found/read-member-list.js";
+import { readMemberList } from "../../src/jobs/connect/machines/read-member-list.js";
 
 const entry = (number: number) => ({
   id: `${number}f`,

@@ -2,8 +2,8 @@
 import { describe, expect, test } from "vitest";
 import { EtcdError, type Cluster, type ListedMember } from "../../src/adapters/etcd/cluster.js";
 import type { MemberEntry } from "../../src/cluster-file/member-list.js";
-import { othersIn } from "../../src/use-cases/found/other-members.js";
-import { readMemberList, type ListSources } from "../../src/use-cases/found/read-member-list.js";
+import { othersIn } from "../../src/jobs/connect/machines/other-members.js";
+import { readMemberList, type ListSources } from "../../src/jobs/connect/machines/read-member-list.js";
 
 const listed = (name: string, host = `${name}.example`): ListedMember => ({
   id: `${name}1`,

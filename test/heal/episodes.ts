@@ -1,7 +1,7 @@
 /** Seeded episodes without a lasting failure. Each ends with a cluster that is whole. */
 import { holderOf, takeLock } from "../../src/engine/apply/lock.js";
-import { restart } from "../../src/library/change/restart.js";
-import { worldContext } from "../../src/library/world-context.js";
+import { restart } from "../../src/jobs/up/restart.js";
+import { worldContext } from "../../src/jobs/connect/world-context.js";
 import { names, type Dice } from "./dice.js";
 import { graceMs, type Site } from "./site.js";
 

@@ -1,11 +1,11 @@
 /** A cluster with `heal: on` that nothing would heal, or that a person has left with a learner. */
 import { afterEach, expect, test } from "vitest";
-import { advise } from "../../src/library/inspect/advise.js";
-import { doctor } from "../../src/library/inspect/doctor.js";
-import { status } from "../../src/library/inspect/status.js";
-import type { Context } from "../../src/library/context.js";
-import { fix } from "../../src/library/upkeep/fix.js";
-import { worldContext } from "../../src/library/world-context.js";
+import { advise } from "../../src/jobs/advise/advise.js";
+import { doctor } from "../../src/jobs/doctor/doctor.js";
+import { status } from "../../src/jobs/status/status.js";
+import type { Context } from "../../src/jobs/connect/context.js";
+import { fix } from "../../src/jobs/doctor/fix.js";
+import { worldContext } from "../../src/jobs/connect/world-context.js";
 import { troubleOf } from "../../src/serve/page/trouble.js";
 import { fileWith, graceMs, Site } from "./site.js";
 

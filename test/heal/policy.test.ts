@@ -4,10 +4,10 @@ import { describe, expect, test } from "vitest";
 import { resolveHeal } from "../../src/cluster-file/heal.js";
 import type { Finding } from "../../src/engine/diagnosis/finding.js";
 import type { Repair } from "../../src/engine/diagnosis/repair.js";
-import { leaveReasons, waitReasons, type Case } from "../../src/use-cases/heal/decision.js";
-import { decide } from "../../src/use-cases/heal/policy.js";
-import type { MemberSight, Sight } from "../../src/use-cases/heal/sight.js";
-import { noHealingMemory, type StoredAction } from "../../src/use-cases/heal/stored.js";
+import { leaveReasons, waitReasons, type Case } from "../../src/jobs/heal/decision.js";
+import { decide } from "../../src/jobs/heal/policy.js";
+import type { MemberSight, Sight } from "../../src/jobs/heal/sight.js";
+import { noHealingMemory, type StoredAction } from "../../src/jobs/heal/stored.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 
 const minute = 60_000;

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { decodeObject } from "../../src/data/kubernetes/decode/decode-object.js";
 import { parseJson, stringifyJson, textAt } from "../../src/data/kubernetes/json.js";
 import { listObjects } from "../../src/data/kubernetes/list-objects.js";
-import { openSnapshot } from "../../src/library/files/open-snapshot.js";
+import { openSnapshot } from "../../src/jobs/open-snapshot.js";
 import { quorate, type Said } from "../cli/memory-terminal.js";
 import { demandDescribed } from "../cli/output.js";
 import { needClients } from "../recovery/real-clients.js";

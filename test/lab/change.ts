@@ -1,7 +1,7 @@
 /** Changes a running cluster while ordinary clients send requests to all members in turn. */
 import { expect } from "vitest";
 import { verdictLine } from "../workload/verdict-line.js";
-import type { Verdict } from "../../src/use-cases/drill/verdict.js";
+import type { Verdict } from "../../src/jobs/drill/verdict.js";
 import type { ProcessOptions } from "../workload/process.js";
 import { startLabClients } from "../workload/lab-clients.js";
 import type { GuideAction } from "./guide.js";

@@ -1,7 +1,7 @@
 /** What `doctor` learns on real hosts, with a cluster file and without. Judges are tried elsewhere. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { ClusterEvidence, MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import type { Measurement } from "../../src/use-cases/doctor/measure/measurement.js";
+import type { Measurement } from "../../src/jobs/doctor/measure/measurement.js";
 import { evidenceBy, labCluster, type LabCluster } from "./doctor-scene.js";
 import { partition } from "./faults.js";
 import { createLab } from "./lab.js";

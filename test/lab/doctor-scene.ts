@@ -2,7 +2,7 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import type { ClusterEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import { readBundle } from "../../src/use-cases/doctor/bundle.js";
+import { readBundle } from "../../src/jobs/doctor/bundle.js";
 import { labShell } from "../doctor/trials/shell.js";
 import type { Scene, Setting } from "../doctor/trials/trial.js";
 import { createLab, type Lab, type LabOptions } from "./lab.js";

@@ -7,7 +7,7 @@ import { textNow } from "../../src/base/files/if-there.js";
 import type { Advice } from "../../src/engine/diagnosis/advice/advice.js";
 import type { Diagnosis } from "../../src/engine/diagnosis/diagnosis.js";
 import type { ClusterVerdict } from "../../src/engine/observe/verdict.js";
-import type { CertificateRow } from "../../src/use-cases/certificates/certificate-rows.js";
+import type { CertificateRow } from "../../src/jobs/certs/certificate-rows.js";
 import { createKubeadmLab } from "./by-kubeadm.js";
 import type { LabHost } from "./host.js";
 import type { Lab } from "./lab.js";

@@ -2,13 +2,13 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { QuorateError } from "../../src/base/errors/errors.js";
 import { memberNamed } from "../../src/cluster-file/spec.js";
-import type { Prepared } from "../../src/library/change/prepared.js";
-import { up } from "../../src/library/change/up.js";
-import type { Context } from "../../src/library/context.js";
-import type { JobEvent } from "../../src/library/events.js";
-import { status } from "../../src/library/inspect/status.js";
-import { recover, recoverChosen } from "../../src/library/upkeep/recover.js";
-import { worldContext } from "../../src/library/world-context.js";
+import type { Prepared } from "../../src/jobs/run/prepared.js";
+import { up } from "../../src/jobs/up/up.js";
+import type { Context } from "../../src/jobs/connect/context.js";
+import type { JobEvent } from "../../src/jobs/events.js";
+import { status } from "../../src/jobs/status/status.js";
+import { recover, recoverChosen } from "../../src/jobs/recover/recover.js";
+import { worldContext } from "../../src/jobs/connect/world-context.js";
 import { FakeWorld, type FakeSession } from "../fake/fake-world.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 

@@ -1,6 +1,6 @@
 /** `undo` takes back edits of the cluster file. It says so of whatever else a run has done. */
 import { describe, expect, it } from "vitest";
-import { wayBack } from "../../src/use-cases/change/undo.js";
+import { wayBack } from "../../src/jobs/up/way-back.js";
 import { attempt } from "../fake/attempt.js";
 import { CountingWorld, killedIn, restore } from "../fake/restoring.js";
 import { sampleSpec } from "../fake/sample-spec.js";

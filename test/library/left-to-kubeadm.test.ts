@@ -1,15 +1,15 @@
 /** The jobs that are kubeadm's, on a context that opens nothing. */
 import { expect, test } from "vitest";
-import { exportCertificates } from "../../src/library/certificates/export.js";
-import { issueCertificate } from "../../src/library/certificates/issue.js";
-import { renewCertificates } from "../../src/library/certificates/renew.js";
-import { revokeCertificate } from "../../src/library/certificates/revoke.js";
-import { rotateCa } from "../../src/library/certificates/rotate-ca.js";
-import { undo } from "../../src/library/change/undo.js";
-import { upgrade } from "../../src/library/change/upgrade.js";
-import { exportClient } from "../../src/library/clients/export-client.js";
-import { writeFlannelNetwork } from "../../src/library/clients/write-flannel-network.js";
-import type { Context, WorldNeeds } from "../../src/library/context.js";
+import { exportCertificates } from "../../src/jobs/certs/export.js";
+import { issueCertificate } from "../../src/jobs/certs/issue.js";
+import { renewCertificates } from "../../src/jobs/certs/renew.js";
+import { revokeCertificate } from "../../src/jobs/certs/revoke.js";
+import { rotateCa } from "../../src/jobs/certs/rotate-ca.js";
+import { undo } from "../../src/jobs/up/undo.js";
+import { upgrade } from "../../src/jobs/upgrade/upgrade.js";
+import { exportClient } from "../../src/jobs/export/client.js";
+import { writeFlannelNetwork } from "../../src/jobs/export/flannel-network.js";
+import type { Context, WorldNeeds } from "../../src/jobs/connect/context.js";
 import { kubeadmSpec } from "../causes/nodes.js";
 
 /** @returns what the job has asked to open before it was refused */

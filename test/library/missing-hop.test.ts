@@ -2,8 +2,8 @@
 import { expect, it, onTestFinished } from "vitest";
 import type { Release } from "../../src/adapters/release/release.js";
 import { QuorateError } from "../../src/base/errors/errors.js";
-import { up } from "../../src/library/change/up.js";
-import { worldContext } from "../../src/library/world-context.js";
+import { up } from "../../src/jobs/up/up.js";
+import { worldContext } from "../../src/jobs/connect/world-context.js";
 import { attempt } from "../fake/attempt.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import { sampleSpec } from "../fake/sample-spec.js";

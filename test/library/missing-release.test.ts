@@ -5,9 +5,9 @@ import { QuorateError } from "../../src/base/errors/errors.js";
 import { usualRelease } from "../../src/cluster-file/resolve/resolve.js";
 import { memberNamed } from "../../src/cluster-file/spec.js";
 import { releasePath } from "../../src/engine/observe/question.js";
-import { up } from "../../src/library/change/up.js";
-import { rebuild } from "../../src/library/upkeep/rebuild.js";
-import { worldContext } from "../../src/library/world-context.js";
+import { up } from "../../src/jobs/up/up.js";
+import { rebuild } from "../../src/jobs/recover/rebuild.js";
+import { worldContext } from "../../src/jobs/connect/world-context.js";
 import { FakeWorld, type FakeSession } from "../fake/fake-world.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { up } from "../../src/library/change/up.js";
-import { worldContext } from "../../src/library/world-context.js";
+import { up } from "../../src/jobs/up/up.js";
+import { worldContext } from "../../src/jobs/connect/world-context.js";
 import { QuorateError } from "../../src/base/errors/errors.js";
 import { attempt } from "../fake/attempt.js";
 import { FakeWorld } from "../fake/fake-world.js";

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { noUpkeep } from "../../src/engine/plan/upkeep.js";
-import { planOf, survey } from "../../src/use-cases/change/survey.js";
+import { planOf, survey } from "../../src/jobs/run/survey/survey.js";
 import { attempt } from "../fake/attempt.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import { sampleSpec } from "../fake/sample-spec.js";

@@ -3,7 +3,7 @@ import { describe, expect, it, vi } from "vitest";
 import { EtcdError, type Member } from "../../src/adapters/etcd/cluster.js";
 import { isRewrite } from "../../src/adapters/etcd/keys/rewrites.js";
 import { Event, Event_EventType, KeyValue } from "../../src/adapters/etcd/proto/kv.js";
-import { surveyDatabase } from "../../src/use-cases/change/survey-database.js";
+import { surveyDatabase } from "../../src/jobs/run/survey/survey-database.js";
 import { attempt, type Attempt, type AttemptOptions } from "../fake/attempt.js";
 import type { FakeReplica } from "../fake/fake-replica.js";
 import { FakeWorld } from "../fake/fake-world.js";

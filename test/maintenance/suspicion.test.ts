@@ -1,9 +1,9 @@
 /** Which members are corrupt according to the hashes, and whether the others can be used to rebuild them. */
 import { describe, expect, it } from "vitest";
 import type { Cluster } from "../../src/adapters/etcd/cluster.js";
-import { surveyDatabase } from "../../src/use-cases/change/survey-database.js";
+import { surveyDatabase } from "../../src/jobs/run/survey/survey-database.js";
 import type { Upkeep } from "../../src/engine/plan/upkeep.js";
-import type { Survey } from "../../src/use-cases/change/survey.js";
+import type { Survey } from "../../src/jobs/run/survey/survey.js";
 import type { World } from "../../src/world/world.js";
 
 /** Surveys members with these hashes. @param leader index of the leader */

@@ -1,6 +1,6 @@
 /** The pages that are generated from the alert rules and the metrics. */
 import { expect, test } from "vitest";
-import { alertRules, annotationsOf } from "../../src/use-cases/export/formats/prometheus/rules.js";
+import { alertRules, annotationsOf } from "../../src/jobs/export/formats/prometheus/rules.js";
 import { metrics } from "../../src/serve/monitor/metrics/text.js";
 import { wrap } from "../../src/render/wrap.js";
 import { fullState, now } from "./states.js";

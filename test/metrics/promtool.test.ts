@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { parse } from "yaml";
-import { alertRules } from "../../src/use-cases/export/formats/prometheus/rules.js";
+import { alertRules } from "../../src/jobs/export/formats/prometheus/rules.js";
 import { exportPrometheus, makeNextCa, metricsText, openClusterApi, parseSpec } from "../../src/index.js";
 import { needProgram } from "../support/programs.js";
 import { fullState, unknownState } from "./states.js";

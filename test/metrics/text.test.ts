@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { grafanaBoard } from "../../src/use-cases/export/formats/grafana/board.js";
-import { ruleFile } from "../../src/use-cases/export/formats/prometheus/rules.js";
+import { grafanaBoard } from "../../src/jobs/export/formats/grafana/board.js";
+import { ruleFile } from "../../src/jobs/export/formats/prometheus/rules.js";
 import type { ClusterState } from "../../src/serve/monitor/state.js";
 import { metrics, metricsText } from "../../src/serve/monitor/metrics/text.js";
 import { fullState, now, observed, unknownState } from "./states.js";

@@ -2,8 +2,8 @@
 import { isDeepStrictEqual } from "node:util";
 import { describe, expect, test } from "vitest";
 import type { Definition, Template } from "../../src/platforms/bitnami/migration/manifests.js";
-import { nextMove, type Move, type SeenMember, type SeenSet } from "../../src/use-cases/migrate/next-move.js";
-import { recordIn, textOf, type MigrationRecord } from "../../src/use-cases/migrate/record.js";
+import { nextMove, type Move, type SeenMember, type SeenSet } from "../../src/jobs/migrate/next-move.js";
+import { recordIn, textOf, type MigrationRecord } from "../../src/jobs/migrate/record.js";
 import { bitnamiSet } from "./chart.js";
 
 const templateOf = (image: string): Template => ({ spec: { containers: [{ name: "etcd", image }] } });

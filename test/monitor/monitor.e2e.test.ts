@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
 import type { Action } from "../../src/serve/monitor/state.js";
 import { openAuthority } from "../../src/adapters/pki/open-authority.js";
-import { whileLocked } from "../../src/use-cases/change/locking.js";
+import { whileLocked } from "../../src/jobs/run/locking.js";
 import { openWorld } from "../../src/world/open.js";
 import { TrustSite } from "../trust/site.js";
 import { startReceiver, type Receiver } from "./receiver.js";

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
 import { loadSpec } from "../../src/cluster-file/load.js";
 import { metricsText, open } from "../../src/index.js";
-import { whileLocked } from "../../src/use-cases/change/locking.js";
+import { whileLocked } from "../../src/jobs/run/locking.js";
 import { openWorld } from "../../src/world/open.js";
 import { DatabaseCluster } from "../maintenance/database-cluster.js";
 import { startReceiver, type Receiver } from "./receiver.js";

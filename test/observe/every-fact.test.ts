@@ -7,7 +7,7 @@ import { factsOf, plannedClusterId } from "../../src/engine/observe/facts-of.js"
 import type { EndpointObservation, Observation } from "../../src/engine/observe/observation.js";
 import { releasePath, trustPaths, trustRoot } from "../../src/engine/observe/question.js";
 import type { CertificateCheck, TrustAnchors } from "../../src/adapters/pki/authority.js";
-import { survey } from "../../src/use-cases/change/survey.js";
+import { survey } from "../../src/jobs/run/survey/survey.js";
 import { attempt } from "../fake/attempt.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import { sampleSpec } from "../fake/sample-spec.js";

@@ -8,7 +8,7 @@ import { factsOf, plannedClusterId } from "../../src/engine/observe/facts-of.js"
 import { markerText, readMarker } from "../../src/engine/observe/member-marker.js";
 import type { Observation } from "../../src/engine/observe/observation.js";
 import { quorum, formatQuorum } from "../../src/engine/observe/quorum.js";
-import { survey, type Survey } from "../../src/use-cases/change/survey.js";
+import { survey, type Survey } from "../../src/jobs/run/survey/survey.js";
 import { attempt } from "../fake/attempt.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import { sampleSpec } from "../fake/sample-spec.js";

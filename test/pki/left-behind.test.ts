@@ -8,7 +8,7 @@ import { openAuthority } from "../../src/adapters/pki/open-authority.js";
 import { loadSpec } from "../../src/cluster-file/load.js";
 import type { Spec } from "../../src/cluster-file/spec.js";
 import { collectCertificates, openWorld, revoke } from "../../src/index.js";
-import { needsAttention, type Certificates } from "../../src/use-cases/certificates/certificate-rows.js";
+import { needsAttention, type Certificates } from "../../src/jobs/certs/certificate-rows.js";
 import { freePorts } from "../support/free-ports.js";
 import { testFolder } from "./test-folder.js";
 

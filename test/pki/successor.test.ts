@@ -10,7 +10,7 @@ import { openAuthority } from "../../src/adapters/pki/open-authority.js";
 import { parseSpec } from "../../src/cluster-file/load.js";
 import type { Spec } from "../../src/cluster-file/spec.js";
 import { open } from "../../src/index.js";
-import { withoutSuppliedCa } from "../../src/use-cases/certificates/without-supplied-ca.js";
+import { withoutSuppliedCa } from "../../src/jobs/certs/without-supplied-ca.js";
 import { exampleSpec } from "./example-spec.js";
 import { opensslCa, opensslLeaf } from "./openssl.js";
 import { testFolder } from "./test-folder.js";

@@ -2,8 +2,8 @@
 import { appendFileSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { requestCertificates, type RequestedCertificates } from "../../src/library/certificates/request.js";
-import { fileContext } from "../../src/library/file-context.js";
+import { requestCertificates, type RequestedCertificates } from "../../src/jobs/certs/csr.js";
+import { fileContext } from "../../src/jobs/connect/file-context.js";
 import { openssl } from "./openssl.js";
 import { testFolder } from "./test-folder.js";
 

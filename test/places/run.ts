@@ -11,9 +11,9 @@ import { startOf } from "../../src/engine/observe/member-start.js";
 import { questionFor } from "../../src/engine/observe/question.js";
 import { killMember, type KillMember } from "../../src/engine/steps/kill-member.js";
 import type { StepContext } from "../../src/engine/steps/step.js";
-import { findOnHosts } from "../../src/library/found/on-hosts.js";
-import { repairSpecOf } from "../../src/library/found/repair-spec.js";
-import { findWorkload } from "../../src/library/workloads/find-workload.js";
+import { findOnHosts } from "../../src/jobs/connect/machines/on-hosts.js";
+import { repairSpecOf } from "../../src/jobs/connect/machines/repair-spec.js";
+import { findWorkload } from "../../src/jobs/connect/workload/find-workload.js";
 import { openWorld } from "../../src/world/open.js";
 import type { World } from "../../src/world/world.js";
 

@@ -1,7 +1,7 @@
 /** The commands that a plan's problems advise have the flags that named the cluster. */
 import { expect, test } from "vitest";
 import { digestOf } from "../../src/engine/plan/digest.js";
-import { planOf, survey } from "../../src/use-cases/change/survey.js";
+import { planOf, survey } from "../../src/jobs/run/survey/survey.js";
 import { attempt } from "../fake/attempt.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import { sampleSpec } from "../fake/sample-spec.js";

@@ -1,6 +1,6 @@
 /** Plans for clusters in the fake world, several situations on one page. */
 import { beforeAll, describe, expect, it } from "vitest";
-import { planOf, survey, type PlanOptions } from "../../src/use-cases/change/survey.js";
+import { planOf, survey, type PlanOptions } from "../../src/jobs/run/survey/survey.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 import { planLines } from "../fake/transcript.js";
 import { arrange, formOnce, type Formed, type State } from "../properties/arrange.js";

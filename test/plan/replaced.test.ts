@@ -3,7 +3,7 @@ import { beforeAll, describe, expect, it } from "vitest";
 import { markerText } from "../../src/engine/observe/member-marker.js";
 import type { Observation } from "../../src/engine/observe/observation.js";
 import type { Plan } from "../../src/engine/plan/plan.js";
-import { planOf, survey, type PlanOptions, type Survey } from "../../src/use-cases/change/survey.js";
+import { planOf, survey, type PlanOptions, type Survey } from "../../src/jobs/run/survey/survey.js";
 import { attempt } from "../fake/attempt.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import { sampleSpec } from "../fake/sample-spec.js";

@@ -4,9 +4,9 @@ import { writeBoltFile } from "../../src/adapters/etcd/database/bolt-writer.js";
 import { QuorateError } from "../../src/base/errors/errors.js";
 import { inWorkFolder } from "../../src/base/files/work-folder.js";
 import { restoreLines } from "../../src/render/restore-text.js";
-import { survey } from "../../src/use-cases/change/survey.js";
-import { prepareRestore } from "../../src/use-cases/restore/prepare-restore.js";
-import type { FetchedSnapshot } from "../../src/use-cases/restore/restore-source.js";
+import { survey } from "../../src/jobs/run/survey/survey.js";
+import { prepareRestore } from "../../src/jobs/restore/prepare-restore.js";
+import type { FetchedSnapshot } from "../../src/jobs/restore/restore-source.js";
 import { running } from "../fake/restoring.js";
 
 const peersRow = (readMembers: NonNullable<FetchedSnapshot["readMembers"]>): Promise<string | undefined> =>

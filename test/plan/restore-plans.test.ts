@@ -8,7 +8,7 @@ import type { RestoreRecord } from "../../src/engine/observe/restore-record.js";
 import { restoreFolders } from "../../src/engine/observe/restore-folders.js";
 import type { Restoration } from "../../src/engine/plan/restoration.js";
 import { kindOf, type Step } from "../../src/engine/steps/kinds.js";
-import { planOf, survey, type PlanOptions, type Survey } from "../../src/use-cases/change/survey.js";
+import { planOf, survey, type PlanOptions, type Survey } from "../../src/jobs/run/survey/survey.js";
 import { CountingWorld, killedIn, restore, restoring, running } from "../fake/restoring.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 

@@ -4,7 +4,7 @@ import type { MemberSpec, Spec } from "../../src/cluster-file/spec.js";
 import type { Plan } from "../../src/engine/plan/plan.js";
 import { planLines } from "../../src/render/plan-text.js";
 import { plain } from "../../src/render/style.js";
-import { planOf, survey } from "../../src/use-cases/change/survey.js";
+import { planOf, survey } from "../../src/jobs/run/survey/survey.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 import { removeDropIn, replaceCommand, restartByHand } from "../fake/with-drop-in.js";

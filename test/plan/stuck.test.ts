@@ -2,7 +2,7 @@
 import { beforeAll, describe, expect, it } from "vitest";
 import { isTransient, type Plan } from "../../src/engine/plan/plan.js";
 import type { Spec } from "../../src/cluster-file/spec.js";
-import { planOf, survey, type Survey } from "../../src/use-cases/change/survey.js";
+import { planOf, survey, type Survey } from "../../src/jobs/run/survey/survey.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 import { arrange, formOnce, type Formed } from "../properties/arrange.js";
 

@@ -3,7 +3,7 @@ import { beforeAll, describe, expect, it } from "vitest";
 import { quorum } from "../../src/engine/observe/quorum.js";
 import { isEmpty, refused, type Plan } from "../../src/engine/plan/plan.js";
 import { effectOf } from "../../src/engine/steps/kinds.js";
-import { planOf, survey } from "../../src/use-cases/change/survey.js";
+import { planOf, survey } from "../../src/jobs/run/survey/survey.js";
 import { attempt, factsNow } from "../fake/attempt.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 import { spread } from "../support/matrix.js";

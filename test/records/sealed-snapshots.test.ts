@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import { expect, onTestFinished, test } from "vitest";
 import { readSpecFile } from "../../src/cluster-file/load.js";
-import { openSnapshot } from "../../src/library/files/open-snapshot.js";
+import { openSnapshot } from "../../src/jobs/open-snapshot.js";
 import { openConnection, openWorld } from "../../src/world/open.js";
 import { saveInRecords } from "../../src/world/open-upkeep.js";
 import { databaseOf, withDigest } from "../files/sample-database.js";

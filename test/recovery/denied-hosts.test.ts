@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { QuorateError } from "../../src/base/errors/errors.js";
-import { planRecovery } from "../../src/use-cases/recover/recover.js";
+import { planRecovery } from "../../src/jobs/recover/plan-recovery.js";
 import type { World } from "../../src/world/world.js";
 import { attempt } from "../fake/attempt.js";
 import { FakeWorld } from "../fake/fake-world.js";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { planRecovery } from "../../src/use-cases/recover/recover.js";
+import { planRecovery } from "../../src/jobs/recover/plan-recovery.js";
 import { attempt, factsNow } from "../fake/attempt.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import { only } from "../scenarios/changes.js";

@@ -9,7 +9,7 @@ import { checkRestored } from "../../src/engine/steps/check-restored.js";
 import { checkSurvivor } from "../../src/engine/steps/check-survivor.js";
 import { returnData } from "../../src/engine/steps/return-data.js";
 import { open, QuorateError } from "../../src/index.js";
-import type { JobEvent } from "../../src/library/events.js";
+import type { JobEvent } from "../../src/jobs/events.js";
 import { harm } from "../truth/catalogue/harms.js";
 import { BrokenCluster } from "./broken-cluster.js";
 

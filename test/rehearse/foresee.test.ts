@@ -3,7 +3,7 @@ import { foundMember } from "../../src/cluster-file/found-spec.js";
 import type { ScriptNote } from "../../src/cluster-file/start-script.js";
 import { foreseeScript } from "../../src/engine/observe/foresee-script.js";
 import { notesFor, notesToRecord } from "../../src/engine/observe/script-notes.js";
-import { readStart } from "../../src/use-cases/workload/read-start.js";
+import { readStart } from "../../src/jobs/connect/workload/read-start.js";
 import { container, pod } from "../containers/found.js";
 import { podsLayout } from "../repairs/containers/manifests.js";
 import { plainTraits } from "../repairs/generate.js";

@@ -7,8 +7,8 @@ import { createServer } from "node:tls";
 import { afterAll, expect, onTestFinished, test } from "vitest";
 import { parseAddress } from "../../src/adapters/etcd/transport/address.js";
 import { dial } from "../../src/adapters/etcd/transport/dial.js";
-import { withOtherNames } from "../../src/use-cases/found/other-names.js";
-import { refusalOf, type Handshake } from "../../src/use-cases/rehearse/try-handshake.js";
+import { withOtherNames } from "../../src/jobs/connect/machines/other-names.js";
+import { refusalOf, type Handshake } from "../../src/jobs/run/preflight/try-handshake.js";
 import { testAuthority } from "../support/test-certificates.js";
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-handshake-"));

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { lackOfRoom } from "../../src/use-cases/rehearse/room-to-stage.js";
+import { lackOfRoom } from "../../src/jobs/run/preflight/room-to-stage.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 
 const mebibyte = 2 ** 20;

@@ -1,11 +1,11 @@
 /** What a rehearsal plans from the supposed loss, and asks of the members that serve. */
 import { describe, expect, test } from "vitest";
 import { EtcdError } from "../../src/adapters/etcd/cluster.js";
-import { surveyDatabase } from "../../src/use-cases/change/survey-database.js";
-import { planOf, survey } from "../../src/use-cases/change/survey.js";
-import { runTrials } from "../../src/use-cases/rehearse/trial.js";
-import { lossTrials } from "../../src/use-cases/rehearse/try-loss.js";
-import { waitTrials } from "../../src/use-cases/rehearse/try-waits.js";
+import { surveyDatabase } from "../../src/jobs/run/survey/survey-database.js";
+import { planOf, survey } from "../../src/jobs/run/survey/survey.js";
+import { runTrials } from "../../src/jobs/run/preflight/trial.js";
+import { lossTrials } from "../../src/jobs/rehearse/try-loss.js";
+import { waitTrials } from "../../src/jobs/rehearse/try-waits.js";
 import { adoptedNodes } from "../fake/kubeadm/kubeadm-world.js";
 import { restoring, running, type CountingWorld } from "../fake/restoring.js";
 

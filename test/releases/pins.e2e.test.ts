@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, expect, it } from "vitest";
-import { changePin } from "../../src/use-cases/backup/pin-backup.js";
+import { changePin } from "../../src/jobs/backup/pin-backup.js";
 import { putBackup, storeWith } from "../backup/stores.js";
 import { quickMain } from "./bundle-release.js";
 import { ofRelease } from "./each-release.js";

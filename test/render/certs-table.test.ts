@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { certsTable } from "../../src/render/certs-table.js";
-import type { CertificateRow } from "../../src/use-cases/certificates/certificate-rows.js";
+import type { CertificateRow } from "../../src/jobs/certs/certificate-rows.js";
 import { plain } from "../../src/render/style.js";
 
 const layout = { style: plain, width: 80 };

@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, it } from "vitest";
 import type { Plan } from "../../src/engine/plan/plan.js";
 import { planLines, type PlanLayout } from "../../src/render/plan-text.js";
 import { plain } from "../../src/render/style.js";
-import { planOf, survey, type PlanOptions, type Survey } from "../../src/use-cases/change/survey.js";
+import { planOf, survey, type PlanOptions, type Survey } from "../../src/jobs/run/survey/survey.js";
 import { attempt } from "../fake/attempt.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import { sampleSpec } from "../fake/sample-spec.js";

@@ -30,9 +30,9 @@ import type { StatusRow } from "../../src/render/status-rows.js";
 import { statusTable } from "../../src/render/status-table.js";
 import { coloured, plain, withoutStyle } from "../../src/render/style.js";
 import { verdictLines } from "../../src/render/verdict-text.js";
-import type { Adoption } from "../../src/use-cases/adopt/report-types.js";
-import type { CertificateRow } from "../../src/use-cases/certificates/certificate-rows.js";
-import { planOf, survey } from "../../src/use-cases/change/survey.js";
+import type { Adoption } from "../../src/jobs/adopt/report-types.js";
+import type { CertificateRow } from "../../src/jobs/certs/certificate-rows.js";
+import { planOf, survey } from "../../src/jobs/run/survey/survey.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 

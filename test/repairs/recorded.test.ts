@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
 import { repairFor } from "../../src/engine/diagnosis/repair.js";
-import { readBundle } from "../../src/use-cases/doctor/bundle.js";
+import { readBundle } from "../../src/jobs/doctor/bundle.js";
 import { hasLostHosts, stepsToFirstCommand } from "./advice.js";
 import { quorumOf, survivorsOf, victimsOf, type Traits } from "./case.js";
 import { readRecordings } from "./recordings.js";

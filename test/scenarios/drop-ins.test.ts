@@ -1,8 +1,8 @@
 /** What `plan` and `up` make of systemd's drop-ins on quorate's own units. */
 import { describe, expect, it } from "vitest";
 import type { Spec } from "../../src/cluster-file/spec.js";
-import { status } from "../../src/library/inspect/status.js";
-import { worldContext } from "../../src/library/world-context.js";
+import { status } from "../../src/jobs/status/status.js";
+import { worldContext } from "../../src/jobs/connect/world-context.js";
 import { nothingToDo } from "../../src/render/plan-text.js";
 import { attempt, type Attempt } from "../fake/attempt.js";
 import { restore, running } from "../fake/restoring.js";

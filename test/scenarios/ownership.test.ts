@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import type { Reachable } from "../../src/adapters/host/host.js";
 import { goals, type Goal } from "../../src/engine/plan/goals/goals.js";
-import { planOf, survey, type PlanOptions, type Survey } from "../../src/use-cases/change/survey.js";
+import { planOf, survey, type PlanOptions, type Survey } from "../../src/jobs/run/survey/survey.js";
 import { markerText } from "../../src/engine/observe/member-marker.js";
 import { kubeadmPod } from "../adopt/layouts.js";
 import { attempt } from "../fake/attempt.js";

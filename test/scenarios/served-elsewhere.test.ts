@@ -1,10 +1,10 @@
 /** The file has new ports, and `up` was not run or not completed since, so members still serve at the old ports. */
 import { beforeEach, describe, expect, it } from "vitest";
-import { adviceOf } from "../../src/use-cases/inspect/advise.js";
-import { applyPlan } from "../../src/use-cases/change/apply-plan.js";
-import { hashCheck, health } from "../../src/use-cases/inspect/health.js";
-import { planOf, survey, type PlanOptions } from "../../src/use-cases/change/survey.js";
-import { surveyDatabase, type DatabaseSurveyOptions } from "../../src/use-cases/change/survey-database.js";
+import { adviceOf } from "../../src/jobs/advise/collect-advice.js";
+import { applyPlan } from "../../src/jobs/run/apply-plan.js";
+import { hashCheck, health } from "../../src/jobs/connect/ask-health.js";
+import { planOf, survey, type PlanOptions } from "../../src/jobs/run/survey/survey.js";
+import { surveyDatabase, type DatabaseSurveyOptions } from "../../src/jobs/run/survey/survey-database.js";
 import type { MemberSpec, Spec } from "../../src/cluster-file/spec.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 import { Scenario } from "./scenario.js";

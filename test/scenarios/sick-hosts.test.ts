@@ -2,15 +2,15 @@
 import { describe, expect, it } from "vitest";
 import type { Spec } from "../../src/cluster-file/spec.js";
 import { holderOf } from "../../src/engine/apply/lock.js";
-import { settledPlan } from "../../src/use-cases/change/settled-plan.js";
+import { settledPlan } from "../../src/jobs/run/settled-plan.js";
 import { attempt, factsNow, type Attempt } from "../fake/attempt.js";
 import type { FakeMachine } from "../fake/fake-machine.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import { CountingWorld, restore } from "../fake/restoring.js";
 import { sampleSpec } from "../fake/sample-spec.js";
-import { applyPlan } from "../../src/use-cases/change/apply-plan.js";
-import { planAgain } from "../../src/use-cases/change/plan-again.js";
-import { objectionToPlan } from "../../src/use-cases/heal/admit.js";
+import { applyPlan } from "../../src/jobs/run/apply-plan.js";
+import { planAgain } from "../../src/jobs/run/plan-again.js";
+import { objectionToPlan } from "../../src/jobs/heal/admit.js";
 
 const four = sampleSpec({ members: 4 });
 const without = (name: string): Spec => ({ ...four, members: four.members.filter((member) => member.name !== name) });

@@ -1,6 +1,6 @@
 /** A plan adds a member only where etcd accepts that. The fake etcd refuses by its own copy of the rule. */
 import { expect, test } from "vitest";
-import { planOf, survey } from "../../src/use-cases/change/survey.js";
+import { planOf, survey } from "../../src/jobs/run/survey/survey.js";
 import { attempt } from "../fake/attempt.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import { sampleSpec } from "../fake/sample-spec.js";

@@ -2,10 +2,10 @@
 import { describe, expect, test } from "vitest";
 import type { DataFact, FoundContainer, Host } from "../../src/adapters/host/host.js";
 import { specOfWorkload } from "../../src/cluster-file/workload-spec.js";
-import { findMember } from "../../src/use-cases/discovery/find-member.js";
-import { placementOf } from "../../src/use-cases/found/on-machine.js";
-import { connectionOf } from "../../src/use-cases/workload/connection.js";
-import { readStart } from "../../src/use-cases/workload/read-start.js";
+import { findMember } from "../../src/jobs/connect/discovery/find-member.js";
+import { placementOf } from "../../src/jobs/connect/machines/on-machine.js";
+import { connectionOf } from "../../src/jobs/connect/workload/connection.js";
+import { readStart } from "../../src/jobs/connect/workload/read-start.js";
 import { foreignWorld, processIn, unitFact } from "../adopt/foreign-world.js";
 import { container, pod } from "../containers/found.js";
 import { targetA } from "./readers.js";

@@ -1,8 +1,8 @@
 /** A container's version, where its tag does not name one and its entry script is slow. */
 import { expect, test } from "vitest";
 import { searchEngines } from "../../src/adapters/host/places/container/engine/find.js";
-import { membersOf } from "../../src/use-cases/workload/members.js";
-import { readStart } from "../../src/use-cases/workload/read-start.js";
+import { membersOf } from "../../src/jobs/connect/workload/members.js";
+import { readStart } from "../../src/jobs/connect/workload/read-start.js";
 import { container } from "../containers/found.js";
 import { mockEngine } from "../containers/mock-engine.js";
 import { startLogOf } from "./start-log.js";

@@ -6,9 +6,9 @@ import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
 import { accessTo } from "../../src/engine/diagnosis/evidence/access.js";
 import { instructionsFor } from "../../src/platforms/instructions.js";
 import { siteOfCluster } from "../../src/platforms/of-cluster.js";
-import { examineContainers } from "../../src/use-cases/doctor/examine-containers.js";
-import { connectionOf } from "../../src/use-cases/workload/connection.js";
-import { readStart } from "../../src/use-cases/workload/read-start.js";
+import { examineContainers } from "../../src/jobs/doctor/examine-containers.js";
+import { connectionOf } from "../../src/jobs/connect/workload/connection.js";
+import { readStart } from "../../src/jobs/connect/workload/read-start.js";
 import { container, pod, type Written } from "../containers/found.js";
 
 const connect = async (found: FoundContainer) =>

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import type { Spec } from "../../src/cluster-file/spec.js";
 import { trustPaths } from "../../src/engine/observe/question.js";
 import { kindOf } from "../../src/engine/steps/kinds.js";
-import { adviceOf } from "../../src/use-cases/inspect/advise.js";
+import { adviceOf } from "../../src/jobs/advise/collect-advice.js";
 import { attempt, factsNow, type Attempt } from "../fake/attempt.js";
 import { FakeWorld, fakeOperator } from "../fake/fake-world.js";
 import { Killed } from "../fake/killed.js";

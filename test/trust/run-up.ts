@@ -1,10 +1,10 @@
 /** Runs `up` in a process that a test can kill. */
 import type { Report } from "../../src/engine/apply/apply.js";
-import { applyPlan } from "../../src/use-cases/change/apply-plan.js";
+import { applyPlan } from "../../src/jobs/run/apply-plan.js";
 import { openWorld } from "../../src/world/open.js";
 import { readSpecFile } from "../../src/cluster-file/load.js";
-import { planAgain } from "../../src/use-cases/change/plan-again.js";
-import { planOf, survey } from "../../src/use-cases/change/survey.js";
+import { planAgain } from "../../src/jobs/run/plan-again.js";
+import { planOf, survey } from "../../src/jobs/run/survey/survey.js";
 import { crashingAt } from "../support/step-boundaries.js";
 
 const { spec } = await readSpecFile(process.argv[2] ?? "", { cwd: "/", env: process.env });

@@ -4,14 +4,14 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { applyPlan } from "../../src/use-cases/change/apply-plan.js";
+import { applyPlan } from "../../src/jobs/run/apply-plan.js";
 import type { Report } from "../../src/engine/apply/apply.js";
 import { openWorld, type OpenOptions } from "../../src/world/open.js";
 import type { Goal, Plan } from "../../src/engine/plan/plan.js";
 import { readSpecFile } from "../../src/cluster-file/load.js";
 import type { Spec } from "../../src/cluster-file/spec.js";
-import { planAgain } from "../../src/use-cases/change/plan-again.js";
-import { planOf, survey, type PlanOptions } from "../../src/use-cases/change/survey.js";
+import { planAgain } from "../../src/jobs/run/plan-again.js";
+import { planOf, survey, type PlanOptions } from "../../src/jobs/run/survey/survey.js";
 import type { World } from "../../src/world/world.js";
 import { etcdFolder } from "../support/etcd-binaries.js";
 import { freePorts } from "../support/free-ports.js";

@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { commandLineFlags } from "../../src/engine/observe/flags.js";
-import { readTls, tlsOnHost } from "../../src/use-cases/upgrade-check/read-tls.js";
+import { readTls, tlsOnHost } from "../../src/jobs/upgrade/check/read-tls.js";
 import { localTrial } from "../host/local-trial.js";
 import { certificateFaults } from "../../src/data/upgrade/certificate-rules.js";
 import { testAuthority } from "../support/test-certificates.js";

@@ -1,9 +1,9 @@
 import { beforeEach, describe, expect, it } from "vitest";
-import { survey, planOf } from "../../src/use-cases/change/survey.js";
+import { survey, planOf } from "../../src/jobs/run/survey/survey.js";
 import { attempt } from "../fake/attempt.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import { sampleSpec } from "../fake/sample-spec.js";
-import { laterRun, laterRunProblem, type LaterRun } from "../../src/use-cases/change/later-run.js";
+import { laterRun, laterRunProblem, type LaterRun } from "../../src/jobs/run/survey/later-run.js";
 
 describe("a run of another operator", () => {
   const spec = sampleSpec();

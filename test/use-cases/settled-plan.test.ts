@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { settledPlan } from "../../src/use-cases/change/settled-plan.js";
-import { planOf, survey } from "../../src/use-cases/change/survey.js";
+import { settledPlan } from "../../src/jobs/run/settled-plan.js";
+import { planOf, survey } from "../../src/jobs/run/survey/survey.js";
 import { attempt } from "../fake/attempt.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import { sampleSpec } from "../fake/sample-spec.js";

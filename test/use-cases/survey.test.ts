@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { planOf, survey } from "../../src/use-cases/change/survey.js";
+import { planOf, survey } from "../../src/jobs/run/survey/survey.js";
 import { attempt } from "../fake/attempt.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import { Killed } from "../fake/killed.js";

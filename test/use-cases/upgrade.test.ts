@@ -1,6 +1,6 @@
 /** Errors for missing versions when a source does not answer. */
 import { beforeEach, expect, it } from "vitest";
-import { findUpgradePath, upgradeTarget } from "../../src/use-cases/change/upgrade.js";
+import { findUpgradePath, upgradeTarget } from "../../src/jobs/run/survey/upgrade-path.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { seeDoctor } from "../../src/use-cases/heal/decision.js";
+import { seeDoctor } from "../../src/jobs/heal/decision.js";
 import { adviceNow } from "../../src/serve/monitor/heal/incidents.js";
-import type { StoredIncident } from "../../src/use-cases/heal/stored.js";
+import type { StoredIncident } from "../../src/jobs/heal/stored.js";
 import { troubleOf, type Trouble } from "../../src/serve/page/trouble.js";
 import type { ClusterState, Incident, IncidentEntry } from "../../src/serve/web/protocol.js";
 import { diagnosisWith, findingOf, incident, killed, learner, learnerLeft, risk } from "./learner-left.js";

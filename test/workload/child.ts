@@ -2,7 +2,7 @@
 import type { ChildProcess } from "node:child_process";
 import { createInterface } from "node:readline";
 import type { Order, ProcessOptions, Reported } from "./process.js";
-import type { Limits, Verdict } from "../../src/use-cases/drill/verdict.js";
+import type { Limits, Verdict } from "../../src/jobs/drill/verdict.js";
 import { workloadProgram } from "./program.js";
 
 export interface Clients {

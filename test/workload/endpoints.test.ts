@@ -1,9 +1,9 @@
 /** How an ordinary client chooses endpoints and retries requests. Members are simulated in memory. */
 import { afterEach, describe, expect, it } from "vitest";
 import { EtcdError } from "../../src/adapters/etcd/cluster.js";
-import type { WorkloadClient } from "../../src/use-cases/drill/clients/client.js";
-import { Endpoints } from "../../src/use-cases/drill/clients/endpoints.js";
-import { persist } from "../../src/use-cases/drill/clients/persist.js";
+import type { WorkloadClient } from "../../src/jobs/drill/clients/client.js";
+import { Endpoints } from "../../src/jobs/drill/clients/endpoints.js";
+import { persist } from "../../src/jobs/drill/clients/persist.js";
 import { until } from "../support/until.js";
 
 interface FakeMember {

@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { law } from "../properties/law.js";
 import { modelHistory, randomFrom } from "./model-history.js";
 import { mutations } from "./mutations.js";
-import { judge } from "../../src/use-cases/drill/oracle/judge.js";
+import { judge } from "../../src/jobs/drill/oracle/judge.js";
 
 const lax = { failed: Number.MAX_SAFE_INTEGER, perClient: 0 };
 const seeds = fc.integer({ min: 0, max: 2 ** 31 });

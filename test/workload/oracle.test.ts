@@ -1,8 +1,8 @@
 /** Negative controls: the oracle must detect each kind of error. */
 import { describe, expect, it } from "vitest";
-import type { History } from "../../src/use-cases/drill/history.js";
-import { judge } from "../../src/use-cases/drill/oracle/judge.js";
-import type { FindingKind, Verdict } from "../../src/use-cases/drill/verdict.js";
+import type { History } from "../../src/jobs/drill/history.js";
+import { judge } from "../../src/jobs/drill/oracle/judge.js";
+import type { FindingKind, Verdict } from "../../src/jobs/drill/verdict.js";
 import { soundHistory, spoil, step } from "./sample-history.js";
 
 const kinds = (verdict: Verdict): FindingKind[] => verdict.findings.map(({ kind }) => kind).sort();

@@ -7,8 +7,8 @@
 import { readFileSync, realpathSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { createInterface } from "node:readline";
-import { judge } from "../../src/use-cases/drill/oracle/judge.js";
-import type { Limits, Verdict } from "../../src/use-cases/drill/verdict.js";
+import { judge } from "../../src/jobs/drill/oracle/judge.js";
+import type { Limits, Verdict } from "../../src/jobs/drill/verdict.js";
 import { startWorkload, type WorkloadOptions } from "./clients/workload.js";
 
 export interface ProcessOptions extends Omit<WorkloadOptions, "endpoints" | "tls" | "user"> {

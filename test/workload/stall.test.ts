@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import type { History } from "../../src/use-cases/drill/history.js";
-import { judge } from "../../src/use-cases/drill/oracle/judge.js";
+import type { History } from "../../src/jobs/drill/history.js";
+import { judge } from "../../src/jobs/drill/oracle/judge.js";
 import { verdictLine } from "./verdict-line.js";
 import { soundHistory, step } from "./sample-history.js";
 

@@ -2,7 +2,7 @@
 import { afterEach, describe, expect, it } from "vitest";
 import { openClient } from "../etcd-client/client.js";
 import { startWorkload, type Workload } from "./clients/workload.js";
-import type { Verdict } from "../../src/use-cases/drill/verdict.js";
+import type { Verdict } from "../../src/jobs/drill/verdict.js";
 import { verdictLine } from "./verdict-line.js";
 import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
 import type { RealMember } from "../support/real-member.js";

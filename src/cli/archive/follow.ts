@@ -1,6 +1,6 @@
 /** `quorate archive`. */
 import type { ArchiveEvent } from "../../data/archive/events.js";
-import { archive } from "../../library/backups/archive.js";
+import { archive } from "../../jobs/archive/archive.js";
 import { archiveLine } from "../../render/archive-text.js";
 import { onInterrupt } from "../interrupt.js";
 import { exit, type Session } from "../session.js";

@@ -1,5 +1,5 @@
 /** `quorate archive merge`. */
-import { mergeArchive } from "../../library/backups/merge-archive.js";
+import { mergeArchive } from "../../jobs/archive/merge.js";
 import { mergedLines } from "../../render/archive-text.js";
 import { vaultProblemLines } from "../../render/backup-text.js";
 import { fitted } from "../../render/wrap.js";

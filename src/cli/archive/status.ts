@@ -1,6 +1,6 @@
 /** `quorate archive status`. */
 import { count } from "../../base/errors/count.js";
-import { archiveStatus } from "../../library/backups/archive-status.js";
+import { archiveStatus } from "../../jobs/archive/status.js";
 import { chainLines } from "../../render/archive-text.js";
 import { vaultProblemLines } from "../../render/backup-text.js";
 import { exit, type Session } from "../session.js";

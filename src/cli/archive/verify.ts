@@ -1,6 +1,6 @@
 /** `quorate archive verify`. */
 import { count } from "../../base/errors/count.js";
-import { verifyArchive } from "../../library/backups/verify-archive.js";
+import { verifyArchive } from "../../jobs/archive/verify.js";
 import { reachedLines } from "../../render/archive-text.js";
 import { followJob } from "../follow-job.js";
 import type { MomentOptions } from "../moment-options.js";

@@ -1,6 +1,6 @@
 /** `quorate backup control-plane [NAME] --out DIR`. */
 import { relative } from "node:path";
-import { controlPlaneFiles } from "../../library/backups/control-plane-files.js";
+import { controlPlaneFiles } from "../../jobs/backup/control-plane.js";
 import { signedLines } from "../../render/backup-text.js";
 import { exit, type Session } from "../session.js";
 import type { VaultOptions } from "../vault-options.js";

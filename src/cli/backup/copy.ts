@@ -2,7 +2,7 @@
 import { count } from "../../base/errors/count.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { size } from "../../base/files/size-text.js";
-import { copyBackups } from "../../library/backups/copy.js";
+import { copyBackups } from "../../jobs/backup/copy.js";
 import { copiedText } from "../../render/backup-policy-text.js";
 import { signedLines, vaultProblemLines } from "../../render/backup-text.js";
 import { followJob } from "../follow-job.js";

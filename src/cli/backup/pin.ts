@@ -1,9 +1,9 @@
 /** `quorate backup pin` and `quorate backup unpin`. */
-import { pin, unpin } from "../../library/backups/pin.js";
+import { pin, unpin } from "../../jobs/backup/pin.js";
 import { pinText } from "../../render/backup-policy-text.js";
 import { signedLines, vaultProblemLines } from "../../render/backup-text.js";
 import { wrap } from "../../render/wrap.js";
-import type { Pinned } from "../../use-cases/backup/pin-backup.js";
+import type { Pinned } from "../../jobs/backup/pin-backup.js";
 import { exit, type Session } from "../session.js";
 import type { VaultOptions } from "../vault-options.js";
 import { contextOf } from "../world.js";

@@ -1,5 +1,5 @@
 /** `quorate backup prune`. */
-import { prune } from "../../library/backups/prune.js";
+import { prune } from "../../jobs/backup/prune.js";
 import { vaultProblemLines } from "../../render/backup-text.js";
 import { size } from "../../render/size.js";
 import { table } from "../../render/table.js";

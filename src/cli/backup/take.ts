@@ -1,7 +1,7 @@
 /** `quorate backup`. */
 import { specBehind, type Connection } from "../../cluster-file/connection.js";
 import { rowsOf } from "../../data/backup/rows.js";
-import { backup as takeBackup } from "../../library/backups/backup.js";
+import { backup as takeBackup } from "../../jobs/backup/backup.js";
 import { pinText, tidiedTexts } from "../../render/backup-policy-text.js";
 import {
   backupWarnings,
@@ -14,7 +14,7 @@ import { elapsed } from "../../render/duration.js";
 import { count } from "../../base/errors/count.js";
 import { size } from "../../render/size.js";
 import { fitted } from "../../render/wrap.js";
-import type { Round } from "../../use-cases/backup/backup-round.js";
+import type { Round } from "../../jobs/backup/backup-round.js";
 import type { ConnectionFlags } from "../connection/flags.js";
 import { followJob } from "../follow-job.js";
 import { exit, type Session } from "../session.js";

@@ -1,6 +1,6 @@
 /** `quorate certs csr`. Only the lines for the cluster file go to standard output. */
 import { basename, join } from "node:path";
-import { requestCertificates } from "../../library/certificates/request.js";
+import { requestCertificates } from "../../jobs/certs/csr.js";
 import { wrap } from "../../render/wrap.js";
 import type { SecretOptions } from "../secrets.js";
 import { exit, type Session } from "../session.js";

@@ -1,5 +1,5 @@
 /** `quorate certs export --out FOLDER`. */
-import { exportCertificates } from "../../library/certificates/export.js";
+import { exportCertificates } from "../../jobs/certs/export.js";
 import type { SecretOptions } from "../secrets.js";
 import { exit, type Session } from "../session.js";
 import { contextOf } from "../world.js";

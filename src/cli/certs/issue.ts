@@ -1,7 +1,7 @@
 /** `quorate certs issue NAME`. */
-import { issueCertificate } from "../../library/certificates/issue.js";
+import { issueCertificate } from "../../jobs/certs/issue.js";
 import { wrap } from "../../render/wrap.js";
-import type { ClientRights } from "../../use-cases/certificates/client-rights.js";
+import type { ClientRights } from "../../jobs/certs/client-rights.js";
 import type { SecretOptions } from "../secrets.js";
 import { exit, type Session } from "../session.js";
 import { contextOf } from "../world.js";

@@ -1,7 +1,7 @@
 /** `quorate certs`. */
-import { certificates } from "../../library/certificates/certificates.js";
+import { certificates } from "../../jobs/certs/certs.js";
 import { certsTable } from "../../render/certs-table.js";
-import { needsAttention } from "../../use-cases/certificates/certificate-rows.js";
+import { needsAttention } from "../../jobs/certs/certificate-rows.js";
 import { targetOfRun } from "../connection/target.js";
 import type { SecretOptions } from "../secrets.js";
 import { exit, type Session } from "../session.js";

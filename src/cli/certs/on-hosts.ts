@@ -1,11 +1,11 @@
 /** `quorate certs --ssh` and `quorate certs renew --ssh`. */
 import { invocationOf } from "../connection/access.js";
 import { wordsOf } from "../connection/from-flags.js";
-import { certificatesOnHosts } from "../../library/certificates/on-hosts/list.js";
-import type { CertificateHostsOptions } from "../../library/certificates/on-hosts/named-hosts.js";
-import { renewCertificatesOnHosts } from "../../library/certificates/on-hosts/renew.js";
+import { certificatesOnHosts } from "../../jobs/certs/on-hosts/list.js";
+import type { CertificateHostsOptions } from "../../jobs/certs/on-hosts/named-hosts.js";
+import { renewCertificatesOnHosts } from "../../jobs/certs/on-hosts/renew.js";
 import { hostCertificateLines, renewalLines, restartLines } from "../../render/host-certificates-text.js";
-import type { HostCertificate } from "../../use-cases/renew-in-place/report.js";
+import type { HostCertificate } from "../../jobs/certs/on-hosts/report.js";
 import { demandConsent } from "../ask.js";
 import { userLoginOf } from "../connection/user.js";
 import { passwordVariables } from "../connection/variables.js";

@@ -1,6 +1,6 @@
 /** `quorate certs renew [MEMBER…]`. */
 import { QuorateError } from "../../base/errors/errors.js";
-import { renewCertificates } from "../../library/certificates/renew.js";
+import { renewCertificates } from "../../jobs/certs/renew.js";
 import { targetOfRun } from "../connection/target.js";
 import { followChange } from "../follow-change.js";
 import { printDone } from "../print-result.js";

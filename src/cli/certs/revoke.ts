@@ -1,8 +1,8 @@
 /** `quorate certs revoke NAME|SERIAL`. */
 import { startsMember } from "../../engine/plan/hazards/stop-effects.js";
-import { hasEnded } from "../../library/change/result.js";
-import type { JobEvent } from "../../library/events.js";
-import { revokeCertificate, type RevokeOptions } from "../../library/certificates/revoke.js";
+import { hasEnded } from "../../jobs/run/result.js";
+import type { JobEvent } from "../../jobs/events.js";
+import { revokeCertificate, type RevokeOptions } from "../../jobs/certs/revoke.js";
 import { problemLines } from "../../render/error-text.js";
 import { followChange } from "../follow-change.js";
 import type { SecretOptions } from "../secrets.js";

@@ -1,6 +1,6 @@
 /** `quorate certs rotate-ca`. */
-import { rotateCa, type RotateCaOptions } from "../../library/certificates/rotate-ca.js";
-import type { JobEvent } from "../../library/events.js";
+import { rotateCa, type RotateCaOptions } from "../../jobs/certs/rotate-ca.js";
+import type { JobEvent } from "../../jobs/events.js";
 import { fitted, hanging } from "../../render/wrap.js";
 import { followChange } from "../follow-change.js";
 import type { SecretOptions } from "../secrets.js";

@@ -1,5 +1,5 @@
 import type { Problem } from "../../engine/plan/plan.js";
-import type { ChangeResult } from "../../library/change/result.js";
+import type { ChangeResult } from "../../jobs/run/result.js";
 import { problemLines } from "../../render/error-text.js";
 import { codeOf } from "../print-result.js";
 import type { Session } from "../session.js";

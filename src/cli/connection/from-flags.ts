@@ -30,7 +30,7 @@ export async function connectionFromFlags(session: Session, name?: string): Prom
   const { cwd, env } = session.terminal;
   const flags = session.access;
   const variables = flagsInVariables(env, flags);
-  const preset = flags.preset && (await import("../../library/here/presets.js")).findPreset(flags.preset);
+  const preset = flags.preset && (await import("../../jobs/connect/here/presets.js")).findPreset(flags.preset);
   const settings: AccessFlags = { ...variables, ...preset, ...flags };
   const { endpoints, origin, serverName } = await findEndpoints(session, settings);
   // The metrics of a preset are those of its own endpoint.

@@ -1,7 +1,7 @@
 /** `--ssh` → Connection. The flags for a login win over the members' own files. */
 import { loginOf } from "../../cluster-file/connection-to.js";
-import type { ClusterOptions } from "../../library/context.js";
-import { findOnHosts } from "../../library/found/on-hosts.js";
+import type { ClusterOptions } from "../../jobs/connect/context.js";
+import { findOnHosts } from "../../jobs/connect/machines/on-hosts.js";
 import type { Session } from "../session.js";
 import { timeoutsOf, wordsOf, type Chosen } from "./from-flags.js";
 import { userLoginOf } from "./user.js";

@@ -5,7 +5,7 @@ import { passwordIn } from "../../cluster-file/connection-file/password.js";
 import { loginOf } from "../../cluster-file/connection-to.js";
 import type { Connection } from "../../cluster-file/connection.js";
 import type { WorkloadRequest } from "../../cluster-file/workload.js";
-import { findWorkload } from "../../library/workloads/find-workload.js";
+import { findWorkload } from "../../jobs/connect/workload/find-workload.js";
 import type { Session } from "../session.js";
 import type { AccessFlags } from "./flags.js";
 import { timeoutsOf, wordsOf, type Chosen } from "./from-flags.js";

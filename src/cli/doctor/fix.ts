@@ -1,7 +1,7 @@
 /** `quorate doctor --fix`. */
-import { hasEnded } from "../../library/change/result.js";
-import type { JobEvent } from "../../library/events.js";
-import { fix, type FixResult } from "../../library/upkeep/fix.js";
+import { hasEnded } from "../../jobs/run/result.js";
+import type { JobEvent } from "../../jobs/events.js";
+import { fix, type FixResult } from "../../jobs/doctor/fix.js";
 import { doctorLines } from "../../render/doctor-text.js";
 import { planLines } from "../../render/plan-text.js";
 import { noRepairLines, repairJson, repairLines } from "../../render/repair-text.js";

@@ -1,5 +1,5 @@
 /** `quorate doctor --measure`. */
-import { measure } from "../../library/inspect/measure.js";
+import { measure } from "../../jobs/doctor/measure.js";
 import { isFit, measurementJson, measurementLines } from "../../render/measurement-text.js";
 import type { SecretOptions } from "../secrets.js";
 import { exit, type Session } from "../session.js";

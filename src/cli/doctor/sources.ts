@@ -5,7 +5,7 @@ import { resolve } from "node:path";
 import type { Readable } from "node:stream";
 import { setTimeout as delay } from "node:timers/promises";
 import { fitted } from "../../render/wrap.js";
-import type { LogInput } from "../../use-cases/doctor/read-logs.js";
+import type { LogInput } from "../../jobs/doctor/read-logs.js";
 import { flagTarget } from "../connection/target.js";
 import { variablesNameCluster } from "../connection/variables.js";
 import type { Session } from "../session.js";

@@ -3,18 +3,18 @@ import { existsSync } from "node:fs";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { Connection } from "../../cluster-file/connection.js";
 import type { WorkloadMember } from "../../cluster-file/workload.js";
-import { memberHere, membersHere, usualEndpoint } from "../../library/here/search.js";
-import { containersHere } from "../../library/workloads/find-workload.js";
-import { isRunByUnit } from "../../use-cases/discovery/containers/in-unit.js";
+import { memberHere, membersHere, usualEndpoint } from "../../jobs/connect/here/search.js";
+import { containersHere } from "../../jobs/connect/workload/find-workload.js";
+import { isRunByUnit } from "../../jobs/connect/discovery/containers/in-unit.js";
 import { urlText } from "../../engine/observe/settings/urls.js";
 import { urlsFromOwnHost } from "../../engine/observe/settings/routes.js";
-import { onItsHost } from "../../use-cases/discovery/member-certificates.js";
-import type { FoundHere } from "../../use-cases/here/find-here.js";
-import { rootNote, settingsNote, titleOfFound } from "../../use-cases/here/titles.js";
+import { onItsHost } from "../../jobs/connect/discovery/member-certificates.js";
+import type { FoundHere } from "../../jobs/connect/here/find-here.js";
+import { rootNote, settingsNote, titleOfFound } from "../../jobs/connect/here/titles.js";
 import type { AccessFlags } from "../connection/flags.js";
 import type { Session } from "../session.js";
 import { several, type Offer } from "./several.js";
-import { passedOverText } from "../../use-cases/workload/passed-over.js";
+import { passedOverText } from "../../jobs/connect/workload/passed-over.js";
 
 export interface Choice {
   /** In a sentence. */

@@ -1,10 +1,10 @@
 /** What was found on this machine → Connection. The flags for a login win over the member's own files. */
 import { connectionTo } from "../../cluster-file/connection-to.js";
 import type { Connection } from "../../cluster-file/connection.js";
-import { withOthers } from "../../library/found/with-others.js";
-import { requestFor } from "../../library/here/search.js";
-import type { FoundHere } from "../../use-cases/here/find-here.js";
-import { obstacleToRepair } from "../../use-cases/here/obstacle.js";
+import { withOthers } from "../../jobs/connect/machines/with-others.js";
+import { requestFor } from "../../jobs/connect/here/search.js";
+import type { FoundHere } from "../../jobs/connect/here/find-here.js";
+import { obstacleToRepair } from "../../jobs/connect/here/obstacle.js";
 import { timeoutsOf, wordsOf, type Chosen } from "../connection/from-flags.js";
 import { userLoginOf } from "../connection/user.js";
 import { flagsInVariables } from "../connection/variables.js";

@@ -1,5 +1,5 @@
 /** A member of this machine that a repair of an earlier release has taken over keeps its cluster file. */
-import { isInForce, keptFileOf } from "../../library/here/kept-file.js";
+import { isInForce, keptFileOf } from "../../jobs/connect/here/kept-file.js";
 import { changedSession, printCluster } from "../connection/access.js";
 import type { Session } from "../session.js";
 import { searchHere } from "./choose.js";

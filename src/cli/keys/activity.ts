@@ -1,5 +1,5 @@
 /** `quorate du --watch`. */
-import { activity, type ActivityOptions } from "../../library/keys/activity.js";
+import { activity, type ActivityOptions } from "../../jobs/keys/activity.js";
 import { activityJson, activityLines } from "../../render/activity-text.js";
 import type { ConnectionFlags } from "../connection/flags.js";
 import { onInterrupt } from "../interrupt.js";

@@ -1,9 +1,9 @@
 /** Reads a backup or the running cluster. It is loaded only for these, so that a file is read sooner. */
 import type { KeySet } from "../../data/keys/key-set.js";
 import type { Usage } from "../../data/keys/usage/usage.js";
-import { du, type DuOptions } from "../../library/files/du.js";
-import { readKeys, type ReadKeysOptions } from "../../library/keys/read-keys.js";
-import { readCheckedKeys, revisionInCluster } from "../../library/keys/revision-source.js";
+import { du, type DuOptions } from "../../jobs/keys/du.js";
+import { readKeys, type ReadKeysOptions } from "../../jobs/keys/read-keys.js";
+import { readCheckedKeys, revisionInCluster } from "../../jobs/keys/revision-source.js";
 import type { ConnectionFlags } from "../connection/flags.js";
 import { followJob, type OnEvent } from "../follow-job.js";
 import type { Session } from "../session.js";

@@ -1,6 +1,6 @@
 /** What `restore --before-deletion` reports. */
 import type { Deletion } from "../../data/undo/deletion-report.js";
-import type { JobEvent } from "../../library/events.js";
+import type { JobEvent } from "../../jobs/events.js";
 import { deletionLines, deletionsJson, possibleValueLines, shortfallLines } from "../../render/deletion-lines.js";
 import { fitted } from "../../render/wrap.js";
 import { exit, type Session } from "../session.js";

@@ -7,7 +7,7 @@ import { keyArgument, parseKey } from "../../data/keys/key-text.js";
 import { storedFormOf } from "../../data/kubernetes/decode/stored-form.js";
 import { objectChanges } from "../../data/kubernetes/field-changes.js";
 import type { ObjectChanges } from "../../data/kubernetes/object-changes.js";
-import { readHistory } from "../../library/keys/key-history.js";
+import { readHistory } from "../../jobs/keys/history.js";
 import { historyJson, historyLines } from "../../render/history-lines.js";
 import { jsonText } from "../../render/printable.js";
 import { hanging, wrap } from "../../render/wrap.js";

@@ -1,6 +1,6 @@
 /** The options that name a file in place of a backup, and what is reported about that file. */
 import { Option, type Command } from "commander";
-import type { JobEvent } from "../../library/events.js";
+import type { JobEvent } from "../../jobs/events.js";
 import { wrap } from "../../render/wrap.js";
 import type { Session } from "../session.js";
 

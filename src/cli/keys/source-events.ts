@@ -1,5 +1,5 @@
 /** Reports on standard error which backup the keys are from. */
-import type { JobEvent } from "../../library/events.js";
+import type { JobEvent } from "../../jobs/events.js";
 import { reachedLines } from "../../render/archive-text.js";
 import { hanging } from "../../render/wrap.js";
 import type { Session } from "../session.js";

@@ -2,8 +2,8 @@
 import type { Moment } from "../../data/archive/moment.js";
 import type { KeySet } from "../../data/keys/key-set.js";
 import { parseKey } from "../../data/keys/key-text.js";
-import { readKeysOfFile } from "../../library/files/read-file.js";
-import type { ReadKeysOptions } from "../../library/keys/read-keys.js";
+import { readKeysOfFile } from "../../jobs/keys/read-file.js";
+import type { ReadKeysOptions } from "../../jobs/keys/read-keys.js";
 import type { ConnectionFlags } from "../connection/flags.js";
 import type { MomentOptions } from "../moment-options.js";
 import type { Session } from "../session.js";

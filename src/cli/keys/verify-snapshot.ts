@@ -1,6 +1,6 @@
 /** `quorate backup verify --snapshot FILE`. */
 import { count } from "../../base/errors/count.js";
-import { verifySnapshot } from "../../library/files/verify-snapshot.js";
+import { verifySnapshot } from "../../jobs/backup/verify-snapshot.js";
 import { signedLines } from "../../render/backup-text.js";
 import { elapsed } from "../../render/duration.js";
 import { wrap } from "../../render/wrap.js";

@@ -1,6 +1,6 @@
 /** `quorate restore` of a whole cluster. */
 import type { Spec } from "../../cluster-file/spec.js";
-import { restore } from "../../library/restore/restore.js";
+import { restore } from "../../jobs/restore/restore.js";
 import { followChange } from "../follow-change.js";
 import { printProof } from "../prove.js";
 import { printRehearsal } from "../rehearse.js";

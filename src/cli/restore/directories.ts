@@ -1,5 +1,5 @@
 /** `quorate restore --to-dir DIR`: data directories for those who start etcd themselves. */
-import { restoreToFolder } from "../../library/files/restore-to-folder.js";
+import { restoreToFolder } from "../../jobs/restore/to-dir.js";
 import { foldersJson, foldersLines } from "../../render/folders-text.js";
 import { followJob } from "../follow-job.js";
 import { restoreView } from "../restore-view.js";

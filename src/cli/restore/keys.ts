@@ -1,6 +1,6 @@
 /** `quorate restore --prefix P --into-live`: put chosen keys back into the running cluster. */
 import type { Deletion } from "../../data/undo/deletion-report.js";
-import { restoreKeys } from "../../library/keys/restore-keys.js";
+import { restoreKeys } from "../../jobs/keys/restore.js";
 import { printShortfall } from "../keys/deletion.js";
 import { printSnapshotNotes } from "../keys/snapshot-options.js";
 import { choiceOf } from "../keys/source.js";

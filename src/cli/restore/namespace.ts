@@ -15,7 +15,7 @@ export async function intoNamespace(
   { access, consent, source, options }: NamespaceJob,
 ): Promise<number> {
   const { backup: name, ...others } = source;
-  const { restoreNamespace } = await import("../../library/keys/restore-namespace.js");
+  const { restoreNamespace } = await import("../../jobs/keys/restore-namespace.js");
   let deletions: readonly Deletion[] = [];
   const code = await followKeys(session, { ...access, ...consent }, async (context, chosen) => {
     await demandNamedCluster(session, context, consent);

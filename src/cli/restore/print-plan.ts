@@ -1,5 +1,5 @@
 /** `quorate restore --dry-run`: print the plan. */
-import type { ChangeResult } from "../../library/change/result.js";
+import type { ChangeResult } from "../../jobs/run/result.js";
 import { planLines } from "../../render/plan-text.js";
 import { planJson } from "../../render/run-json.js";
 import { exit, type Session } from "../session.js";

@@ -1,5 +1,5 @@
 /** `quorate restore --undo`: return from an unfinished restore to the old data and units. */
-import { undoRestore as undo } from "../../library/restore/undo-restore.js";
+import { undoRestore as undo } from "../../jobs/restore/undo.js";
 import { followChange } from "../follow-change.js";
 import { codeOf } from "../print-result.js";
 import type { Session } from "../session.js";

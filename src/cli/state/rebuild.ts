@@ -2,8 +2,8 @@
 import { count } from "../../base/errors/count.js";
 import { quorateText } from "../../base/errors/instructions.js";
 import { platformKeeps } from "../../platforms/of-cluster.js";
-import { whileLocked } from "../../use-cases/change/locking.js";
-import { rebuildRecords } from "../../use-cases/set-up/rebuild-records.js";
+import { whileLocked } from "../../jobs/run/locking.js";
+import { rebuildRecords } from "../../jobs/state/rebuild.js";
 import { demandConsent } from "../ask.js";
 import { invocationOf } from "../connection/access.js";
 import type { SecretOptions } from "../secrets.js";

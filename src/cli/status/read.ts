@@ -1,7 +1,7 @@
 /** What `quorate status` reports of one cluster, and its exit code. */
 import { specBehind, type Connection } from "../../cluster-file/connection.js";
 import { isServing } from "../../engine/diagnosis/verdict/members.js";
-import { status, type Status } from "../../library/inspect/status.js";
+import { status, type Status } from "../../jobs/status/status.js";
 import { troubleLines } from "../../render/backup-text.js";
 import { statusRows, unexpectedRows } from "../../render/status-rows.js";
 import { statusJson } from "../../render/status-table.js";

@@ -4,7 +4,7 @@ import { QuorateError } from "../../base/errors/errors.js";
 import { quorateText } from "../../base/errors/instructions.js";
 import { adoptionJson, adoptionLines } from "../../render/adoption-text.js";
 import { problemLines } from "../../render/error-text.js";
-import { targetsOf } from "../../use-cases/discovery/target.js";
+import { targetsOf } from "../../jobs/connect/discovery/target.js";
 import { inspectAdoption, takeOver, type AdoptOptions, type Subject } from "../adoption.js";
 import { invocationOf } from "../connection/access.js";
 import { declareLogin } from "../login.js";
@@ -88,7 +88,7 @@ export const verb: Verb = {
 async function subjectHere({ terminal }: Session, { unit }: AdoptOptions): Promise<Subject> {
   if (terminal.findsHere !== true)
     throw new QuorateError("E_USAGE", "no host is named, and QUORATE_FIND=off rules out this machine");
-  const { memberHere, membersHere } = await import("../../library/here/search.js");
+  const { memberHere, membersHere } = await import("../../jobs/connect/here/search.js");
   const found = unit === undefined ? await membersHere() : [await memberHere(unit)];
   const [here, another] = found;
   if (here === undefined)

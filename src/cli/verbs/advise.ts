@@ -1,6 +1,6 @@
 /** `quorate advise`: problems and risks of the cluster. */
 import { isPressing } from "../../engine/diagnosis/advice/advise.js";
-import { advise } from "../../library/inspect/advise.js";
+import { advise } from "../../jobs/advise/advise.js";
 import { adviceLines } from "../../render/advice-text.js";
 import { declareConnection, type ConnectionFlags } from "../connection/flags.js";
 import { declareSecrets, type SecretOptions } from "../secrets.js";

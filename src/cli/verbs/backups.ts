@@ -1,5 +1,5 @@
 /** `quorate backups`: the catalogue. */
-import { backups as listBackups } from "../../library/backups/backups.js";
+import { backups as listBackups } from "../../jobs/backup/backups.js";
 import { pinLines, scheduleLines } from "../../render/backup-policy-text.js";
 import { backupsTable, listingHints, troubleLines } from "../../render/backup-text.js";
 import { lastRehearsalLines } from "../../render/last-rehearsals-text.js";

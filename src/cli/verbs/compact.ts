@@ -1,5 +1,5 @@
 /** `quorate compact`: remove superseded revisions. */
-import { compact, defaultKeep } from "../../library/upkeep/compact.js";
+import { compact, defaultKeep } from "../../jobs/defrag/compact.js";
 import { declareConnection } from "../connection/flags.js";
 import { followChange } from "../follow-change.js";
 import { printDone } from "../print-result.js";

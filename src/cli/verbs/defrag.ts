@@ -2,7 +2,7 @@
 import { InvalidArgumentError } from "commander";
 import { expectedSize, formatSize, parseSize } from "../../cluster-file/quantities.js";
 import { usualThreshold } from "../../engine/observe/database.js";
-import { defrag, isFreePercent } from "../../library/upkeep/defrag.js";
+import { defrag, isFreePercent } from "../../jobs/defrag/defrag.js";
 import { declareConnection } from "../connection/flags.js";
 import { followChange } from "../follow-change.js";
 import { printDone } from "../print-result.js";

@@ -3,8 +3,8 @@ import { snapshotsFolder, unencryptedIn } from "../../adapters/records/saved-sna
 import { isEncrypting } from "../../cluster-file/backup-spec.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import type { Plan } from "../../engine/plan/plan.js";
-import { destroy } from "../../library/change/destroy.js";
-import type { Context } from "../../library/context.js";
+import { destroy } from "../../jobs/up/destroy.js";
+import type { Context } from "../../jobs/connect/context.js";
 import { fitted } from "../../render/wrap.js";
 import { followChange } from "../follow-change.js";
 import { codeOf } from "../print-result.js";

@@ -1,9 +1,9 @@
 /** `quorate drill`: inflict one fault on one member while clients use the cluster, and judge what they got. */
 import { QuorateError } from "../../base/errors/errors.js";
 import { everyFault } from "../../cluster-file/drill.js";
-import { demandMembers } from "../../library/check-options.js";
-import { drillAll } from "../../library/drill/drill-all.js";
-import { drill, type DrillResult } from "../../library/drill/drill.js";
+import { demandMembers } from "../../jobs/run/check-options.js";
+import { drillAll } from "../../jobs/drill/drill-all.js";
+import { drill, type DrillResult } from "../../jobs/drill/drill.js";
 import { drillsSummary } from "../../render/drill-text.js";
 import { fitted } from "../../render/wrap.js";
 import { declareWorkload } from "../connection/flags.js";

@@ -2,8 +2,8 @@
 import { Option } from "commander";
 import { QuorateError } from "../../base/errors/errors.js";
 import { parseKey } from "../../data/keys/key-text.js";
-import type { DuOptions } from "../../library/files/du.js";
-import { duOfFile } from "../../library/files/read-file.js";
+import type { DuOptions } from "../../jobs/keys/du.js";
+import { duOfFile } from "../../jobs/keys/read-file.js";
 import { usageJson, usageLines } from "../../render/usage-text.js";
 import { declareConnection } from "../connection/flags.js";
 import { followJob } from "../follow-job.js";

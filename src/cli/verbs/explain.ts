@@ -1,7 +1,7 @@
 /** `quorate explain CODE`: what an error code means and what to do about it. */
 import { catalogue } from "../../base/errors/catalogue.js";
 import { hanging } from "../../render/wrap.js";
-import { explain } from "../../use-cases/inspect/explain.js";
+import { explain } from "../../jobs/explain/explain.js";
 import { exit } from "../session.js";
 import { examples, type Verb } from "../verb.js";
 import { manualLines } from "../../render/manual-text.js";

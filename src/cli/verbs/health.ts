@@ -1,6 +1,6 @@
 /** `quorate health`: check that every member can commit a proposal. */
 import type { Health } from "../../engine/observe/health.js";
-import { health, watchHealth } from "../../library/inspect/health.js";
+import { health, watchHealth } from "../../jobs/status/health.js";
 import { healthJson } from "../../render/health-lines.js";
 import { declareConnection, type ConnectionFlags } from "../connection/flags.js";
 import { printHealth } from "../print-health.js";

@@ -4,7 +4,7 @@ import { warningLines } from "../../render/error-text.js";
 import { tutorialVariables } from "../../cluster-file/environment.js";
 import { layouts } from "../../cluster-file/layouts.js";
 import type { Spec } from "../../cluster-file/spec.js";
-import { init, type InitRequest } from "../../use-cases/set-up/init.js";
+import { init, type InitRequest } from "../../jobs/init/init.js";
 import { declareConnection } from "../connection/flags.js";
 import { initConnection } from "../connection/init.js";
 import { declareLogin, loginOf, type LoginOptions } from "../login.js";

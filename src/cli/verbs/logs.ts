@@ -1,7 +1,7 @@
 /** `quorate logs MEMBER`: the last lines of a member's log, from its host. */
 import { QuorateError } from "../../base/errors/errors.js";
-import type { Context } from "../../library/context.js";
-import { followLog, logs } from "../../library/inspect/logs.js";
+import type { Context } from "../../jobs/connect/context.js";
+import { followLog, logs } from "../../jobs/logs/logs.js";
 import { logOrLogs } from "../parser/hints.js";
 import { declareSecrets, type SecretOptions } from "../secrets.js";
 import { exit, type Session } from "../session.js";

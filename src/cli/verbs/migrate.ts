@@ -1,7 +1,7 @@
 /** `quorate migrate`: move a StatefulSet of Bitnami's chart to etcd's official image. */
-import type { Question } from "../../library/consent.js";
-import type { JobEvent } from "../../library/events.js";
-import { demandOneJob, migrate } from "../../library/workloads/migrate.js";
+import type { Question } from "../../jobs/run/consent.js";
+import type { JobEvent } from "../../jobs/events.js";
+import { demandOneJob, migrate } from "../../jobs/migrate/migrate.js";
 import { signedLines } from "../../render/backup-text.js";
 import { migrationEndLines, migrationPlanLines } from "../../render/migration-text.js";
 import { keyAdvice } from "../backup/take.js";

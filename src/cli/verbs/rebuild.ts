@@ -1,7 +1,7 @@
 /** `quorate rebuild MEMBER`: replace wrong or broken data of a member by that of the others. */
 import type { HashComparison } from "../../engine/observe/hashes.js";
-import type { JobEvent } from "../../library/events.js";
-import { rebuild } from "../../library/upkeep/rebuild.js";
+import type { JobEvent } from "../../jobs/events.js";
+import { rebuild } from "../../jobs/recover/rebuild.js";
 import { hashJson, hashLines } from "../../render/hash-lines.js";
 import { invocationOf } from "../connection/access.js";
 import { declareWorkload } from "../connection/flags.js";

@@ -1,6 +1,6 @@
 /** `quorate recover-space`: compact, defragment, and only then disarm the NOSPACE alarm. */
 import { byHand, quorate, unlessKept, withFile, withoutFile } from "../../base/errors/advice.js";
-import { recoverSpace } from "../../library/upkeep/recover-space.js";
+import { recoverSpace } from "../../jobs/defrag/recover-space.js";
 import { adviceFor } from "../../platforms/of-cluster.js";
 import { declareConnection } from "../connection/flags.js";
 import { followChange } from "../follow-change.js";

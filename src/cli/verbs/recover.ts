@@ -1,9 +1,9 @@
 /** `quorate recover`: find out what is broken, and repair one case after the other. */
 import { QuorateError } from "../../base/errors/errors.js";
 import type { RecoveryOptions } from "../../engine/recovery/situation.js";
-import type { JobEvent } from "../../library/events.js";
-import { recover, type RecoverResult } from "../../library/upkeep/recover.js";
-import { isRemovalDue } from "../../library/upkeep/remove-gone.js";
+import type { JobEvent } from "../../jobs/events.js";
+import { recover, type RecoverResult } from "../../jobs/recover/recover.js";
+import { isRemovalDue } from "../../jobs/recover/remove-gone.js";
 import { planLines } from "../../render/plan-text.js";
 import { planJson } from "../../render/run-json.js";
 import { declareConnection } from "../connection/flags.js";

@@ -1,6 +1,6 @@
 /** `quorate restart MEMBER…`: restart members that run, without any change. */
 import { QuorateError } from "../../base/errors/errors.js";
-import { restart } from "../../library/change/restart.js";
+import { restart } from "../../jobs/up/restart.js";
 import { followChange } from "../follow-change.js";
 import { printDone } from "../print-result.js";
 import { declareUpkeep, type UpkeepOptions } from "../upkeep-verb.js";

@@ -1,6 +1,6 @@
 /** `quorate stop [MEMBER]`: end every process, or that of one member; the data is kept. */
 import { quorateText } from "../../base/errors/instructions.js";
-import { stop } from "../../library/change/stop.js";
+import { stop } from "../../jobs/up/stop.js";
 import { invocationOf } from "../connection/access.js";
 import { followChange } from "../follow-change.js";
 import { codeOf, printDone } from "../print-result.js";

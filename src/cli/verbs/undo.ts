@@ -1,7 +1,7 @@
 /** `quorate undo`: apply the cluster file from before a run, as a plan like any other. */
 import { quorateText } from "../../base/errors/instructions.js";
-import { undo } from "../../library/change/undo.js";
-import type { JobEvent } from "../../library/events.js";
+import { undo } from "../../jobs/up/undo.js";
+import type { JobEvent } from "../../jobs/events.js";
 import { unifiedDiff } from "../../render/diff.js";
 import { diffLines } from "../../render/diff-text.js";
 import { invocationOf } from "../connection/access.js";

@@ -1,7 +1,7 @@
 /** `quorate unlock`: show who holds the cluster's lock, and release it. */
 import { quorateText } from "../../base/errors/instructions.js";
-import { lockHolders, unlock } from "../../library/change/unlock.js";
-import type { HeldLock } from "../../use-cases/change/locking.js";
+import { lockHolders, unlock } from "../../jobs/unlock/unlock.js";
+import type { HeldLock } from "../../jobs/run/locking.js";
 import { demandConsent } from "../ask.js";
 import { invocationOf } from "../connection/access.js";
 import { declareSecrets, type SecretOptions } from "../secrets.js";

@@ -1,7 +1,7 @@
 /** `quorate up`: create or change the cluster as the file says, and check that it is healthy. */
 import { invariant } from "../../base/errors/errors.js";
-import { up } from "../../library/change/up.js";
-import type { Question } from "../../library/consent.js";
+import { up } from "../../jobs/up/up.js";
+import type { Question } from "../../jobs/run/consent.js";
 import { followChange } from "../follow-change.js";
 import { declarePlanning, type PlanningFlags } from "../planning-flags.js";
 import { printProof } from "../prove.js";

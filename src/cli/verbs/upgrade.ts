@@ -1,7 +1,7 @@
 /** `quorate upgrade`: change the version of etcd by a safe path, or check whether an upgrade will work. */
 import { Option, type Command } from "commander";
 import { QuorateError } from "../../base/errors/errors.js";
-import { upgrade } from "../../library/change/upgrade.js";
+import { upgrade } from "../../jobs/upgrade/upgrade.js";
 import type { CheckFlags } from "../check-upgrade.js";
 import { declareConnection } from "../connection/flags.js";
 import { flagTarget } from "../connection/target.js";

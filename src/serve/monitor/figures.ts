@@ -1,5 +1,5 @@
 /** The worst member by each headline figure, judged by the limits of the alerts. Pure. */
-import { syncLimitSeconds } from "../../use-cases/export/formats/prometheus/rules/speed.js";
+import { syncLimitSeconds } from "../../jobs/export/formats/prometheus/rules/speed.js";
 import { quotaShareLimit } from "./notify/conditions.js";
 import type { Figure, Figures, MemberState, Speed } from "./state.js";
 

@@ -7,7 +7,7 @@ import { textNow } from "../../base/files/if-there.js";
 import { jsonIn } from "../../base/files/json.js";
 import { refuseNewerRecord } from "../../base/files/record-file.js";
 import { parseRecord } from "../../base/files/record-format.js";
-import { causeShape as cause, healingShape, incidentShape } from "../../use-cases/heal/stored.js";
+import { causeShape as cause, healingShape, incidentShape } from "../../jobs/heal/stored.js";
 
 const [text, number] = [z.string(), z.number()];
 const { certainty } = cause.shape;

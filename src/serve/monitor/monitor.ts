@@ -14,7 +14,7 @@ import type {
   RunRow,
   RunView,
 } from "./state.js";
-import type { NewDataNames } from "../../library/deprecated/new-data.js";
+import type { NewDataNames } from "../../jobs/deprecated/new-data.js";
 
 export interface Monitor {
   /** Sorted by ID. From memory, like `get` and `history`. */

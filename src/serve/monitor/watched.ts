@@ -23,7 +23,7 @@ import { emptyMemory, readMemory, writeMemory, type Memory } from "./memory.js";
 import { demandSameCluster } from "./mistyped-name.js";
 import type { Log, MonitorOptions } from "./monitor.js";
 import type { Channel } from "./notify/channels.js";
-import type { ApiState, Clues } from "../../use-cases/watch/api.js";
+import type { ApiState, Clues } from "../../jobs/heal/watch/api.js";
 import type { VaultsState } from "./observe/backups.js";
 import { collectEvidence } from "./observe/evidence.js";
 import type { HostsState } from "./observe/hosts.js";

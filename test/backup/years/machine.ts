@@ -9,7 +9,7 @@ import { writeSigned } from "../../../src/data/backup/signed.js";
 import type { Vault } from "../../../src/adapters/vault/vault.js";
 import { readCatalogue } from "../../../src/data/backup/catalogue.js";
 import type { Store } from "../../../src/data/backup/store.js";
-import { lineageOfBackup } from "../../../src/use-cases/backup/backup-lineage.js";
+import { lineageOfBackup } from "../../../src/jobs/backup/backup-lineage.js";
 import { sourceOf, type Data } from "./model-etcd.js";
 
 export class Machine {

@@ -2,7 +2,7 @@
 import { gzipSync } from "node:zlib";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { readLogs } from "../../../src/use-cases/doctor/read-logs.js";
+import { readLogs } from "../../../src/jobs/doctor/read-logs.js";
 import { inputOf, linesOfKind, read, sample } from "./reading.js";
 import { logOf, runtimes, writtenBy } from "./runtimes.js";
 

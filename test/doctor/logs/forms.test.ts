@@ -4,7 +4,7 @@ import { gzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import { digestLines } from "../../../src/engine/diagnosis/evidence/log/digest/digest-lines.js";
 import { maskKeys } from "../../../src/engine/diagnosis/evidence/log/mask-keys.js";
-import { readLogs } from "../../../src/use-cases/doctor/read-logs.js";
+import { readLogs } from "../../../src/jobs/doctor/read-logs.js";
 import { inputOf, linesOfKind, read, sample, storyOf, withoutWarnings } from "./reading.js";
 import { logOf, naming, runtimes, writtenBy, type Written } from "./runtimes.js";
 

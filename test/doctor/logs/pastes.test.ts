@@ -1,6 +1,6 @@
 /** A log gives the same answer however a person has pasted it. */
 import { describe, expect, test } from "vitest";
-import { readLogs } from "../../../src/use-cases/doctor/read-logs.js";
+import { readLogs } from "../../../src/jobs/doctor/read-logs.js";
 import { answerTo, inputOf, jsonLine, read, sample, storyOf } from "./reading.js";
 
 const eachLine =

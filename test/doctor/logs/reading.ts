@@ -5,7 +5,7 @@ import { diagnose } from "../../../src/engine/diagnosis/diagnose.js";
 import type { Diagnosis } from "../../../src/engine/diagnosis/diagnosis.js";
 import { accessToFiles } from "../../../src/engine/diagnosis/evidence/access.js";
 import type { MemberEvidence } from "../../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import { readLogs, type LogInput, type ReadLogs } from "../../../src/use-cases/doctor/read-logs.js";
+import { readLogs, type LogInput, type ReadLogs } from "../../../src/jobs/doctor/read-logs.js";
 
 /**
  * What m1 of three members logged: it starts, compacts, defragments, loses the others for a while with requests

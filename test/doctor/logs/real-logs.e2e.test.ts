@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { MemberEvidence } from "../../../src/engine/diagnosis/evidence/cluster-evidence.js";
 import { digestLines } from "../../../src/engine/diagnosis/evidence/log/digest/digest-lines.js";
-import { readLogs } from "../../../src/use-cases/doctor/read-logs.js";
+import { readLogs } from "../../../src/jobs/doctor/read-logs.js";
 import { realEtcd, type RealEtcd } from "../../support/real-etcd.js";
 import { until } from "../../support/until.js";
 import { linesOfKind, read, storyOf } from "./reading.js";

@@ -5,7 +5,7 @@
  */
 import { diagnose } from "../../../src/engine/diagnosis/diagnose.js";
 import { everyJudge } from "../../../src/engine/diagnosis/judges/every-judge.js";
-import { readBundle } from "../../../src/use-cases/doctor/bundle.js";
+import { readBundle } from "../../../src/jobs/doctor/bundle.js";
 import { grade } from "./grade.js";
 import { bundlePath, savedOutcomes, type Outcome } from "./outcomes.js";
 import { record } from "./recordings.js";

@@ -4,7 +4,7 @@ import { QuorateError } from "../../../src/base/errors/errors.js";
 import { readSpec } from "../../../src/cluster-file/load.js";
 import type { Spec } from "../../../src/cluster-file/spec.js";
 import type { Report } from "../../../src/engine/apply/apply.js";
-import { adoptMembers } from "../../../src/use-cases/adopt/adopt.js";
+import { adoptMembers } from "../../../src/jobs/adopt/adopt-members.js";
 import { writeIdentity, placeOf } from "../fake-identity.js";
 import type { FakeSession } from "../fake-world.js";
 import { CountingWorld } from "../restoring.js";

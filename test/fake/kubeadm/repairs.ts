@@ -1,6 +1,6 @@
 /** The verbs that repair members, in a world of nodes. */
-import { surveyDatabase } from "../../../src/use-cases/change/survey-database.js";
-import { planRecovery } from "../../../src/use-cases/recover/recover.js";
+import { surveyDatabase } from "../../../src/jobs/run/survey/survey-database.js";
+import { planRecovery } from "../../../src/jobs/recover/plan-recovery.js";
 import type { Diagnosis } from "../../../src/engine/recovery/diagnosis.js";
 import type { RecoveryOptions } from "../../../src/engine/recovery/situation.js";
 import { attempt, type Attempt, type AttemptOptions } from "../attempt.js";

@@ -1,8 +1,8 @@
 /** Rehearsals, drills and saved histories of deletions: each release from 5bd26f2 on writes them. */
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import type { History } from "../../../src/use-cases/drill/history.js";
-import { judge } from "../../../src/use-cases/drill/oracle/judge.js";
+import type { History } from "../../../src/jobs/drill/history.js";
+import { judge } from "../../../src/jobs/drill/oracle/judge.js";
 import { ReleasedCluster } from "../released-cluster.js";
 import { importBuilt, type Release } from "../releases.js";
 

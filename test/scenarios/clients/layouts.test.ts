@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { clientProblemsNow } from "../../../src/engine/plan/clients/client-problems.js";
-import { survey } from "../../../src/use-cases/change/survey.js";
+import { survey } from "../../../src/jobs/run/survey/survey.js";
 import type { Attempt } from "../../fake/attempt.js";
 import { ClientsWorld } from "../../fake/clients/clients-world.js";
 import { restore } from "../../fake/restoring.js";

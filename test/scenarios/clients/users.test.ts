@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import type { AuthSpec } from "../../../src/cluster-file/auth-spec.js";
 import type { Spec } from "../../../src/cluster-file/spec.js";
-import { survey } from "../../../src/use-cases/change/survey.js";
+import { survey } from "../../../src/jobs/run/survey/survey.js";
 import { attempt } from "../../fake/attempt.js";
 import { ClientsWorld, withClients } from "../../fake/clients/clients-world.js";
 import { FakeWorld } from "../../fake/fake-world.js";

@@ -1,7 +1,7 @@
 /** These repairs run where quorate reaches the client API, but neither the metrics nor the peer ports. */
 import { expect, it } from "vitest";
 import { EtcdError, type Cluster, type Member } from "../../../src/adapters/etcd/cluster.js";
-import { planRecovery } from "../../../src/use-cases/recover/recover.js";
+import { planRecovery } from "../../../src/jobs/recover/plan-recovery.js";
 import { attempt } from "../../fake/attempt.js";
 import { adoptedNodes, type KubeadmWorld } from "../../fake/kubeadm/kubeadm-world.js";
 import { rebuild, recover } from "../../fake/kubeadm/repairs.js";

@@ -1,6 +1,6 @@
 /** The clients of a drill, with connections and credentials of their own. */
-import type { WorkloadClient } from "../../../src/use-cases/drill/clients/client.js";
-import * as drill from "../../../src/use-cases/drill/clients/workload.js";
+import type { WorkloadClient } from "../../../src/jobs/drill/clients/client.js";
+import * as drill from "../../../src/jobs/drill/clients/workload.js";
 import { openClient, type TlsMaterial, type UserCredentials } from "../../etcd-client/client.js";
 
 export type Workload = drill.Workload;

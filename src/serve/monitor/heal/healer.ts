@@ -3,17 +3,17 @@ import { pauseOf } from "../../../adapters/records/healing.js";
 import { noHealing, type HealSpec } from "../../../cluster-file/heal.js";
 import { milliseconds } from "../../../base/time/monotonic.js";
 import { deadlineOf } from "../../../engine/observe/health.js";
-import type { ApiState } from "../../../use-cases/watch/api.js";
+import type { ApiState } from "../../../jobs/heal/watch/api.js";
 import type { HealingPause, HealingState, RunRow } from "../state.js";
 import type { Watched } from "../watched.js";
 import { backUpFirst, carryOut } from "./carry-out.js";
-import { seeDoctor, withinGrace, type Case, type Decision, type Hold } from "../../../use-cases/heal/decision.js";
-import { unfinishedIn } from "../../../use-cases/heal/for-unfinished.js";
+import { seeDoctor, withinGrace, type Case, type Decision, type Hold } from "../../../jobs/heal/decision.js";
+import { unfinishedIn } from "../../../jobs/heal/for-unfinished.js";
 import { IncidentLog } from "./incident-log.js";
 import { troubleIn } from "./incidents.js";
-import { decide } from "../../../use-cases/heal/policy.js";
+import { decide } from "../../../jobs/heal/policy.js";
 import { reconcile } from "./reconcile.js";
-import { isServingVoter, sightOf, withSight, type History, type Seen } from "../../../use-cases/heal/sight.js";
+import { isServingVoter, sightOf, withSight, type History, type Seen } from "../../../jobs/heal/sight.js";
 import { spareStates } from "./spares.js";
 import {
   dayMs,
@@ -21,7 +21,7 @@ import {
   repairsToday,
   type HealingMemory,
   type StoredIncident,
-} from "../../../use-cases/heal/stored.js";
+} from "../../../jobs/heal/stored.js";
 import { heardLinks } from "../../../engine/observe/unheard-peers.js";
 
 interface Setback {

@@ -7,9 +7,9 @@ import { journalled } from "../runs/journalled.js";
 import { messageOf } from "../problems.js";
 import type { IncidentEntry, RunRow } from "../state.js";
 import type { Watched } from "../watched.js";
-import { runDoctor, seeDoctor } from "../../../use-cases/heal/decision.js";
+import { runDoctor, seeDoctor } from "../../../jobs/heal/decision.js";
 import { addEntry, adviceNow, causeNow, entryLine, isNews, openIn, withIncident, type Trouble } from "./incidents.js";
-import type { StoredIncident } from "../../../use-cases/heal/stored.js";
+import type { StoredIncident } from "../../../jobs/heal/stored.js";
 
 export type Entry = Omit<IncidentEntry, "at">;
 

@@ -1,12 +1,12 @@
 /** The list of incidents, newest first: when one begins and ends, its cause, and its entries. */
 import { tasksAfter, type Replacement } from "../../../cluster-file/replacements.js";
 import { isOutage as isOutageFinding } from "../../../engine/diagnosis/rank.js";
-import type { ApiState } from "../../../use-cases/watch/api.js";
+import type { ApiState } from "../../../jobs/heal/watch/api.js";
 import { isOutage } from "../outage.js";
 import type { Diagnosis, Incident, IncidentCause, IncidentEntry } from "../state.js";
-import { seeDoctor } from "../../../use-cases/heal/decision.js";
-import { hasFailed, type Sight } from "../../../use-cases/heal/sight.js";
-import type { StoredIncident } from "../../../use-cases/heal/stored.js";
+import { seeDoctor } from "../../../jobs/heal/decision.js";
+import { hasFailed, type Sight } from "../../../jobs/heal/sight.js";
+import type { StoredIncident } from "../../../jobs/heal/stored.js";
 
 const mostIncidents = 20;
 const mostEntries = 40;

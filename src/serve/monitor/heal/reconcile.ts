@@ -3,10 +3,10 @@ import { writeReplacements } from "../../../adapters/records/healing.js";
 import type { Replacement } from "../../../cluster-file/replacements.js";
 import type { Spec } from "../../../cluster-file/spec.js";
 import type { Watched } from "../watched.js";
-import type { Case } from "../../../use-cases/heal/decision.js";
-import { hasJoined, isUntouched, unfinishedIn } from "../../../use-cases/heal/for-unfinished.js";
-import { memberIn, type Sight } from "../../../use-cases/heal/sight.js";
-import { dayMs, type HealingMemory, type StoredAction } from "../../../use-cases/heal/stored.js";
+import type { Case } from "../../../jobs/heal/decision.js";
+import { hasJoined, isUntouched, unfinishedIn } from "../../../jobs/heal/for-unfinished.js";
+import { memberIn, type Sight } from "../../../jobs/heal/sight.js";
+import { dayMs, type HealingMemory, type StoredAction } from "../../../jobs/heal/stored.js";
 
 /** @returns whether the records have changed, so that the cluster has to be observed again */
 export async function reconcile(watched: Watched, known: Case): Promise<boolean> {

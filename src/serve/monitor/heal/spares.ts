@@ -2,14 +2,14 @@
 import { digestOf } from "../../../base/files/digest.js";
 import type { HealSpec } from "../../../cluster-file/heal.js";
 import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
-import { surveySpare, withSpare } from "../../../use-cases/heal/survey-spare.js";
+import { surveySpare, withSpare } from "../../../jobs/heal/survey-spare.js";
 import type { World } from "../../../world/world.js";
 import { messageOf } from "../problems.js";
 import type { SpareState } from "../state.js";
 import type { Watched } from "../watched.js";
-import { isServingVoter } from "../../../use-cases/heal/sight.js";
-import { closedPort } from "../../../use-cases/heal/spare-ports.js";
-import { dayMs, type HealingMemory, type SpareCheck } from "../../../use-cases/heal/stored.js";
+import { isServingVoter } from "../../../jobs/heal/sight.js";
+import { closedPort } from "../../../jobs/heal/spare-ports.js";
+import { dayMs, type HealingMemory, type SpareCheck } from "../../../jobs/heal/stored.js";
 
 const againAfterFaultMs = 600_000;
 

@@ -1,5 +1,5 @@
 /** Ends the record of `quorate stop MEMBER` once the member has run again. Alerts need that also without healing. */
-import { endStops } from "../../../use-cases/heal/end-stops.js";
+import { endStops } from "../../../jobs/heal/end-stops.js";
 import type { Watched } from "../watched.js";
 
 export async function stopsTurn(watched: Watched): Promise<void> {

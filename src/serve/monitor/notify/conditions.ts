@@ -1,5 +1,5 @@
 /** What is worth a notification. Pure. */
-import { expiryLimits, type ExpiryLimit } from "../../../use-cases/certificates/expiry-limits.js";
+import { expiryLimits, type ExpiryLimit } from "../../../jobs/certs/expiry-limits.js";
 import { driftLine } from "../drift.js";
 import { entryLine } from "../heal/incidents.js";
 import { isOutage } from "../outage.js";

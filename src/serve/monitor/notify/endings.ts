@@ -1,5 +1,5 @@
 /** What is said when an alert ends. That of a member also ends when the member leaves, which mends nothing of it. Pure. */
-import type { StoredAction } from "../../../use-cases/heal/stored.js";
+import type { StoredAction } from "../../../jobs/heal/stored.js";
 import type { Alert, ClusterState } from "../state.js";
 import { conditions } from "./conditions.js";
 

@@ -10,9 +10,9 @@ import { adviseOnBackups } from "../../../engine/diagnosis/advice/checks/backups
 import { backupOf, keepIn, type BackupSpec } from "../../../cluster-file/backup-spec.js";
 import { specBehind, type Connection } from "../../../cluster-file/connection.js";
 import { siteOfCluster } from "../../../platforms/of-cluster.js";
-import { backupState } from "../../../use-cases/backup/backup-state.js";
-import { reasonsByBackup } from "../../../use-cases/backup/prune-backups.js";
-import { timelinesOf, withLatestSpans } from "../../../use-cases/backup/timeline.js";
+import { backupState } from "../../../jobs/backup/backup-state.js";
+import { reasonsByBackup } from "../../../jobs/backup/prune-backups.js";
+import { timelinesOf, withLatestSpans } from "../../../jobs/backup/timeline.js";
 import type { BackupWorld } from "../../../world/world.js";
 import type { AdviceState, BackupRow, BackupsState } from "../state.js";
 import { signsOf, vaultSigns, type BackupSigns } from "./backup-signs.js";

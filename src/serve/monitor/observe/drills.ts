@@ -1,7 +1,7 @@
 /** The newest drills in the operator's records. */
 import { drillName } from "../../../cluster-file/drill.js";
 import { drillCharts } from "../../../render/drill-charts.js";
-import { isUnfinished } from "../../../use-cases/drill/report.js";
+import { isUnfinished } from "../../../jobs/drill/report.js";
 import { drillLines } from "../../../render/drill-text.js";
 import type { World } from "../../../world/world.js";
 import type { DrillState } from "../state.js";

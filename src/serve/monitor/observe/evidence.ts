@@ -1,10 +1,10 @@
 /** The evidence that the judges get from `quorate serve`: what it observes anyway, and what it collects in trouble. */
 import type { ClusterEvidence } from "../../../engine/diagnosis/evidence/cluster-evidence.js";
-import { examineCluster, examineConnection } from "../../../use-cases/doctor/examine-cluster.js";
-import type { ExamineOptions } from "../../../use-cases/doctor/examine-members.js";
+import { examineCluster, examineConnection } from "../../../jobs/doctor/examine-cluster.js";
+import type { ExamineOptions } from "../../../jobs/doctor/examine-members.js";
 import type { OpenCluster } from "../open-cluster.js";
 import type { Diagnosis } from "../state.js";
-import { diagnosisOf } from "../../../use-cases/watch/diagnosis.js";
+import { diagnosisOf } from "../../../jobs/heal/watch/diagnosis.js";
 import { lastTwo, type MetricsState } from "./metrics.js";
 
 /** @param since readings from before this time are left out */

@@ -2,10 +2,10 @@
 import { outdatedFile } from "../../../cluster-file/replacements.js";
 import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
 import type { HostObservation } from "../../../adapters/host/host.js";
-import { adviceOf } from "../../../use-cases/inspect/advise.js";
-import { collectCertificates } from "../../../use-cases/certificates/certificates.js";
-import { observeHosts } from "../../../use-cases/change/observe-hosts.js";
-import { planOf, survey } from "../../../use-cases/change/survey.js";
+import { adviceOf } from "../../../jobs/advise/collect-advice.js";
+import { collectCertificates } from "../../../jobs/certs/collect-certificates.js";
+import { observeHosts } from "../../../jobs/run/survey/observe-hosts.js";
+import { planOf, survey } from "../../../jobs/run/survey/survey.js";
 import { clientProblemsNow, type ClientProblem } from "../../../engine/plan/clients/client-problems.js";
 import { isTransient, type Plan } from "../../../engine/plan/plan.js";
 import { hasRemains } from "../../../engine/plan/rules/remove-members.js";
@@ -16,7 +16,7 @@ import { planView } from "../runs/plan-view.js";
 import type { CertificateState, ClientState, ClusterState, HostState, PlanView } from "../state.js";
 import { clientHostsIn } from "../../../engine/plan/clients/client-hosts.js";
 import { disksOn } from "../../../engine/observe/disk-room.js";
-import { hostsWithEndedStops } from "../../../use-cases/heal/end-stops.js";
+import { hostsWithEndedStops } from "../../../jobs/heal/end-stops.js";
 
 export interface HostsState extends Pick<ClusterState, "certificates" | "advice" | "clients" | "clientHosts"> {
   readonly hosts: Readonly<Record<string, HostState | undefined>>;

@@ -8,7 +8,7 @@ import {
   type Labels,
 } from "../../../engine/diagnosis/judges/metrics.js";
 import type { MetricsEvidence, MetricsReading } from "../../../engine/diagnosis/evidence/api-evidence.js";
-import { readMetrics } from "../../../use-cases/doctor/sample.js";
+import { readMetrics } from "../../../jobs/doctor/sample.js";
 import type { ConnectionWorld } from "../../../world/world.js";
 import type { MemberState, Speed } from "../state.js";
 

@@ -1,7 +1,7 @@
 /** The last rehearsals in the operator's records, whoever has run them. */
 import type { Rehearsal, RehearsalProblem } from "../../../adapters/records/rehearsal.js";
 import { adviseOnRehearsals, canRehearse } from "../../../engine/diagnosis/advice/rehearsals.js";
-import { lastRehearsals } from "../../../use-cases/inspect/last-rehearsals.js";
+import { lastRehearsals } from "../../../jobs/run/last-rehearsals.js";
 import type { OpenCluster } from "../open-cluster.js";
 import { withoutLogins } from "../problems.js";
 import type { AdviceState, ProblemView, RehearsalState, RehearsalsState } from "../state.js";

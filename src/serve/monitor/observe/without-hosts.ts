@@ -2,8 +2,8 @@
 import type { X509Certificate } from "node:crypto";
 import { compareHashes } from "../../../engine/observe/hashes.js";
 import type { SeenMembers } from "../../../engine/observe/identify-members.js";
-import { adviceOnMembers } from "../../../use-cases/inspect/advise.js";
-import { connectionCertificates } from "../../../use-cases/inspect/connection-certificates.js";
+import { adviceOnMembers } from "../../../jobs/advise/collect-advice.js";
+import { connectionCertificates } from "../../../jobs/connect/connection-certificates.js";
 import type { ConnectionWorld } from "../../../world/world.js";
 import type { CertificateState, HashState } from "../state.js";
 import type { HostsState } from "./hosts.js";

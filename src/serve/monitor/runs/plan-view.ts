@@ -6,7 +6,7 @@ import { unifiedDiff } from "../../../render/diff.js";
 import { nothingToDo, signOf, summary, editsOf } from "../../../render/plan-text.js";
 import { labelOf, valuesText } from "../../../render/setting-lines.js";
 import { kindOf, type Step } from "../../../engine/steps/kinds.js";
-import { textOn, type Hosts } from "../../../use-cases/change/observe-hosts.js";
+import { textOn, type Hosts } from "../../../jobs/run/survey/observe-hosts.js";
 import { withoutLogins } from "../problems.js";
 import type { PlanView, SettingsView, StepView } from "../state.js";
 

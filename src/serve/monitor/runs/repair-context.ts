@@ -2,9 +2,9 @@
 import { dirname } from "node:path";
 import { specBehind, type Connection } from "../../../cluster-file/connection.js";
 import type { Spec } from "../../../cluster-file/spec.js";
-import type { Context } from "../../../library/context.js";
-import { repairSpecOf } from "../../../library/found/repair-spec.js";
-import { withMembersFound } from "../../../library/workloads/of-file.js";
+import type { Context } from "../../../jobs/connect/context.js";
+import { repairSpecOf } from "../../../jobs/connect/machines/repair-spec.js";
+import { withMembersFound } from "../../../jobs/connect/workload/of-file.js";
 import type { Watched } from "../watched.js";
 import { inOwnWorld } from "./task.js";
 

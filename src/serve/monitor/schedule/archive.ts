@@ -3,7 +3,7 @@ import { QuorateError } from "../../../base/errors/errors.js";
 import type { Connection } from "../../../cluster-file/connection.js";
 import type { ArchiveEvent } from "../../../data/archive/events.js";
 import { scheduleOf } from "../../../data/backup/schedule.js";
-import { archive } from "../../../library/backups/archive.js";
+import { archive } from "../../../jobs/archive/archive.js";
 import { contextIn, openCluster } from "../open-cluster.js";
 import { messageOf } from "../problems.js";
 import { journalled } from "../runs/journalled.js";

@@ -1,0 +1,124 @@
+/** Observe a cluster and report its problems and risks. Never changes anything. */
+import { asEtcdError } from "../../adapters/etcd/cluster.js";
+import { isKeptClientValid } from "../../adapters/pki/kept-client.js";
+import { certificateNameOf } from "../../cluster-file/clients/every-kind.js";
+import { keysGiveAccess } from "../../engine/observe/full-access.js";
+import { platformKeeps } from "../../platforms/of-cluster.js";
+import { servingUrl, type Observation } from "../../engine/observe/observation.js";
+import { siteOf } from "../../engine/diagnosis/site-of.js";
+import { configurationFlags } from "../../engine/observe/configuration-file.js";
+import { configurationFileOf, type Flags } from "../../engine/observe/flags.js";
+import { advise, type Advice } from "../../engine/diagnosis/advice/advise.js";
+import { advisedCluster, processOf } from "./advised-cluster.js";
+import { observeEndpoints, observeTrust, withPublished } from "../../engine/observe/observe.js";
+import { observeVerdict, verdictOnMembers } from "../../engine/diagnosis/verdict/observe-answers.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import type { Connection } from "../../cluster-file/connection.js";
+import type { AdvisedCluster } from "../../engine/diagnosis/advice/input.js";
+import { advisedMembers } from "../../engine/diagnosis/advice/of-members.js";
+import type { SeenMembers } from "../../engine/observe/identify-members.js";
+import { accessTo } from "../../engine/diagnosis/evidence/access.js";
+import { evidenceOf } from "../../engine/diagnosis/evidence/of-observation.js";
+import { observeMembers } from "../../engine/observe/observe-members.js";
+import type { BackupWorld, ConnectionWorld, World } from "../../world/world.js";
+import { backupSummary } from "../backup/backup-summary.js";
+import { observeHosts, textOn, type Hosts } from "../run/survey/observe-hosts.js";
+import { restoreNeeds } from "../restore/restore-needs.js";
+import { withCauses } from "./advice-causes.js";
+import { connectionCertificates, expiriesOf, type ConnectionCertificates } from "../connect/connection-certificates.js";
+
+/** @returns the most severe advice first; it includes hosts and members that do not answer */
+export async function adviceOf(spec: Spec, world: World): Promise<Advice[]> {
+  const at = world.clock.now();
+  const [hosts, etcd, backup] = await Promise.all([
+    observeHosts(spec, world, () => ({ program: "etcd" })),
+    observeEndpoints(spec, world),
+    backupSummary(spec, world),
+  ]);
+  const answered = { at, hosts, etcd, ...(await observeTrust(spec, world, hosts, at)) };
+  const observation = await withPublished(spec, world, answered);
+  const configurations = await readConfigurations(spec, world, hosts);
+  const cluster = advisedCluster(spec, observation, (member, path) => configurations[`${member}:${path}`]);
+  const needs = await Promise.all(spec.members.map((member) => restoreNeeds(spec, world, observation, member)));
+  const members = cluster.members.map((member, index) => ({ ...member, restore: needs[index] }));
+  const verdict = await observeVerdict(spec, world, observation);
+  const access = accessTo(spec, (await world.authority.storedClient())?.files);
+  const evidence = { ...evidenceOf({ spec, observation }, verdict), access };
+  const exposure = await exposureOf(spec, world, observation);
+  const advice = advise({ ...cluster, members, backup, verdict, ...exposure, site: siteOf(evidence) });
+  return withCauses(advice, evidence, world);
+}
+
+/** The certificates of those who need few keys or none, by their names in `quorate certs`. */
+const narrowClients = [certificateNameOf("flannel"), "prometheus-scraper"];
+
+async function exposureOf(
+  spec: Spec,
+  world: World,
+  observation: Observation,
+): Promise<Pick<AdvisedCluster, "isOpenToOutsideCa" | "keysWithFullAccess">> {
+  if (!keysGiveAccess(spec) || platformKeeps(spec, "certificates")) return {};
+  const hasOutsideCa = spec.tls?.ca.kind === "given";
+  const keys: string[] = [];
+  for (const name of narrowClients) if (await isKeptClientValid(spec, name, observation.at)) keys.push(name);
+  if ((!hasOutsideCa && keys.length === 0) || !(await isAuthOff(spec, world, observation))) return {};
+  return { isOpenToOutsideCa: hasOutsideCa, keysWithFullAccess: keys };
+}
+
+const authTimeoutMs = 3_000;
+
+/** etcd is asked, since authentication may have been enabled without the cluster file. */
+async function isAuthOff({ members }: Spec, { cluster }: World, observation: Observation): Promise<boolean> {
+  const serving = members.find(({ name }) => observation.etcd[name]?.state === "serving");
+  if (serving === undefined) return false;
+  const { auth } = cluster.member(servingUrl(observation, serving));
+  return (await auth.isEnabled(authTimeoutMs).catch(asEtcdError)) === false;
+}
+
+/** The same without a cluster file: what the members' API, their metrics and their certificates show. */
+export async function adviceOfConnection(
+  connection: Connection,
+  world: ConnectionWorld & BackupWorld,
+): Promise<Advice[]> {
+  const [seen, backup] = await Promise.all([observeMembers(connection, world), backupSummary(connection, world)]);
+  return adviceOnMembers(seen, await connectionCertificates(seen, world), world, backup);
+}
+
+export async function adviceOnMembers(
+  seen: SeenMembers,
+  certificates: ConnectionCertificates,
+  world: ConnectionWorld,
+  backup?: AdvisedCluster["backup"],
+): Promise<Advice[]> {
+  const { connection, observation } = seen;
+  const verdict = await verdictOnMembers(seen, world);
+  const evidence = evidenceOf({ spec: connection, observation }, verdict);
+  const all = advise({
+    ...advisedMembers(seen, expiriesOf(certificates)),
+    backup,
+    verdict,
+    site: siteOf(evidence),
+  });
+  return withCauses(all, evidence, world);
+}
+
+/** Read the configuration files that etcd runs with in adopted clusters. Without any, no host is asked again. */
+async function readConfigurations(spec: Spec, world: World, hosts: Hosts): Promise<Record<string, Flags>> {
+  const questions = spec.members.flatMap(({ name: member }) => {
+    const host = hosts[member];
+    const process = host?.reach === "reachable" ? processOf(host) : undefined;
+    const path = process && configurationFileOf(process.arguments, process.environment);
+    return path === undefined || !path.startsWith("/") ? [] : [{ member, path }];
+  });
+  if (questions.length === 0) return {};
+  const again = await observeHosts(spec, world, ({ name }) => ({
+    texts: questions.filter(({ member }) => member === name).map(({ path }) => path),
+  }));
+  return Object.fromEntries(
+    questions.flatMap(({ member, path }) => {
+      const text = textOn(again[member], path);
+      const flags = text === undefined ? undefined : configurationFlags(text);
+      return flags === undefined ? [] : [[`${member}:${path}`, flags]];
+    }),
+  );
+}

@@ -1,0 +1,81 @@
+/** What the archive contains, and whether it restores. */
+import { join } from "node:path";
+import { readChain } from "../../data/archive/chain.js";
+import type { ChainRow } from "../../data/archive/events.js";
+import { findMoment, type Moment } from "../../data/archive/moment.js";
+import { endTime } from "../../data/archive/read-segment.js";
+import type { Segments } from "../../data/archive/segments.js";
+import { snapshotAt, type Replayed } from "../../data/archive/snapshot-at.js";
+import { isUsable } from "../../data/backup/backup.js";
+import { readCatalogue } from "../../data/backup/catalogue.js";
+import { problemIn, type VaultProblem } from "../../data/backup/failure.js";
+import type { Transfer } from "../../data/backup/fetch.js";
+import { ownAndEarlier } from "../../data/backup/owner.js";
+import { compareWithManifest } from "../../data/backup/proof.js";
+import { inWorkFolder } from "../../base/files/work-folder.js";
+import type { Connection } from "../../cluster-file/connection.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import { failsAs } from "../../engine/steps/ask-cluster.js";
+import type { BackupWorld, World } from "../../world/world.js";
+import { currentMember } from "../connect/cluster-keys.js";
+
+/** The newest backup first. Of the segments, only the names and the last header are read. */
+export async function archiveState(
+  world: Pick<BackupWorld, "backups">,
+): Promise<{ chains: ChainRow[]; problems: VaultProblem[] }> {
+  const store = await world.backups();
+  const { backups, unreachable, refused } = ownAndEarlier(await readCatalogue(store));
+  const problems = [...unreachable, ...refused.map(({ vault, code, message }) => ({ vault, code, message }))];
+  const chains: ChainRow[] = [];
+  for (const backup of backups.filter(isUsable)) {
+    const chain = await readChain(backup);
+    const { end, afterGap, segments } = chain;
+    const url = backup.copies.map(({ vault }) => vault.url).join(", ");
+    problems.push(...chain.unreachable);
+    if (afterGap !== undefined)
+      problems.push({
+        vault: url,
+        code: "E_NOT_ARCHIVED",
+        message: `revisions ${end + 1n} to ${afterGap - 1n} of ${backup.name} are missing`,
+      });
+    chains.push({
+      backup: backup.name,
+      first: backup.manifest.compactRevision.replace(/^0$/, "1"),
+      last: `${end}`,
+      lastAt: await endTime(store, chain).catch((error: unknown) => void problems.push(problemIn({ url }, error))),
+      ...sizeOf(segments),
+    });
+  }
+  return { chains, problems };
+}
+
+/** Vaults merge by themselves, so this is the size in the one that has the most bytes. */
+function sizeOf({ listings }: Segments): Pick<ChainRow, "segments" | "bytes"> {
+  let largest = { segments: 0, bytes: 0 };
+  for (const listing of listings) {
+    let bytes = 0;
+    for (const segment of listing) bytes += segment.bytes;
+    if (bytes >= largest.bytes) largest = { segments: listing.length, bytes };
+  }
+  return largest;
+}
+
+/** The number of revisions that the cluster has after the archive's. @throws like `findMoment`; E_NO_QUORUM */
+export async function archiveLag(connection: Connection, world: Pick<World, "backups" | "cluster">): Promise<number> {
+  const { chain, revision } = await findMoment(await world.backups(), { revision: "latest" });
+  const member = await currentMember(connection, world);
+  const status = await member.status(10_000).catch(failsAs("E_NO_QUORUM", "the revision is unknown", connection.name));
+  if (status.clusterId === chain.backup.manifest.clusterId && status.revision >= revision)
+    return Number(status.revision - revision);
+  throw new QuorateError("E_NOT_ARCHIVED", "the cluster has another history than the archive");
+}
+
+/** Replay to a moment, and check the result in a throw-away etcd. @throws like `snapshotAt`; E_BACKUP_PROOF */
+export const verifyArchive = (world: BackupWorld, moment: Moment & Transfer): Promise<Replayed> =>
+  inWorkFolder(async (folder) => {
+    const file = join(folder, "replayed.db");
+    const replayed = await snapshotAt(await world.backups(), moment, file);
+    const scratch = await world.scratchEtcd(file, replayed.manifest.version);
+    await compareWithManifest(scratch.member, replayed.manifest).finally(() => scratch.stop());
+    return replayed;
+  });

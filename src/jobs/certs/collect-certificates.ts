@@ -1,0 +1,232 @@
+/** Every certificate of a cluster, wherever it is: in the operator's store, on the hosts, and on the wire. */
+import type { X509Certificate } from "node:crypto";
+import { trustPaths } from "../../engine/observe/question.js";
+import { judgeAll } from "../../engine/observe/observe.js";
+import type { HostObservation } from "../../adapters/host/host.js";
+import { chainTo, signs } from "../../adapters/pki/chain.js";
+import { factsOf } from "../../adapters/pki/inspect.js";
+import { pkiFolder } from "../../adapters/pki/files.js";
+import { issuedClients } from "../../adapters/pki/issued-clients.js";
+import { certificatesIn, commonNameOf } from "../../adapters/pki/pem.js";
+import { readRevocations, type RevokedCertificate } from "../../adapters/pki/revocation-record.js";
+import { servedCertificate } from "../../adapters/pki/served.js";
+import { readCertificateFile } from "../../adapters/pki/supplied-pem.js";
+import { platformKeeps } from "../../platforms/of-cluster.js";
+import { here, needsAttention, type CertificateRow, type Certificates } from "./certificate-rows.js";
+import { observeHosts, textOn } from "../run/survey/observe-hosts.js";
+import type { Endpoint, MemberSpec, Spec } from "../../cluster-file/spec.js";
+import type { World } from "../../world/world.js";
+import { certificateNameOf } from "../../cluster-file/clients/every-kind.js";
+import { observeClients } from "../../engine/observe/clients/observe-clients.js";
+import { clientHostsIn } from "../../engine/plan/clients/client-hosts.js";
+import type { ClientHost } from "../../engine/plan/clients/client-host.js";
+
+/** One PEM text and where it was seen. */
+export interface FoundCertificate {
+  readonly use: string;
+  readonly place: string;
+  readonly pem: string;
+}
+
+/** Milliseconds for one listener to show its certificate. */
+const dialDeadline = 3_000;
+
+/** Every certificate that can be seen now, one row each. Hosts and listeners that do not answer are in the remarks. */
+export async function collectCertificates(spec: Spec, world: World): Promise<Certificates> {
+  const { certificates, remarks } = await findCertificates(spec, world);
+  const trusted = [await world.authority.trusted(), world.authority.trustedByPeers?.()];
+  const trustedCertificates = trusted.flatMap((pem) => (pem === undefined ? [] : certificatesIn(pem, "ca")));
+  const rows = merge(certificates, trustedCertificates, world.clock.now());
+  const { revoked, list } = readRevocations(pkiFolder(spec));
+  const crlRemarks =
+    list === undefined
+      ? []
+      : [
+          `CRL: number ${list.number}, ${list.serials.length} serial${list.serials.length === 1 ? "" : "s"}, until ${list.to.slice(0, 10)}`,
+        ];
+  const replaced = merge(await replacedClients(spec), trustedCertificates, world.clock.now())
+    .map((row) => withRevocation(row, revoked))
+    .filter((row) => isAccepted(row, world.clock.now()));
+  const current = rows.map((row) => withRevocation(row, revoked));
+  const issuedRemarks = [...current.filter(isLeftBehind).map(leftBehindRemark), ...replaced.map(replacedRemark)];
+  return {
+    rows: [...current, ...replaced],
+    remarks: [...remarks, ...issuedRemarks, ...crlRemarks],
+  };
+}
+
+/** A certificate is listed once for each place. Its first use is the one that names it. */
+export async function findCertificates(
+  spec: Spec,
+  world: World,
+): Promise<{ certificates: FoundCertificate[]; remarks: string[] }> {
+  const [stored, hosts, wire, clients] = await Promise.all([
+    inStore(spec, world),
+    onHosts(spec, world),
+    onTheWire(spec, world),
+    onClients(spec, world),
+  ]);
+  // quorate's login at kubeadm's etcd is a copy of a node's.
+  const inFiles = platformKeeps(spec, "certificates")
+    ? [...hosts.certificates, ...stored]
+    : [...stored, ...hosts.certificates];
+  return {
+    certificates: [...inFiles, ...wire.certificates, ...clients.certificates],
+    remarks: [...hosts.remarks, ...wire.remarks, ...clients.remarks],
+  };
+}
+
+/** quorate has issued it to a client, and has dropped its CA since. */
+const isLeftBehind = (row: CertificateRow): boolean =>
+  needsAttention(row) &&
+  row.chain === undefined &&
+  row.use.startsWith("client ") &&
+  row.use !== "client root" &&
+  row.places.every((place) => place === here);
+
+const leftBehindRemark = ({ use, issuer }: CertificateRow): string =>
+  `${use}: the members no longer trust its CA (${issuer}); issue a new certificate, or revoke this one if the client is gone`;
+
+/** A client uses its old certificate until somebody gives it the new file, which quorate sees only on listed hosts. */
+const replacedClients = async (spec: Spec): Promise<FoundCertificate[]> =>
+  (await issuedClients(spec))
+    .filter(({ isCurrent, name }) => !isCurrent && !spec.clients?.some(({ kind }) => certificateNameOf(kind) === name))
+    .map(({ name, cert }) => ({ use: `client ${name} (replaced)`, place: here, pem: cert }));
+
+const isAccepted = ({ revoked, chain, notAfter }: CertificateRow, now: number): boolean =>
+  revoked === undefined && chain !== undefined && Date.parse(notAfter) >= now;
+
+function replacedRemark({ use, notAfter, serial }: CertificateRow): string {
+  return `${use}: serial ${serial} may still be in use; give the client its new certificate before ${notAfter.slice(0, 10)}`;
+}
+
+function withRevocation(row: CertificateRow, revoked: readonly RevokedCertificate[]): CertificateRow {
+  const entry = revoked.find(({ serial }) => serial === row.serial);
+  return entry === undefined ? row : { ...row, revoked: { at: entry.at, reason: entry.reason } };
+}
+
+async function inStore(spec: Spec, { authority }: World): Promise<FoundCertificate[]> {
+  const certificates: FoundCertificate[] = [];
+  const note = (use: string, pem: string | undefined): void => {
+    if (pem !== undefined) certificates.push({ use, place: here, pem });
+  };
+  note("ca", await authority.trusted());
+  note("ca", authority.trustedByPeers?.());
+  for (const { name } of spec.members) {
+    const supplied = spec.tls?.supplied?.[name];
+    if (supplied !== undefined) {
+      note(`${name} server`, readCertificateFile(supplied.cert));
+      continue;
+    }
+    const files = (await authority.stored(name))?.files ?? [];
+    for (const use of ["server", "peer"] as const) {
+      const file = files.find((candidate) => candidate.name === `${use}.pem`);
+      if (file !== undefined) note(`${name} ${use}`, Buffer.from(await file.bytes()).toString("utf8"));
+    }
+  }
+  const client = await authority.storedClient();
+  note(platformKeeps(spec, "certificates") ? "copy of healthcheck-client" : "client root", client?.cert);
+  note("peer probe", client?.probe?.cert);
+  for (const { name, cert, isCurrent } of await issuedClients(spec)) if (isCurrent) note(`client ${name}`, cert);
+  return certificates;
+}
+
+async function onHosts(spec: Spec, world: World): Promise<{ certificates: FoundCertificate[]; remarks: string[] }> {
+  const hosts = await observeHosts(spec, world);
+  const unreachable = Object.entries(hosts).flatMap(([name, host]) =>
+    host.reach === "unreachable" ? [`${name}: ${host.error.message}`] : [],
+  );
+  const wrong = Object.entries(judgeAll(spec, world, hosts, world.clock.now())).flatMap(([name, { reasons }]) =>
+    reasons.map((reason) => `${name}: ${reason}`),
+  );
+  return {
+    certificates: spec.members.flatMap((member) => ofHost(spec, member, hosts[member.name])),
+    remarks: [...unreachable, ...wrong],
+  };
+}
+
+async function onClients(spec: Spec, world: World): Promise<{ certificates: FoundCertificate[]; remarks: string[] }> {
+  const observed = await observeClients({ spec, world });
+  const certificates = Object.entries(observed.clients?.hosts ?? {}).flatMap(([name, seen]) => {
+    const pem = seen.state === "unknown" ? undefined : seen.used.certificate?.pem;
+    return pem === undefined ? [] : [{ use: `client ${name}`, place: name, pem }];
+  });
+  return { certificates, remarks: clientHostsIn(observed)?.map(clientRemark) ?? [] };
+}
+
+function clientRemark({ name, state, why, notAfter, endpoints }: ClientHost): string {
+  if (state === "unknown") return `${name}: ${why}`;
+  const certificate = notAfter === undefined ? "no certificate was found" : `expires ${notAfter.slice(0, 10)}`;
+  return `${name}: ${certificate}; endpoints ${endpoints?.join(", ") ?? "unknown"}`;
+}
+
+function ofHost(spec: Spec, member: MemberSpec, host: HostObservation | undefined): FoundCertificate[] {
+  const { texts } = trustPaths(spec, member);
+  const paths = {
+    ca: texts.ca,
+    [`${member.name} server`]: texts.server,
+    [`${member.name} peer`]: texts.peer,
+    [`${member.name} healthcheck-client`]: texts.healthcheck,
+    [`${member.name} apiserver-etcd-client`]: texts.apiServer,
+  };
+  return Object.entries(paths).flatMap(([use, path]) => {
+    const pem = path === undefined ? undefined : textOn(host, path);
+    return pem === undefined ? [] : [{ use, place: `on ${member.name}`, pem }];
+  });
+}
+
+async function onTheWire(spec: Spec, world: World): Promise<{ certificates: FoundCertificate[]; remarks: string[] }> {
+  const client = await world.authority.storedClient();
+  const probe = client === undefined ? undefined : { ca: client.ca, ...(client.probe ?? client) };
+  const listeners = spec.members.flatMap((member): [string, Endpoint, typeof probe][] => [
+    [`${member.name} server`, member.client, client],
+    [`${member.name} peer`, member.peer, probe],
+  ]);
+  const looks = await Promise.all(
+    listeners.map(async ([use, { address, port, url }, identity]) => ({
+      use,
+      url,
+      served: await servedCertificate(address, port, identity, dialDeadline, await pathTo(world, address, port)),
+    })),
+  );
+  return {
+    certificates: looks.flatMap(({ use, url, served }) =>
+      served.chain.length === 0 ? [] : [{ use, place: url, pem: served.chain.join("\n") }],
+    ),
+    remarks: looks.flatMap(({ url, served }) => (served.reason === undefined ? [] : [`${url}: ${served.reason}`])),
+  };
+}
+
+/** A local socket that leads to the listener. undefined: connect directly, which fails if there is no route. */
+const pathTo = async ({ through }: World, host: string, port: number): Promise<string | undefined> =>
+  through?.({ host, port }).catch(() => undefined);
+
+/** One row per certificate, by its fingerprint. In a PEM text with a leaf, the others only complete the chain. */
+function merge(
+  certificates: readonly FoundCertificate[],
+  trustedCertificates: readonly X509Certificate[],
+  now: number,
+): CertificateRow[] {
+  const rows = new Map<string, CertificateRow>();
+  for (const { use, place, pem } of certificates) {
+    const all = certificatesIn(pem, place);
+    const [leaf, ...between] = all;
+    for (const certificate of use === "ca" ? all : leaf === undefined ? [] : [leaf]) {
+      const facts = factsOf(certificate, now);
+      const known = rows.get(facts.fingerprint);
+      const anchor = trustedCertificates.some(({ fingerprint256 }) => fingerprint256 === certificate.fingerprint256);
+      const chain = (
+        anchor ? chainOfCa(certificate, trustedCertificates) : chainTo(trustedCertificates, certificate, between)
+      )?.map(commonNameOf);
+      const places = [...new Set([...(known?.places ?? []), place])];
+      rows.set(facts.fingerprint, { use, chain, ...known, ...facts, places });
+    }
+  }
+  return [...rows.values()];
+}
+
+/** A trusted CA may be an intermediate, whose chain goes on to a root in the same file. */
+function chainOfCa(ca: X509Certificate, trusted: readonly X509Certificate[]): X509Certificate[] {
+  const roots = trusted.filter((one) => signs(one, one));
+  return signs(ca, ca) ? [ca] : (chainTo(roots, ca, trusted) ?? [ca]);
+}

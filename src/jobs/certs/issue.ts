@@ -1,0 +1,59 @@
+import { resolve } from "node:path";
+import { issueClient, type ClientRequest, type IssuedClient } from "../../adapters/pki/issue-client.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import { demandNotKept } from "../../platforms/of-cluster.js";
+import { additionAskedFor, rightsOf, type ClientRights, type RightsRequest } from "./client-rights.js";
+import { demandTls } from "../run/check-options.js";
+import { applyUser, specWith, usersNow } from "../up/provide-user.js";
+import type { Context } from "../connect/context.js";
+import { quorateText } from "../../base/errors/instructions.js";
+
+export interface IssueOptions extends ClientRequest, RightsRequest {
+  /** The client's name in the records. */
+  readonly name: string;
+}
+
+export interface IssuedCertificate extends IssuedClient {
+  readonly rights: ClientRights;
+  /** The cluster exists, but its etcd could not be given these rights. `up` does that; a warning says why. */
+  readonly isUserPending?: true | undefined;
+}
+
+/** Issue a client certificate. With `grants` or `roles`, its user gets them in the cluster file and in etcd. */
+export async function issueCertificate(context: Context, options: IssueOptions): Promise<IssuedCertificate> {
+  const { name, grants, roles, ...request } = options;
+  const ofFile = await context.readSpec();
+  demandNotKept(ofFile, "clients");
+  demandTls(ofFile, context.file);
+  const { fileWithUsers, writeUsers } = await import("../run/users-in-file.js");
+  const now = await usersNow(context);
+  const user = request.withoutCommonName === true ? "" : (request.commonName ?? name);
+  const addition = additionAskedFor(ofFile, user, { grants, roles }, now.live);
+  if (addition !== undefined && fileWithUsers(context, ofFile, [addition]) === undefined) throw notEditable(context);
+  const spec = specWith(ofFile, addition);
+  const { passphrase, warn } = context.options;
+  const out = request.out && resolve(context.cwd, request.out);
+  const issued = await issueClient(spec, name, { ...request, out }, { passphrase, warn });
+  if (issued.isOfOldCa === true)
+    warn?.(
+      `this certificate is of the old CA, since not every member trusts the new one yet; run ${quorateText(spec, "up")}, and then issue it again`,
+    );
+  const result = { ...issued, rights: rightsOf(spec, user, now.live) };
+  if (addition === undefined) return result;
+  await writeUsers(context, spec, [addition]);
+  const pending = await context.inWorld({ spec, observing: true }, (desired, world) =>
+    applyUser(context, { spec: desired, world }, user, now),
+  );
+  if (pending !== undefined) warn?.(pending);
+  return pending !== undefined && now.isFormed ? { ...result, isUserPending: true } : result;
+}
+
+const notEditable = ({ file }: Context): QuorateError =>
+  new QuorateError(
+    "E_SPEC_AUTH",
+    "`auth` shares values by YAML anchors, so quorate cannot edit it; nothing was issued",
+    {
+      where: file,
+      next: "write the user and its rights under `auth` yourself, and issue the certificate without --grant and --role",
+    },
+  );

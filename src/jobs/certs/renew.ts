@@ -1,0 +1,46 @@
+import { QuorateError } from "../../base/errors/errors.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import { adviceFor, keptText, platformKeeps } from "../../platforms/of-cluster.js";
+import { makeChange } from "../run/change.js";
+import type { ChangeOptions } from "../run/options.js";
+import type { ChangeResult } from "../run/result.js";
+import { demandMembers, demandTls } from "../run/check-options.js";
+import type { Context } from "../connect/context.js";
+import type { ClientChoices } from "../../engine/plan/clients/scene.js";
+
+export interface RenewOptions extends ChangeOptions, Pick<ClientChoices, "clients"> {
+  /** Default: all members. */
+  readonly members?: readonly string[] | undefined;
+  /** Renew certificates that are not due too. */
+  readonly force?: boolean | undefined;
+}
+
+/**
+ * Renew the certificates that are due, of the members and of the listed clients. No member is restarted.
+ * @throws QuorateError E_KUBEADM for a cluster of kubeadm, after its login was read from the nodes again
+ */
+export async function renewCertificates(context: Context, options: RenewOptions = {}): Promise<ChangeResult> {
+  const spec = await context.readSpec();
+  demandTls(spec, context.file);
+  const { members = spec.members.map(({ name }) => name) } = options;
+  if (platformKeeps(spec, "certificates")) {
+    demandMembers(spec, members);
+    throw await refusal(context, spec, options);
+  }
+  const renew = options.force === true ? { members, before: Date.now() } : undefined;
+  return context.inWorld({ check: true, renew }, (_spec, world) => {
+    demandMembers(spec, members);
+    const question = `Renew these certificates of ${spec.name}? ${spec.clients ? "No member" : "Nothing"} is restarted.`;
+    const planning = { goal: "renewed", only: members, clients: options.clients } as const;
+    return makeChange(context, { spec, world, planning, question }, options);
+  });
+}
+
+/** Whoever has just run kubeadm's command would otherwise see the old end of quorate's copy for up to a day. */
+async function refusal(context: Context, spec: Spec, { dryRun }: RenewOptions): Promise<QuorateError> {
+  const rereads = dryRun !== true;
+  if (rereads) await context.inWorld({ rereadLogin: true }, async () => undefined);
+  const done = rereads ? "; quorate has only read its copy of healthcheck-client from the nodes again" : "";
+  const advice = adviceFor(spec, { kind: "renew-certificates", members: [] });
+  return new QuorateError("E_KUBEADM", `${keptText(spec, "certificates")}${done}`, advice);
+}

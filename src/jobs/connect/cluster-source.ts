@@ -1,0 +1,97 @@
+/** Where a job learns which cluster it is for: from a file of either kind, or from a connection that the caller makes. */
+import { existsSync } from "node:fs";
+import { resolve } from "node:path";
+import { asHealed } from "../../adapters/records/healing.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import { specBehind, type Connection } from "../../cluster-file/connection.js";
+import { readConnectionFile, type ConnectionReading } from "../../cluster-file/load-connection.js";
+import { needsHosts } from "../../cluster-file/needs-hosts.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import type { ClusterOptions, Context } from "./context.js";
+import { repairSpecOf } from "./machines/repair-spec.js";
+import { withMembersFound } from "./workload/of-file.js";
+
+export interface Access {
+  /** Makes the connection that is used instead of the file. */
+  readonly connect?: (() => Promise<Connection>) | undefined;
+  /** `connect` counts only while the file does not exist. A restore may write that file. */
+  readonly fileWins?: boolean | undefined;
+  /** Makes the connection when the file does not exist. */
+  readonly find?: (() => Promise<Connection>) | undefined;
+  /** `find` also serves work that needs hosts. */
+  readonly isForRepair?: boolean | undefined;
+  /** Changes what the file says. */
+  readonly amend?: (<C extends Connection>(ofFile: C) => Promise<C>) | undefined;
+}
+
+export interface ClusterSource extends Pick<Context, "readConnection" | "readSpec" | "namedBy"> {
+  usesFile(): boolean;
+  /** Gives the caller's login to a spec that a job has read itself, such as that of an earlier run. */
+  withLogin(spec: Spec): Promise<Spec>;
+}
+
+export function clusterSource(
+  file: string,
+  options: ClusterOptions & Access & { readonly cwd: string },
+): ClusterSource {
+  const { cwd, env, connect, find, fileWins = false, amend, userLogin } = options;
+  const exists = (): boolean => existsSync(resolve(cwd, file));
+  const usesFile = (): boolean => connect === undefined || (fileWins && exists());
+  let reading: Promise<ConnectionReading> | undefined;
+  let connecting: Promise<Connection> | undefined;
+  async function amended<C extends Connection>(written: C): Promise<C> {
+    const connection = userLogin === undefined ? written : { ...written, login: { ...written.login, user: userLogin } };
+    return amend === undefined ? connection : amend(connection);
+  }
+  async function readHealed(): Promise<ConnectionReading> {
+    const { connection, warnings } = await readConnectionFile(file, { cwd, env });
+    const search = { env: env ?? process.env, warn: options.warn };
+    return { connection: await withMembersFound(asHealed(connection), search), warnings };
+  }
+  // That the file is missing is not kept, since a restore may write it.
+  const read = (): Promise<ConnectionReading> => reading ?? (exists() ? (reading = readHealed()) : readHealed());
+  let amending: Promise<Connection> | undefined;
+  const amendOnce = <C extends Connection>(written: C): Promise<C> => (amending ??= amended(written)) as Promise<C>;
+  async function readConnection(): Promise<Connection> {
+    if (connect !== undefined && !usesFile()) return (connecting ??= connect());
+    if (find !== undefined && !exists()) return (connecting ??= find());
+    const ofFile = await read().catch((error: unknown) => Promise.reject(exists() ? error : withOtherWay(error)));
+    return amendOnce(ofFile.connection);
+  }
+  let specifying: Promise<Spec> | undefined;
+  const specOfFound = (): Promise<Spec> =>
+    (specifying ??= readConnection().then((connection) => repairSpecOf(connection, env ?? process.env)));
+  return {
+    usesFile,
+    namedBy: namedBy(options),
+    withLogin: async (spec) => (spec.login === undefined && spec.words === undefined ? amended(spec) : spec),
+    readConnection,
+    async readSpec(how) {
+      if (!usesFile() && fileWins) throw onlyEndpoints(file);
+      if (!usesFile() || (namedBy(options) === "search" && !exists())) return specOfFound();
+      const { connection, warnings } = await read();
+      const spec = specBehind(connection);
+      // Before the connection is amended, which may ask for a password.
+      if (spec === undefined && connection.workload === undefined) throw needsHosts(connection.file);
+      if (spec === undefined) return specOfFound();
+      if (how?.warn === true) options.onFileWarnings?.(warnings);
+      return amendOnce(spec);
+    },
+  };
+}
+
+function namedBy({ connect, fileWins, find, isForRepair }: Access): NonNullable<Context["namedBy"]> {
+  if (connect !== undefined && fileWins !== true) return "caller";
+  return find !== undefined && isForRepair === true ? "search" : "file";
+}
+
+function withOtherWay(error: unknown): unknown {
+  if (!(error instanceof QuorateError) || error.code !== "E_NO_FILE") return error;
+  const next = `${error.next}; any running etcd can be named with --endpoints`;
+  return error.changed(error.message, { next });
+}
+
+const onlyEndpoints = (file: string): QuorateError =>
+  new QuorateError("E_NO_FILE", `there is no file ${file}, and this needs the members' hosts, not only endpoints`, {
+    where: file,
+  });

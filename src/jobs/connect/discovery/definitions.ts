@@ -1,0 +1,74 @@
+/** What a unit, a manifest or a container on a machine runs at its next start. Pure. */
+import { environmentFilesOf, startedBy } from "../../../adapters/host/places/systemd/unit-file.js";
+import type { Definition } from "../../../engine/observe/settings/reading.js";
+import { definitionOfContainer } from "../../../engine/observe/settings/of-container.js";
+import { staticPodOf } from "../../../engine/observe/static-pod.js";
+import { withoutSpecifiers } from "../../../engine/observe/unit-command.js";
+import type { ContainerStart, InUnit } from "./containers/in-unit.js";
+import type { Reading, Supervisor } from "./discovered-member.js";
+import { environmentFault } from "./environment-fault.js";
+import { filesOf, sectionOf, type UnitSupervisor } from "./stopped-unit.js";
+import { scriptsOfUnit } from "./unit-scripts.js";
+
+type Texts = Readonly<Record<string, string>>;
+
+export interface MachineDefinition extends Pick<Reading, "unset" | "variables" | "sources" | "scripts"> {
+  readonly definition: Definition | undefined;
+  /** Absent where etcd sees the host's own paths, or nothing shows its mounts. */
+  readonly mounts?: ContainerStart["mounts"] | undefined;
+  readonly environmentFault?: Reading["configurationFault"];
+}
+
+const none: MachineDefinition = { definition: undefined, unset: [], variables: {}, sources: [] };
+
+/** @param texts the host's files that were read so far @param inUnit the container that the unit runs */
+export function definitionOn(supervisor: Supervisor, texts: Texts, inUnit: InUnit | undefined): MachineDefinition {
+  switch (supervisor.kind) {
+    case "unit":
+      return inUnit === undefined ? ofUnit(supervisor, texts) : ofContainerInUnit(supervisor, inUnit, texts);
+    case "static-pod": {
+      const pod = staticPodOf(texts[supervisor.path] ?? "");
+      return { ...none, definition: pod, mounts: pod?.mounts, sources: [supervisor.path] };
+    }
+    case "container":
+      return supervisor.fact === undefined ? none : ofContainer(supervisor.fact);
+    case "none":
+      return none;
+  }
+}
+
+function ofUnit(unit: UnitSupervisor, texts: Texts): MachineDefinition {
+  const section = sectionOf(unit, texts);
+  const started = startedBy(section, (path) => texts[path]);
+  const scripts = scriptsOfUnit(section, texts);
+  const fault = environmentFault(section, texts);
+  const directory = section["WorkingDirectory"]?.at(-1)?.replace(/^-/, "") ?? "/";
+  const { arguments: words, environment } = withoutSpecifiers(started);
+  const definition: Definition = {
+    arguments: words,
+    environment: { ...scripts?.start.commands[0]?.environment, ...environment },
+    workingDirectory: directory.startsWith("/") ? directory : undefined,
+    scripts: scripts?.start.scripts,
+    isPartial: fault !== undefined,
+  };
+  return {
+    definition: filesOf(unit).every((path) => path in texts) ? definition : undefined,
+    environmentFault: fault,
+    unset: started.unset,
+    variables: Object.fromEntries(Object.entries(started.environment).filter(([name]) => !started.used.includes(name))),
+    sources: [...filesOf(unit), ...environmentFilesOf(section)],
+    ...(scripts && { scripts }),
+  };
+}
+
+const ofContainer = (start: ContainerStart): MachineDefinition => ({
+  ...none,
+  definition: definitionOfContainer(start),
+  mounts: start.mounts,
+});
+
+const ofContainerInUnit = (unit: UnitSupervisor, { start, sources }: InUnit, texts: Texts): MachineDefinition => ({
+  ...ofContainer(start),
+  variables: start.environment,
+  sources: [...filesOf(unit), ...environmentFilesOf(sectionOf(unit, texts)), ...sources],
+});

@@ -1,0 +1,96 @@
+/** What a machine shows of a member → its description, with the host's paths. Pure. */
+import type { ProcessFact } from "../../../adapters/host/host.js";
+import { isProxy } from "../../../cluster-file/runs-etcd.js";
+import { describeMember, type Description } from "../../../engine/observe/settings/describe.js";
+import { movedText, unsafeDataIn, type Directories } from "../../../engine/observe/settings/directories.js";
+import type { LoggedStart, SeenProcess } from "../../../engine/observe/settings/reading.js";
+import type { InUnit } from "./containers/in-unit.js";
+import { definitionOn, type MachineDefinition } from "./definitions.js";
+import type { Chosen, Reading, Supervisor } from "./discovered-member.js";
+import { areOnHost, flagsOnHost } from "./host-paths.js";
+import type { UnsafeData } from "../../../cluster-file/unsafe-data.js";
+import type { DefinedStart } from "../../../engine/observe/settings/defined-start.js";
+import { hostPathOf, mountWith } from "../../../engine/observe/settings/mounts.js";
+import type { Command } from "../../../engine/observe/flags.js";
+
+export interface ReadSoFar {
+  /** Contents of the host's text files, by path. */
+  readonly texts: Readonly<Record<string, string>>;
+  /** The container that the member's unit runs. */
+  readonly inUnit?: InUnit | undefined;
+  readonly logged?: LoggedStart | undefined;
+}
+
+/** Call it again when more of `sources` have been read. */
+export function readingOf({ supervisor, process }: Chosen, { texts, inUnit, logged }: ReadSoFar): Reading {
+  const { definition, mounts, environmentFault, ...ofDefinition } = definitionOn(supervisor, texts, inUnit);
+  const description = describeMember({
+    definition,
+    isRunning: process !== undefined,
+    process: process && seen(process),
+    logged,
+    fileAt: (path) => texts[hostPathOf(path, mounts) ?? ""],
+  });
+  const { defined, directories, nextDirectories, next, version } = description;
+  const isPlainUnit = supervisor.kind === "unit" && inUnit === undefined;
+  // A unit may run anything, while a container or a pod was chosen because it runs etcd.
+  const showsEtcd = defined !== undefined && (!isPlainUnit || startsMember(defined));
+  const isDescribed = showsEtcd || process !== undefined || logged !== undefined;
+  // The host may have another directory at the path of one that is only in the container. A manifest has its own check.
+  const ifOnHost = (where: Directories | undefined): Directories | undefined =>
+    where && (supervisor.kind === "static-pod" || areOnHost(where, mounts)) ? where : undefined;
+  const wanted = description.wantedFiles.flatMap((path) => hostPathOf(path, mounts) ?? []);
+  const ofUnit = isPlainUnit && showsEtcd ? defined.command.arguments[0] : undefined;
+  const unsafeData = definition?.isPartial === true ? undefined : unsafeDataOf(supervisor, inUnit, directories);
+  return {
+    ...ofDefinition,
+    ...(ofDefinition.scripts && { scripts: { ...ofDefinition.scripts, etcd: scriptedCommand(description) } }),
+    flags: isDescribed ? flagsOnHost(description.flags, ifOnHost(directories), mounts) : {},
+    written: showsEtcd && next ? flagsOnHost(next, ifOnHost(nextDirectories ?? directories), mounts) : undefined,
+    workingDirectory: mounts === undefined && isDescribed ? description.workingDirectory : undefined,
+    configurationFault: faultOnHost(description, mounts) ?? (process?.executable ? undefined : environmentFault),
+    sources: [...new Set([...ofDefinition.sources, ...wanted])],
+    binary: inUnit === undefined ? process?.executable || ofUnit : undefined,
+    ...(isPlainUnit && onlyProcessShows(description) && { needsProcess: true }),
+    ...((!description.hasAllFlags || ifOnHost(directories) !== directories) && { lacksFlags: true }),
+    ...(directories && nextDirectories && { moved: movedText(directories, nextDirectories) }),
+    ...(unsafeData && { unsafeData }),
+    ...(version !== undefined && { nextVersion: version }),
+    ...(inUnit && { container: inUnit.container }),
+  };
+}
+
+/** Only root and its owner see a process's program and variables, and only until it exits. */
+const seen = ({ arguments: words, environment, executable, folder }: ProcessFact): SeenProcess => ({
+  arguments: words,
+  environment: executable === "" ? undefined : environment,
+  workingDirectory: folder,
+});
+
+const startsMember = ({ way, command }: DefinedStart): boolean => way !== "hidden" && !isProxy(command.arguments);
+
+/** A log may be gone when it is needed. */
+const onlyProcessShows = ({ defined }: Description): boolean =>
+  defined !== undefined && defined.way !== "direct" && (defined.way === "hidden" || defined.directories === undefined);
+
+const scriptedCommand = (description: Description): Command | undefined =>
+  description.defined?.way === "direct" || onlyProcessShows(description) ? undefined : description.defined?.command;
+
+function faultOnHost(
+  { configurationFault: fault }: Description,
+  mounts: MachineDefinition["mounts"],
+): Reading["configurationFault"] {
+  return fault && { ...fault, path: hostPathOf(fault.path, mounts) ?? fault.path };
+}
+
+function unsafeDataOf(
+  supervisor: Supervisor,
+  inUnit: InUnit | undefined,
+  directories: Directories | undefined,
+): UnsafeData | undefined {
+  const fact = supervisor.kind === "container" ? supervisor.fact : undefined;
+  const mounts = (inUnit?.start ?? fact)?.mounts;
+  if (mounts === undefined || directories === undefined) return undefined;
+  const end = (inUnit?.container ?? fact)?.isRemovedAtStop === true ? "stop" : "removal";
+  return unsafeDataIn(directories, (path) => (mountWith(path, mounts) === undefined ? end : undefined));
+}

@@ -1,0 +1,37 @@
+/** The shell scripts that a unit runs before etcd, or in its place. Pure. */
+import { startedBy, type serviceSection } from "../../../adapters/host/places/systemd/unit-file.js";
+import type { OwnersStart } from "../../../cluster-file/start-script.js";
+import type { Command } from "../../../engine/observe/flags.js";
+import { isShell, looksLikeScript, withoutLaunchers } from "../../../engine/observe/shell/programs.js";
+import { scriptsAmong } from "../../../engine/observe/start-script.js";
+import { specifierFiles } from "./stopped-unit.js";
+
+type Texts = Readonly<Record<string, string>>;
+
+export interface UnitScripts {
+  readonly start: OwnersStart;
+  /** These files are to be read, or were read. */
+  readonly paths: readonly string[];
+  /** @deprecated The member's `written` has the flags. This is etcd's command, if a script has it and shows its data. */
+  readonly etcd: Command | undefined;
+}
+
+/** @param texts the host's files that were read so far @returns undefined for a unit without a script */
+export function scriptsOfUnit(section: ReturnType<typeof serviceSection>, texts: Texts): UnitScripts | undefined {
+  const hostname = texts[specifierFiles.hostName]?.trim();
+  const lines = [...(section["ExecStartPre"] ?? []), ...(section["ExecStart"] ?? []).slice(-1)];
+  const commands = lines
+    .map((line): Command => {
+      const { arguments: words, environment } = startedBy({ ...section, ExecStart: [line] }, (path) => texts[path]);
+      return { arguments: words, environment: { ...(hostname && { HOSTNAME: hostname }), ...environment } };
+    })
+    .filter(runsScript);
+  if (commands.length === 0) return undefined;
+  const { scripts, words } = scriptsAmong(commands, new Map(Object.entries(texts)));
+  return { start: { commands, scripts }, paths: [...words, specifierFiles.hostName], etcd: undefined };
+}
+
+function runsScript({ arguments: words }: Command): boolean {
+  const [program = ""] = withoutLaunchers(words);
+  return isShell(program) || looksLikeScript(program);
+}

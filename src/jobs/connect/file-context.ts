@@ -1,0 +1,89 @@
+/** The context of one job on a cluster file. It opens the real world for each piece of work, and closes it again. */
+import { existsSync } from "node:fs";
+import { readFile } from "node:fs/promises";
+import { resolve } from "node:path";
+import { checkSupplied } from "../../adapters/pki/supplied.js";
+import { QuorateErrors } from "../../base/errors/errors.js";
+import { specBehind, type Connection } from "../../cluster-file/connection.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import { platformKeeps } from "../../platforms/of-cluster.js";
+import { explainAccess } from "./explain-access.js";
+import { explainExpiry } from "./explain-no-quorum.js";
+import { openBackups } from "../../world/open-backups.js";
+import { openClusterApi, openConnection, openWorld, type ConnectionApi } from "../../world/open.js";
+import { clusterSource, type Access } from "./cluster-source.js";
+import type { ClusterOptions, Context } from "./context.js";
+
+export interface ContextOptions extends ClusterOptions, Access {
+  readonly command: string;
+}
+
+export function fileContext(file: string, options: ContextOptions): Context {
+  const { cwd = process.cwd(), env = process.env, command } = options;
+  const backup = { cwd, ...options.vaults };
+  const { usesFile, namedBy, readConnection, readSpec, withLogin } = clusterSource(file, { ...options, cwd, env });
+  const inConnection: Context["inConnection"] = async (work) => {
+    const connection = await readConnection();
+    const { sudoPassword, warn } = options;
+    const world = await openConnection(connection, { backup, env, sudoPassword, warn });
+    return closeAfter(connection, world, () => work(connection, world));
+  };
+  /** Named vaults need no cluster. So variables that name one, but cannot be used, must not keep them closed. */
+  async function isBare(): Promise<boolean> {
+    if (backup.from === undefined) return false;
+    if (usesFile()) return !existsSync(resolve(cwd, file));
+    return options.fileWins === true && (await inConnection(async () => false).catch(() => true));
+  }
+  return {
+    file,
+    cwd,
+    command,
+    options,
+    namedBy,
+    readConnection,
+    inConnection,
+    readSpec,
+    readText: async () => (usesFile() ? readFile(resolve(cwd, file), "utf8").catch(() => undefined) : undefined),
+    async inWorld({ spec: other, check = false, ...needs }, work) {
+      const spec = await (other === undefined ? readSpec({ warn: check }) : withLogin(other));
+      if (check) await demandFitTrust(spec, options);
+      const { sudoPassword, passphrase, userPassword, warn, notice } = options;
+      const world = await openWorld(spec, { sudoPassword, passphrase, userPassword, warn, notice, backup, ...needs });
+      return closeAfter(spec, world, () => work(spec, world));
+    },
+    async inApi(work) {
+      const spec = await readSpec();
+      const api = await openClusterApi(spec);
+      const vaults = openBackups(backup, spec, api.cluster);
+      return closeAfter(spec, api, () => work(spec, { ...vaults, ...api }).finally(() => vaults.close()));
+    },
+    async inVaults(work) {
+      const connection = (await isBare()) ? undefined : await readConnection();
+      const spec = connection && specBehind(connection);
+      if (connection !== undefined && spec === undefined) return inConnection((_, world) => work(world, undefined));
+      const vaults = openBackups(backup, spec);
+      return work(vaults, spec).finally(() => vaults.close());
+    },
+  };
+}
+
+async function closeAfter<T>(connection: Connection, opened: ConnectionApi, work: () => Promise<T>): Promise<T> {
+  try {
+    return await work();
+  } catch (error) {
+    throw await explainAccess(await explainExpiry(error, connection, opened), connection, opened);
+  } finally {
+    await opened.close();
+  }
+}
+
+/** Check supplied certificates before they are used. @throws QuorateErrors with every problem */
+export async function demandFitTrust(spec: Spec, { passphrase }: Pick<ClusterOptions, "passphrase">): Promise<void> {
+  const { tls } = spec;
+  // The copy of kubeadm's client certificate is checked, and replaced, when it is used.
+  if (platformKeeps(spec, "certificates")) return;
+  if (tls === undefined || (tls.ca.kind === "own" && tls.supplied === undefined && tls.suppliedClient === undefined))
+    return;
+  const problems = await checkSupplied(spec, { passphrase });
+  if (problems.length > 0) throw new QuorateErrors(problems);
+}

@@ -1,0 +1,83 @@
+/** The clusters of the machine on which quorate runs. Nothing is changed, and no other machine is dialled. */
+import { connect } from "node:net";
+import { hostname } from "node:os";
+import type { Host } from "../../../adapters/host/host.js";
+import { QuorateError } from "../../../base/errors/errors.js";
+import type { ConnectionRequest } from "../../../cluster-file/connection-to.js";
+import { inspectFile } from "../../../cluster-file/file-context.js";
+import type { Target } from "../discovery/target.js";
+import { hostWithDeadline } from "../machines/deadline.js";
+import { placementOf } from "../machines/on-machine.js";
+import { endpointsOf, type OwnEndpoints } from "./endpoints.js";
+import { findAllHere, findHere, type FoundHere } from "./find-here.js";
+import { openBareHost } from "../../../world/open-hosts.js";
+import { recordedMembers, recordsOf } from "../machines/records.js";
+import { findPreset, rancherData } from "./presets.js";
+
+export const thisMachine = (): Target => ({
+  host: hostname(),
+  user: undefined,
+  port: undefined,
+  machine: hostname(),
+});
+
+export async function onThisMachine<T>(work: (host: Host, target: Target) => Promise<T>): Promise<T> {
+  const host = hostWithDeadline(openBareHost("this machine", { kind: "local" }));
+  try {
+    return await work(host, thisMachine());
+  } finally {
+    await host.close();
+  }
+}
+
+/** Those in units, static pods and plain processes. Other systems than Linux have none that can be read. */
+export const membersHere = async (): Promise<FoundHere[]> =>
+  process.platform === "linux" ? onThisMachine((host, target) => findAllHere(host, target, rancherData())) : [];
+
+/** @param id as in `FoundHere` @throws QuorateError E_USAGE, E_ADOPT_NONE, E_ADOPT_SEVERAL */
+export function memberHere(id: string): Promise<FoundHere> {
+  if (/^\w[\w.:@-]*$/.test(id))
+    return onThisMachine((host, target) => findHere(host, target, id.replace(/\.service$/, "")));
+  throw new QuorateError("E_USAGE", "--here names no etcd of this machine", {
+    expected: "a unit, a process ID, kubeadm, k3s or rke2",
+    found: JSON.stringify(id.slice(0, 200)),
+  });
+}
+
+/** @throws QuorateError E_DISCOVERY */
+export async function requestFor(found: FoundHere, env: NodeJS.ProcessEnv): Promise<OwnEndpoints> {
+  if (found.runner === "k3s" || found.runner === "rke2") {
+    const { endpoints, cacert: ca, cert, key, listenMetricsUrls } = findPreset(found.runner);
+    return { endpoints, ca, cert, key, metricsUrls: listenMetricsUrls?.split(",") };
+  }
+  const request = endpointsOf(found, (path) => inspectFile(path).kind === "file", await recordedUrls(found, env));
+  if (request.endpoints.length > 0) return request;
+  throw new QuorateError("E_DISCOVERY", "the etcd of this machine listens on no TCP port for clients", {
+    next: "add one to its --listen-client-urls; Unix sockets are not supported",
+  });
+}
+
+/** The client URLs of the other members at the beginning of its last repair. */
+async function recordedUrls(found: FoundHere, env: NodeJS.ProcessEnv): Promise<string[]> {
+  const placement = placementOf(found, { kind: "local" });
+  if (placement.kind !== "placed") return [];
+  const recorded = await recordedMembers(recordsOf(placement.member, env));
+  return recorded.flatMap(({ name, clientUrls = [] }) => (name === placement.member.name ? [] : clientUrls));
+}
+
+const usualPort = 2379;
+const dialMs = 1_000;
+
+/** @returns etcdctl's default, if anything listens there */
+export function usualEndpoint(): Promise<Pick<ConnectionRequest, "endpoints"> | undefined> {
+  return new Promise((resolve) => {
+    const socket = connect({ host: "127.0.0.1", port: usualPort, timeout: dialMs });
+    function end(isOpen: boolean): void {
+      socket.destroy();
+      resolve(isOpen ? { endpoints: [`127.0.0.1:${usualPort}`] } : undefined);
+    }
+    socket.once("connect", () => end(true));
+    socket.once("timeout", () => end(false));
+    socket.once("error", () => end(false));
+  });
+}

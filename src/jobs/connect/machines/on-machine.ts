@@ -1,0 +1,105 @@
+/** A member that was found on a machine → its place, its addresses and its data. Pure. */
+import type { MachineMember } from "../../../cluster-file/machines.js";
+import type { MachinePlace } from "../../../cluster-file/place.js";
+import type { HostSpec } from "../../../cluster-file/spec.js";
+import {
+  dataFolderOf,
+  realFolder,
+  valueOf,
+  walFolderOf,
+  type DiscoveredMember,
+} from "../discovery/discovered-member.js";
+import { kubeadmCertificates } from "../discovery/pods.js";
+import { urlText, usualUrls, writtenPeerUrl } from "../../../engine/observe/settings/urls.js";
+import type { FoundMember } from "../discovery/find-member.js";
+import { settingsOf } from "../../../engine/observe/settings/values.js";
+import { faultOfDirectories, faultOfSettings, type LayoutFault } from "./layout-fault.js";
+import { stateRoot } from "../../../cluster-file/state-root.js";
+import { anchorPathOf, leafPathOf, onItsHost } from "../discovery/member-certificates.js";
+import { lastingClientUrl } from "../../../engine/observe/settings/routes.js";
+
+/**
+ * Why a member has no place. supervisor: quorate cannot stop and start what runs it. managed: quorate has written its
+ * unit, from a cluster file. settings: nothing shows where its data is, or its port for clients.
+ */
+export type Obstacle = "supervisor" | "managed" | "settings" | LayoutFault;
+
+export type Placement =
+  | { readonly kind: "placed"; readonly member: MachineMember }
+  | { readonly kind: "obstacle"; readonly obstacle: Obstacle };
+
+/** @param version of its program or image, where that was read */
+export function placementOf(search: FoundMember, machine: HostSpec, version?: string): Placement {
+  const { member: found } = search;
+  const obstacle = (why: Obstacle): Placement => ({ kind: "obstacle", obstacle: why });
+  if (hasOwnUnit(found)) return obstacle("managed");
+  const runner = runnerOf(machine, found, version);
+  if (runner === undefined) return obstacle("supervisor");
+  const ofSettings = faultOfSettings(found);
+  if (ofSettings !== undefined) return obstacle(ofSettings);
+  const data = realFolder(found, dataFolderOf(found.flags));
+  const clientUrl = lastingClientUrl(onItsHost(search), found.target.host);
+  if (data === undefined || clientUrl === undefined) return obstacle("settings");
+  const ofWal = realFolder(found, walFolderOf(found.flags));
+  const walDir = ofWal === `${data}/member/wal` ? undefined : ofWal;
+  const fault = faultOfDirectories(found, data, walDir);
+  if (fault !== undefined) return obstacle(fault);
+  const start = found.scripts?.start;
+  const member: MachineMember = {
+    name: valueOf(found.flags, "name") ?? "default",
+    clientUrl: urlText(clientUrl),
+    peerUrl: writtenPeerUrl(found.flags) ?? usualUrls["initial-advertise-peer-urls"],
+    addresses: search.observed.addresses,
+    clientFiles: {
+      certificate: found.certificates[leafPathOf(found, "client") ?? ""],
+      ca: found.certificates[anchorPathOf(found, "client") ?? ""],
+    },
+    ...runner,
+    data,
+    walDir,
+    state: repairsState(runner.unit ?? runner.platform),
+    ...ownerOf(search, data),
+    ...(start && { ownersStart: () => start }),
+    ...(found.needsProcess === true && { needsProcess: true }),
+  };
+  return { kind: "placed", member };
+}
+
+/** quorate's directory on the host, with the lock. @param runner a unit or a platform */
+export const repairsState = (runner: string): string => `${stateRoot}/repairs@${runner}`;
+
+export const hasOwnUnit = ({ variables }: DiscoveredMember): boolean => "QUORATE_CONFIG" in variables;
+
+type Runner = Pick<MachineMember, "place" | "platform" | "title" | "unit" | "manifest">;
+
+function runnerOf(machine: HostSpec, found: DiscoveredMember, version: string | undefined): Runner | undefined {
+  const { supervisor, flags, binary, container } = found;
+  if (supervisor.kind === "static-pod" && kubeadmCertificates(found) !== undefined) {
+    const place = { kind: "static-pod", machine } as const;
+    return { place, platform: "kubeadm", title: "the static pod of kubeadm", manifest: supervisor.path };
+  }
+  if (supervisor.kind !== "unit") return undefined;
+  const place: MachinePlace = {
+    kind: "owners-unit",
+    machine,
+    definition: { settings: settingsOf(flags), version },
+    program: binary?.startsWith("/") === true ? binary : undefined,
+    container: container && { program: container.program, name: container.name, image: container.image },
+  };
+  return { place, platform: "systemd", title: `the unit ${supervisor.name}`, unit: supervisor.name };
+}
+
+/** The user in a container is not the unit's, and shows only by the data. */
+function ownerOf({ member, observed }: FoundMember, data: string): Pick<MachineMember, "user" | "group"> {
+  const { supervisor, container, stats, flags } = member;
+  const ofData = stats[dataFolderOf(flags) ?? ""];
+  const isNamed = ofData?.kind === "dir" && ![ofData.owner, ofData.group].includes("UNKNOWN");
+  if (supervisor.kind !== "unit" || container !== undefined)
+    return isNamed ? { user: ofData.owner, group: ofData.group } : (observed.dataIds ?? root);
+  // With DynamicUser=, the user exists only while the unit runs, and systemd gives it the directory at each start.
+  if (data.startsWith("/var/lib/private/")) return root;
+  const user = supervisor.fact.user || "root";
+  return { user, group: supervisor.fact.group || (isNamed && ofData.owner === user ? ofData.group : user) };
+}
+
+const root = { user: "root", group: "root" } as const;

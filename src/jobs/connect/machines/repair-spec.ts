@@ -1,0 +1,39 @@
+/** The spec with which the members of a target are repaired. */
+import { QuorateError } from "../../../base/errors/errors.js";
+import type { Connection } from "../../../cluster-file/connection.js";
+import { specOfMachines } from "../../../cluster-file/machines-spec.js";
+import { needsHosts } from "../../../cluster-file/needs-hosts.js";
+import type { Spec } from "../../../cluster-file/spec.js";
+import { clusterTargetOf } from "../../../cluster-file/target.js";
+import { specOfWorkload } from "../../../cluster-file/workload-spec.js";
+
+/** @throws QuorateError E_NEEDS_HOSTS for endpoints; E_ADOPT_*, E_DATA_ELSEWHERE, E_NOT_ROOT */
+export async function repairSpecOf(connection: Connection, env: NodeJS.ProcessEnv): Promise<Spec> {
+  const target = clusterTargetOf(connection);
+  const { records, file } = connection;
+  if (target.kind === "cluster-file") return target.spec;
+  if (target.kind === "this-machine") return specOfThisMachine(connection, target.id, env);
+  if (target.kind === "endpoints" || records === undefined) throw needsHosts(file);
+  if (target.kind === "machines") return specOfMachines(connection, target.machines, records);
+  const spec = specOfWorkload(connection, target.workload, records);
+  await (await import("./unit-owner.js")).demandNoUnit(target.workload);
+  return spec;
+}
+
+async function specOfThisMachine(connection: Connection, id: string, env: NodeJS.ProcessEnv): Promise<Spec> {
+  const { memberHere, onThisMachine } = await import("../here/search.js");
+  const { connectionOnMachines, obstacleError } = await import("./on-machines.js");
+  const { titleOfFound } = await import("../here/titles.js");
+  const { obstacleToRepair } = await import("../here/obstacle.js");
+  const here = await memberHere(id);
+  const obstacle = obstacleToRepair(here);
+  if (obstacle === "root")
+    throw new QuorateError("E_NOT_ROOT", `only root can repair ${titleOfFound(here)}`, {
+      next: "run the same command with sudo",
+    });
+  if (obstacle !== undefined) throw obstacleError(obstacle, titleOfFound(here));
+  const found = await onThisMachine((host) =>
+    connectionOnMachines(connection, [{ host, machine: { kind: "local" }, found: here }], { env }),
+  );
+  return specOfMachines(found, found.machines, found.records);
+}

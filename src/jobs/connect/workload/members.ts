@@ -1,0 +1,77 @@
+/** Containers and their settings → members, with their ports and the places of their data. Pure. */
+import { QuorateError } from "../../../base/errors/errors.js";
+import { tidy } from "../../../cluster-file/spec.js";
+import type { WorkloadMember } from "../../../cluster-file/workload.js";
+import { containerName } from "./clusters.js";
+import type { ContainerStart } from "./read-start.js";
+import { versionOfImage } from "../../../base/versions/image.js";
+import { repeatedFlagsOf } from "../../../engine/observe/settings/values.js";
+import type { Flags } from "../../../engine/observe/flags.js";
+import { movedText, pathsOf, unsafeDataIn } from "../../../engine/observe/settings/directories.js";
+import { certifiedName } from "./certified-name.js";
+import { defaultPeerUrl } from "../../../engine/members/bootstrapped.js";
+import { listenersOf } from "../../../engine/observe/settings/container-listeners.js";
+import { mountWith } from "../../../engine/observe/settings/mounts.js";
+
+/** @throws QuorateError E_CONTAINER when two members cannot be told apart */
+export function membersOf(starts: readonly ContainerStart[]): WorkloadMember[] {
+  const members = starts.map((start): WorkloadMember => {
+    const { found, settings, hasAllSettings, description } = start;
+    const listeners = listenersOf({
+      settings,
+      others: starts.filter((other) => other !== start).map((other) => other.settings),
+      hasDefaultPeerUrl: hasAllSettings || start.logged?.stated["initial-advertise-peer-urls"] === defaultPeerUrl,
+      isForwarded: found.place.kind === "pod",
+      hostname: certifiedName(found.hostname, start.clientFiles?.certificate),
+    });
+    return {
+      name: nameOf(start),
+      place: found.place,
+      image: found.image,
+      version: description?.version,
+      loggedVersion: versionOfImage(found.image) === undefined ? start.logged?.version : undefined,
+      settings,
+      hasAllSettings,
+      settingSources: sourcesOf(description?.flags ?? {}),
+      repeatedFlags: repeatedFlagsOf(description?.flags),
+      ownersStart: start.ownersStart,
+      readFile: (path) => found.readFile(path),
+      clientFiles: start.clientFiles,
+      ...listeners,
+      ...dataOf(start),
+    };
+  });
+  const twin = members.find((member) => members.some((other) => other !== member && other.name === member.name));
+  if (twin === undefined) return members;
+  throw new QuorateError("E_CONTAINER", `several containers start a member with the name ${twin.name}`, {
+    next: "give each its own --name",
+  });
+}
+
+/** The name is a part of paths and commands, so one with other characters gives way to its container's. */
+function nameOf(start: ContainerStart): string {
+  const { name = "" } = start.settings;
+  return /^\w[\w.-]*$/.test(name) ? name : containerName(start);
+}
+
+const sourcesOf = (flags: Flags): WorkloadMember["settingSources"] =>
+  Object.fromEntries(
+    Object.entries(flags).flatMap(([name, { source, value: _value, ...marks }]) =>
+      source === "command line" || source === "log" ? [] : [[name, { source, ...marks }]],
+    ),
+  );
+
+function dataOf({ found, description }: ContainerStart): Pick<WorkloadMember, "storage" | "obstacle"> {
+  const { directories, nextDirectories } = description ?? {};
+  if (directories === undefined) return { storage: undefined, obstacle: { kind: "unknown" } };
+  const shared = found.volumes.map((inside) => ({ inside: tidy(inside), isLostAt: undefined }));
+  const mounts = [...shared, ...(found.otherMounts ?? [])];
+  const unsafeData = unsafeDataIn(directories, (path) => mountWith(path, mounts)?.isLostAt);
+  if (unsafeData !== undefined) return { storage: undefined, obstacle: { kind: "no-volume", unsafeData } };
+  const used = pathsOf(directories).map((path) => shared.find((one) => one === mountWith(path, mounts))?.inside);
+  const [ofData, ...others] = new Set(used);
+  if (ofData === undefined || others.includes(undefined)) return { storage: undefined, obstacle: { kind: "unshared" } };
+  const volumes = [ofData, ...others.filter((one) => one !== undefined)] as const;
+  const storage = { data: directories.data, walDir: directories.wal, volumes };
+  return { storage, obstacle: nextDirectories && { kind: "moved", what: movedText(directories, nextDirectories) } };
+}

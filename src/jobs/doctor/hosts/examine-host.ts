@@ -1,0 +1,158 @@
+/** Examines the host of one member, wherever that member is known from. Nothing is changed. */
+import type {
+  Host,
+  HostAction,
+  HostLogs,
+  HostSample,
+  LogSource,
+  Reachable,
+  Route,
+} from "../../../adapters/host/host.js";
+import { QuorateError } from "../../../base/errors/errors.js";
+import type { DataPlace } from "../../../data/salvage/folders.js";
+import type { Clock } from "../../../base/time/clock.js";
+import type { MemberEvidence, SourceReport } from "../../../engine/diagnosis/evidence/cluster-evidence.js";
+import type {
+  HostEvidence,
+  LimitEvidence,
+  SupervisorEvidence,
+} from "../../../engine/diagnosis/evidence/host-evidence.js";
+import type { Flags } from "../../../engine/observe/flags.js";
+import type { Peer } from "../../../engine/observe/peer-routes.js";
+import type { SamplingEnd } from "../sampling-end.js";
+import { examinedHostOf } from "./examined-host.js";
+import { readHostData } from "./host-data.js";
+import { whyOf } from "../../connect/machines/why.js";
+import { logFileOf } from "../../../engine/observe/settings/values.js";
+import { startFiles } from "./start-files.js";
+
+export interface HostOptions {
+  /** How far back logs are read; an hour by default. */
+  readonly sinceMs?: number | undefined;
+  /** Between the two samples; 3 s by default. */
+  readonly intervalMs?: number | undefined;
+  /** It is told what is known before the last sample, and may call that off. */
+  readonly samplingEnd?:
+    | Pick<SamplingEnd, "addHost" | "awaitHosts" | "signal" | "wantsShortSample" | "wasCalm">
+    | undefined;
+}
+
+/** A member as a first observation of its host has found it. */
+export interface HostSubject {
+  readonly name: string;
+  readonly observed: Reachable;
+  /** undefined: it does not run. */
+  readonly pid: number | undefined;
+  readonly supervisor: Omit<SupervisorEvidence, "log"> | undefined;
+  readonly logSource: LogSource;
+  /** As far as they are known before its process is asked; undefined when they are not. */
+  readonly flags: Flags | undefined;
+  /** Its definition may set more than `flags`. */
+  readonly lacksFlags?: boolean;
+  /** The paths of its unit or manifest, and of drop-ins. */
+  readonly definitions?: readonly string[] | undefined;
+  /** The folders about which the observation asked; undefined when they are unknown. */
+  readonly place: DataPlace | undefined;
+  /** The version that is to start on them. */
+  readonly version?: string | undefined;
+  /** What its supervisor knows of them when it is down. */
+  readonly limits?: LimitEvidence | undefined;
+  readonly peers: readonly Peer[];
+}
+
+export interface ExaminedHost extends Omit<MemberEvidence, "api" | "metrics" | "log"> {
+  readonly host: HostEvidence;
+  /** Oldest first, as journalctl, a container runtime or the file has them. Absent when the log was not read. */
+  readonly logLines?: readonly string[] | undefined;
+  /** About the host, the log and the data. */
+  readonly sources: readonly SourceReport[];
+}
+
+/** What has arrived. A host that hangs or is lost leaves the rest unknown. */
+export interface Answers {
+  logs?: HostLogs;
+  first?: HostSample;
+  second?: HostSample;
+  routes?: readonly Route[];
+  /** Why something is missing. */
+  failure?: string;
+}
+
+const hourMs = 3_600_000;
+const usualIntervalMs = 3_000;
+const shortIntervalMs = 300;
+const usualLines = 4_000;
+const mostLines = 30_000;
+
+export async function examineHost(
+  host: Host,
+  subject: HostSubject,
+  clock: Pick<Clock, "now" | "sleep">,
+  { sinceMs, intervalMs = usualIntervalMs, samplingEnd }: HostOptions,
+): Promise<ExaminedHost> {
+  const answers: Answers = {};
+  async function ask(action: HostAction): Promise<void> {
+    try {
+      await host.act([action]);
+    } catch (error) {
+      if (!(error instanceof QuorateError)) throw error;
+      answers.failure ??= whyOf(error, host.name);
+    }
+  }
+  const { pid, observed, place, peers, flags = {} } = subject;
+  const paths = [place?.paths.data, place?.paths.walDir].flatMap((path) => {
+    const disk = observed.disks[path ?? ""];
+    return disk?.existing ?? disk?.real ?? [];
+  });
+  const windowMs = sinceMs ?? hourMs;
+  // The host works in this order, so reading the logs is no part of the load that the samples show.
+  const readingLogs = ask({
+    do: "read-logs",
+    source: subject.logSource,
+    file: logFileOf(flags),
+    lines: windowMs > hourMs ? mostLines : usualLines,
+    seconds: Math.ceil(windowMs / 1_000),
+    answer: (logs) => (answers.logs = logs),
+  });
+  const watched = startFiles(subject);
+  const sampling = ask({ do: "sample", pid, paths, watched, answer: (sample) => (answers.first = sample) });
+  const probing = ask({
+    do: "probe-routes",
+    targets: peers,
+    connects: true,
+    answer: (routes) => (answers.routes = routes),
+  });
+  const reading = Promise.all([readHostData(host, subject), readingLogs, sampling, probing]);
+  async function knownWith(second: HostSample | undefined): Promise<ExaminedHost> {
+    const [{ sources, ...data }] = await reading;
+    const examined = examinedHostOf(subject, { ...answers, ...(second && { second }) }, windowMs, clock.now());
+    return { ...examined, ...data, sources: [...examined.sources, ...sources] };
+  }
+  async function sampleAfter(waitMs: number): Promise<HostSample | undefined> {
+    await sampling;
+    if (answers.first === undefined) return undefined;
+    const signal = samplingEnd?.signal();
+    await clock.sleep(waitMs, signal);
+    let second: HostSample | undefined;
+    if (signal?.aborted !== true) await ask({ do: "sample", pid, paths, answer: (sample) => (second = sample) });
+    return second;
+  }
+  async function tellEarly(): Promise<HostSample | undefined> {
+    if (samplingEnd === undefined) return undefined;
+    const telling = knownWith(undefined).then((known) => samplingEnd.addHost(known));
+    const [short] = await Promise.all([
+      samplingEnd.wantsShortSample ? sampleAfter(shortIntervalMs) : undefined,
+      telling,
+    ]);
+    if (short !== undefined && samplingEnd.wantsShortSample) samplingEnd.addHost(await knownWith(short));
+    return short;
+  }
+  const [whole, short] = await Promise.all([sampleAfter(intervalMs), tellEarly(), reading]);
+  // Rates over a short time count only where they were calm.
+  return knownWith(whole ?? (samplingEnd?.wasCalm === true ? short : undefined));
+}
+
+/** A host of which nothing is known. */
+export function unreachedHost(name: string, why: string): ExaminedHost {
+  return { name, host: { state: "unreachable", why }, sources: [{ kind: "host", of: name, state: "failed", why }] };
+}

@@ -1,0 +1,107 @@
+/** One repair that a diagnosis calls for, carried out by the job that exists for it. */
+import type { ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
+import type { Repair } from "../../engine/diagnosis/repair.js";
+import { copyBeforeRepair } from "./copy-before-repair.js";
+import { saveInRecords } from "../../world/open-upkeep.js";
+import { renewCertificates } from "../certs/renew.js";
+import type { ChangeOptions, DowntimeOptions } from "../run/options.js";
+import type { Decide } from "../run/prepared.js";
+import { hasEnded, type ChangeResult } from "../run/result.js";
+import { obtainConsent, type NameOptions, type Question } from "../run/consent.js";
+import type { Context } from "../connect/context.js";
+import { inTransfer } from "../run/job.js";
+import { restore, type RestoreOptions } from "../restore/restore.js";
+import { compact } from "../defrag/compact.js";
+import { defrag } from "../defrag/defrag.js";
+import { rebuild } from "../recover/rebuild.js";
+import { recoverChosen } from "../recover/recover.js";
+import { recoverSpace, wholeHistory } from "../defrag/recover-space.js";
+import { isAllWell } from "../recover/recovery-case.js";
+import { removeGone } from "../recover/remove-gone.js";
+
+/** `name` is needed only where writes may be lost. */
+export interface RepairOptions
+  extends ChangeOptions, NameOptions, DowntimeOptions, Pick<RestoreOptions, "acceptNoAuth"> {
+  /** Before the first question, save a snapshot from the best member in this evidence. */
+  readonly copyFrom?: ClusterEvidence | undefined;
+}
+
+/** @returns the result of the last job, also if that was refused or has failed */
+export async function runRepair(caller: Context, repair: Repair, given: RepairOptions = {}): Promise<ChangeResult> {
+  const context = { ...caller, decide: caller.decide && decideOn(repair, caller.decide) };
+  const options = { ...given, confirm: consentTo(context, repair, given) };
+  switch (repair.kind) {
+    case "start":
+    case "own-data":
+    case "promote":
+    case "recover":
+      return byRecover(context, repair, options);
+    // Those of the other members are as old, and so may be due too.
+    case "renew":
+      return renewCertificates(context, { ...options, clients: "leave" });
+    case "rebuild":
+      if (repair.job === "recover") return byRecover(context, repair, options);
+      return rebuild(context, { ...options, member: repair.member });
+    case "remove":
+      return removeGone(context, { ...options, gone: repair.members });
+    case "restore":
+      // The diagnosis has found the data lost. If a cluster serves it by now, only a person can choose the point in time.
+      return restore(context, { ...options, unattended: true });
+    case "recover-space":
+      return recoverSpace(context, { ...options, keep: repair.keepsHistory ? wholeHistory : undefined });
+    case "shrink": {
+      if (repair.keep === undefined) return defrag(context, options);
+      const compacted = await compact(context, { ...options, keep: BigInt(repair.keep) });
+      if (!repair.defragments || !hasEnded(compacted)) return compacted;
+      const defragmented = await defrag(context, options);
+      return hasEnded(defragmented) && defragmented.report === undefined ? compacted : defragmented;
+    }
+  }
+}
+
+/** The job does not know that the repair may lose writes, except for `recover`, which compares the members' data. */
+function questionFor(repair: Repair, question: Question): Question {
+  if (!repair.mayLoseData || repair.kind === "recover" || question.needsName) return question;
+  return { ...question, text: `This may lose writes of ${question.cluster}.`, needsName: true };
+}
+
+const decideOn =
+  (repair: Repair, decide: Decide): Decide =>
+  (prepared) =>
+    decide(prepared.kind === "plan" ? { ...prepared, question: questionFor(repair, prepared.question) } : prepared);
+
+/** The copy is taken only once there is a plan to ask about. */
+function consentTo(context: Context, repair: Repair, options: RepairOptions): (question: Question) => Promise<true> {
+  let copying: Promise<void> | undefined;
+  return async (question) => {
+    if (!["start", "renew", "remove"].includes(repair.kind)) await (copying ??= saveCopy(context, repair, options));
+    await obtainConsent(options, questionFor(repair, question));
+    return true;
+  };
+}
+
+async function saveCopy(context: Context, { finding }: Repair, options: RepairOptions): Promise<void> {
+  const { copyFrom: evidence, onEvent } = options;
+  if (evidence === undefined) return;
+  const copy = await inTransfer(options, (transfer) =>
+    context.inConnection((_, world) =>
+      copyBeforeRepair(evidence, world.cluster, {
+        ...transfer,
+        avoid: finding.members,
+        save: (stream) => saveInRecords(world, "before-fix", stream),
+      }),
+    ),
+  );
+  if (copy !== undefined) onEvent?.(copy);
+}
+
+/** After a start or a rebuild, a further trouble needs a diagnosis of its own. @returns the result of the last change */
+function byRecover(context: Context, repair: Repair, options: RepairOptions): Promise<ChangeResult> {
+  return recoverChosen(context, options, {
+    endsBefore: ({ recovery }) =>
+      recovery.diagnosis.case === "healthy" ? isAllWell(recovery) : !takesEveryCase(repair),
+  });
+}
+
+/** Data that was denied is read only after its first case, and may be in any state. */
+const takesEveryCase = ({ kind }: Repair): boolean => kind === "recover" || kind === "own-data";

@@ -1,0 +1,101 @@
+/** Ends what the last drill has left, if it was killed or its repair has failed. */
+import type { DrillReport, Loss } from "../../adapters/records/drill-report.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import { runName } from "../../engine/apply/apply.js";
+import { holderOf, takeLock } from "../../engine/apply/lock.js";
+import { firstOf } from "../../engine/plan/rules/reliable-members.js";
+import { recordDrill } from "./apply-drill.js";
+import { removeDrillKeys } from "./load.js";
+import { actionToFinish } from "./open-loss.js";
+import { finishedReport, isUnfinished } from "./report.js";
+import { untilHealthy } from "./until-healthy.js";
+import type { HostSite } from "../../world/upkeep-world.js";
+import type { ChangeOptions } from "../run/options.js";
+import type { ChangeResult } from "../run/result.js";
+import type { Context } from "../connect/context.js";
+import { listedMembers, repairLoss, type Listed } from "./repair-loss.js";
+
+export interface Finished extends ChangeResult {
+  readonly drill: DrillReport;
+}
+
+/**
+ * @returns the result of a repair that had to be finished. Without one, a new drill may follow
+ * @throws QuorateError E_LOCKED while that drill still runs
+ */
+export async function finishLast(
+  context: Context,
+  site: HostSite,
+  options: ChangeOptions,
+): Promise<Finished | undefined> {
+  const { world } = site;
+  const [last] = await world.ledger.drills();
+  if (last === undefined || last.fault === "transfer-leadership") return undefined;
+  const { member, openLoss: loss } = last;
+  if (loss === undefined && !isUnfinished(last)) return undefined;
+  const listed = loss && (await listedMembers(site));
+  const isRemoved = loss !== undefined && listed !== undefined && !listed.has(loss.memberId);
+  await tidyUp(context, site, member, isRemoved ? "cancel-undo" : "undo-now");
+  if (isRemoved) return finishRepair(context, site, { last, loss, listed }, options);
+  options.onEvent?.({ type: "finishing-drill", text: `The last drill did not end; waiting until ${member} serves.` });
+  const isBack = await untilHealthy(site, options.signal);
+  if (isBack && loss !== undefined) await recordDrill(world.ledger, { ...last, openLoss: undefined });
+  return undefined;
+}
+
+/** A drill that still runs has the lock of every host, so one of them is enough. */
+async function tidyUp(
+  { command }: Context,
+  { spec, world }: HostSite,
+  member: string,
+  how: "undo-now" | "cancel-undo",
+): Promise<void> {
+  const isKnown = spec.members.some(({ name }) => name === member);
+  const host = world.host(isKnown ? member : firstOf(spec));
+  const now = world.clock.now();
+  const lock = await takeLock([host], holderOf(command, runName(now), now));
+  try {
+    if (isKnown) await host.act([{ do: how }]);
+    const urls = spec.members.flatMap(({ name, client }) => (name === member ? [] : client.url));
+    await removeDrillKeys(world.cluster, urls);
+  } catch (error) {
+    // No fault has begun in a place that cannot have one.
+    if (!(error instanceof QuorateError) || error.code !== "E_DRILL_PLACE") throw error;
+  } finally {
+    await lock.release();
+  }
+}
+
+interface Removal {
+  readonly last: DrillReport;
+  readonly loss: Loss;
+  readonly listed: Listed;
+}
+
+async function finishRepair(
+  context: Context,
+  site: HostSite,
+  { last, loss, listed }: Removal,
+  options: ChangeOptions,
+): Promise<Finished | undefined> {
+  const { spec, world } = site;
+  const action = actionToFinish(loss, {
+    desired: spec.members.map(({ name }) => name),
+    spares: spec.heal?.spares.map(({ name }) => name) ?? [],
+    listed: [...listed.values()],
+  });
+  if (action === undefined) {
+    await recordDrill(world.ledger, { ...last, openLoss: undefined });
+    return undefined;
+  }
+  const text = `The last drill has removed ${loss.member}. This run finishes its repair, and starts no new drill.`;
+  options.onEvent?.({ type: "finishing-drill", text });
+  const healed = await repairLoss(context, site, { ...options, loss, action });
+  if (healed.outcome !== "repaired" || healed.result === undefined)
+    throw new QuorateError("E_DRILL", `the repair is not finished: ${healed.text}`, {
+      next: "resolve the cause, and run the same command again",
+    });
+  const drill = finishedReport(last, healed);
+  await recordDrill(world.ledger, drill);
+  return { ...healed.result, drill };
+}

@@ -1,0 +1,70 @@
+import { resolve } from "node:path";
+import { quorateText } from "../../base/errors/instructions.js";
+import type { LiveUsers } from "../../cluster-file/auth-spec.js";
+import { allows, type NeededUser } from "../../cluster-file/needed-user.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import { additionForClient, type UserAddition } from "../../cluster-file/user-addition.js";
+import { isAuthOn } from "../../engine/observe/full-access.js";
+import { demandNotKept } from "../../platforms/of-cluster.js";
+import { neededUserOf, type ClientExport, type ExportChoice, type ExportedClient } from "./clients/client-request.js";
+import { forgetExports } from "./clients/record-export.js";
+import type { World } from "../../world/world.js";
+import type { Context } from "../connect/context.js";
+import { applyUser, specWith, usersNow } from "../up/provide-user.js";
+
+/**
+ * Write the settings of a program that uses the cluster, and a client certificate of its own. With authentication, a
+ * user that the program lacks is added to the cluster file and to etcd.
+ */
+export async function exportClient(context: Context, request: ClientExport): Promise<ExportedClient> {
+  const ofFile = await context.readSpec();
+  demandNotKept(ofFile, "clients");
+  const needed = neededUserOf(ofFile, request);
+  // Loaded here, since they load the library for YAML.
+  const { exportClientFiles } = await import("./clients/export-client.js");
+  const { fileWithUsers, writeUsers } = await import("../run/users-in-file.js");
+  const now = await usersNow(context);
+  const { isFormed, live } = now;
+  const wanted = additionIn(ofFile, needed, live);
+  // For a file that quorate cannot edit, the export names the lines to write.
+  const addition = wanted && fileWithUsers(context, ofFile, [wanted]) !== undefined ? wanted : undefined;
+  const isNew = !isFormed || (live === undefined ? addition !== undefined : !Object.hasOwn(live.users, needed.name));
+  const situation = {
+    user: { needed, isNamed: request.etcdUser !== undefined, isNew },
+    isAuthOn: isAuthOn(ofFile, live),
+  };
+  const { passphrase, warn } = context.options;
+  return context.inWorld({ spec: specWith(ofFile, addition), observing: true }, async (spec, world) => {
+    const absolute = { ...request, out: resolve(context.cwd, request.out) };
+    const exported = await exportClientFiles(spec, world, absolute, situation, { passphrase, warn });
+    if (addition !== undefined) await writeUsers(context, spec, [addition]);
+    const isDue = spec.auth?.enabled === true && (live === undefined ? addition !== undefined : !fits(live, needed));
+    const pending = isDue ? await applyUser(context, { spec, world }, needed.name, now) : undefined;
+    const warning = pending ?? (await unappliedPassword(spec, world, needed, exported));
+    return {
+      ...exported,
+      warnings: warning === undefined ? exported.warnings : [warning, ...exported.warnings],
+      ...(pending !== undefined && isFormed && { isUserPending: true }),
+    };
+  });
+}
+
+const additionIn = ({ auth, members }: Spec, needed: NeededUser, live?: LiveUsers): UserAddition | undefined =>
+  auth?.enabled === true ? additionForClient({ auth, members }, needed, live) : undefined;
+
+const fits = (live: LiveUsers, { name, prefix }: NeededUser): boolean =>
+  Object.hasOwn(live.users, name) && allows(live, live.users[name] ?? [], prefix);
+
+async function unappliedPassword(
+  spec: Spec,
+  { passwords }: World,
+  { name, needsPassword }: NeededUser,
+  { authLines }: ExportedClient,
+): Promise<string | undefined> {
+  if (!needsPassword || authLines.length > 0 || (await passwords.isCurrent(name))) return undefined;
+  return `etcd may not have this password of the user ${name} yet; run ${quorateText(spec, "up")}`;
+}
+
+/** Stop reporting a client that is gone. Its certificate stays valid. @returns the names of the forgotten clients */
+export const forgetExport = (context: Context, choice: ExportChoice): Promise<string[]> =>
+  context.inWorld({ observing: true }, (_spec, { ledger }) => forgetExports(ledger, choice));

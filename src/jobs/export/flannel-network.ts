@@ -1,0 +1,59 @@
+import type { KeyValue } from "../../adapters/etcd/keys/api.js";
+import { bytesOf } from "../../adapters/etcd/keys/bytes.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import type { KeySet } from "../../data/keys/key-set.js";
+import { keyText } from "../../data/keys/key-text.js";
+import { demandNotKept } from "../../platforms/of-cluster.js";
+import { flannelNetwork, isSameNetwork } from "./clients/flannel-network.js";
+import type { ChangeOptions } from "../run/options.js";
+import type { ChangeResult } from "../run/result.js";
+import type { Context } from "../connect/context.js";
+import { readKeys } from "../keys/read-keys.js";
+import { writeKeys } from "../keys/import.js";
+
+export interface FlannelNetworkOptions extends ChangeOptions {
+  /** Overwrite a different configuration. Nodes that run keep the old network until flanneld restarts. */
+  readonly replace?: boolean | undefined;
+}
+
+const mostShownBytes = 300;
+
+/**
+ * Write flannel's network configuration, from `consumers` of the cluster file, into the running cluster.
+ * @throws QuorateError E_NOT_CONFIRMED when etcd has a different one, unless `replace` is set; E_SPEC
+ */
+export async function writeFlannelNetwork(context: Context, options: FlannelNetworkOptions): Promise<ChangeResult> {
+  const spec = await context.readSpec();
+  demandNotKept(spec, "clients");
+  const network = flannelNetwork(spec);
+  const { key, value } = network;
+  const present = await readKeys(context, { living: true, prefix: key }, (keys) => keys.get(key));
+  const isSame = present !== undefined && isSameNetwork(Buffer.from(present.value).toString(), network);
+  const fresh = { key: bytesOf(key), value: bytesOf(value), createRevision: 0n, modRevision: 0n, version: 0n };
+  return writeKeys(context, {
+    ...options,
+    keys: onlyKey(isSame ? present : { ...fresh, lease: 0n }),
+    prefix: key,
+    // Decided here, since the write is guarded by the revision that this comparison saw.
+    onEvent(event) {
+      const overwrites = event.type === "keys-compared" && event.differences.some(({ before }) => before !== undefined);
+      if (!overwrites || options.replace === true) return options.onEvent?.(event);
+      throw new QuorateError("E_NOT_CONFIRMED", `${key} has another configuration; it was not changed`, {
+        expected: value,
+        found: present && keyText(present.value.subarray(0, mostShownBytes)),
+        next: "keep it, or overwrite it with --replace-network, and then restart flanneld and the pods on each node",
+      });
+    },
+  });
+}
+
+const onlyKey = (entry: KeyValue): KeySet => ({
+  source: "the cluster file",
+  revision: 0n,
+  async *list(prefix) {
+    const wanted = bytesOf(prefix);
+    if (Buffer.compare(entry.key.subarray(0, wanted.length), wanted) === 0) yield entry;
+  },
+  get: async (key) => (Buffer.compare(bytesOf(key), entry.key) === 0 ? entry : undefined),
+  ttlOf: async () => 0n,
+});

@@ -1,0 +1,52 @@
+/** The job of the library for each action of healing. */
+import { invariant } from "../../base/errors/errors.js";
+import { withReplacements, type Replacement } from "../../cluster-file/replacements.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import { losesWrites } from "../../engine/copies/judge-copies.js";
+import { applyQuestion, carryOut, prepare } from "../run/change.js";
+import type { ChangeOptions } from "../run/options.js";
+import type { ChangeResult } from "../run/result.js";
+import type { Context } from "../connect/context.js";
+import { rebuild } from "../recover/rebuild.js";
+import { runRepair } from "../doctor/run-repair.js";
+import { settledPlan } from "../run/settled-plan.js";
+import { lossOfPlan } from "../recover/loss-of-plan.js";
+import type { HealAction } from "./decision.js";
+import type { PlanOptions } from "../run/survey/survey-values.js";
+
+export async function runAction(context: Context, action: HealAction, options: ChangeOptions): Promise<ChangeResult> {
+  if (action.kind === "shrink" || action.kind === "rebuild") {
+    const { repair, member } = action;
+    // Only the job knows how far its last run has come.
+    if (repair === undefined) return rebuild(context, { ...options, member });
+    return runRepair(context, repair, options);
+  }
+  const changed = specAfter(action, await context.readSpec());
+  // As `quorate up`, but no file has these members, so `undo` must not return to this run.
+  const withoutFile = { ...context, readText: async () => undefined };
+  // Members in containers are not remembered, so a learner that is taken out of their spec has to be named.
+  const remove = action.kind === "remove-learner" && changed.workload !== undefined ? [action.id] : [];
+  const planning: PlanOptions = { remove, clients: "leave" };
+  return context.inWorld({ spec: changed }, async (spec, world) => {
+    const planned = await settledPlan(spec, world, planning);
+    const setAside = await lossOfPlan(planned, world);
+    const needsName = losesWrites(setAside);
+    if (needsName) options.onEvent?.({ type: "loss-found", setAside });
+    const change = { spec, world, planning, question: applyQuestion(spec), needsName };
+    return carryOut(withoutFile, await prepare(withoutFile, change, options, planned), options);
+  });
+}
+
+function specAfter(action: HealAction, spec: Spec): Spec {
+  if (action.kind === "replace") return withReplacements(spec, newReplacements(action, spec));
+  if (action.kind === "retire") return spec;
+  return { ...spec, members: spec.members.filter(({ name }) => name !== action.member) };
+}
+
+/** Empty for an action that goes on, since that is recorded already. */
+export function newReplacements(action: HealAction, { members, heal }: Spec): Replacement[] {
+  if (action.kind !== "replace" || members.some(({ name }) => name === action.spare)) return [];
+  const spare = heal?.spares.find(({ name }) => name === action.spare);
+  invariant(spare !== undefined, "a spare is chosen from the spec");
+  return [{ member: action.member, spare, at: new Date().toISOString() }];
+}

@@ -1,0 +1,101 @@
+/** The frequent observation: status, member list, a read and a proposal of each member. It needs no host. */
+import type { Connection } from "../../../cluster-file/connection.js";
+import type { ClusterEvidence } from "../../../engine/diagnosis/evidence/cluster-evidence.js";
+import { withMaskedKeys } from "../../../engine/diagnosis/evidence/mask-keys.js";
+import { evidenceOf, type Answers } from "../../../engine/diagnosis/evidence/of-observation.js";
+import { withoutSecrets } from "../../../engine/diagnosis/evidence/without-secrets.js";
+import type { SeenMembers } from "../../../engine/observe/identify-members.js";
+import { freshest, readListing } from "../../../engine/observe/member-list.js";
+import { apiServerOf, servingUrl, type Observation } from "../../../engine/observe/observation.js";
+import { observeEndpoints, withPublished } from "../../../engine/observe/observe.js";
+import { raisedAlarms } from "../../../engine/diagnosis/verdict/alarms.js";
+import { judgeCluster } from "../../../engine/diagnosis/verdict/judge-cluster.js";
+import { observeAnswers } from "../../../engine/diagnosis/verdict/observe-answers.js";
+import type { ConnectionWorld } from "../../../world/world.js";
+import type { ApiState, MemberState } from "./api-state.js";
+import { diagnosisOf } from "./diagnosis.js";
+import { memberState } from "./member.js";
+import { standingStop } from "../../../engine/observe/stop-record.js";
+
+export type { ApiState };
+
+/** What the hosts showed lately while the cluster was not healthy, and the members' connections at that time. */
+export type Clues = Pick<Observation, "at" | "hosts" | "etcd">;
+
+/** Asks the judges. */
+export type Diagnosing = (evidence: ClusterEvidence) => ApiState["diagnosis"];
+
+/** @param nodes what kubeadm's nodes showed lately */
+export async function observeApi(
+  connection: Connection,
+  world: ConnectionWorld,
+  diagnosing: Diagnosing = diagnosisOf,
+  clues?: Clues,
+  nodes: Observation["hosts"] = {},
+): Promise<ApiState> {
+  const etcd = await observeEndpoints(connection, world);
+  const observation = await withPublished(connection, world, { at: world.clock.now(), hosts: nodes, trust: {}, etcd });
+  const answers = await observeAnswers(connection, world, observation);
+  return apiStateOf(
+    clues === undefined ? answers : { ...answers, observation: withClues(observation, clues) },
+    diagnosing,
+  );
+}
+
+/** The same without a cluster file. */
+export const apiOfMembers = async (
+  { connection, observation }: SeenMembers,
+  world: ConnectionWorld,
+  diagnosing: Diagnosing,
+): Promise<ApiState> => apiStateOf(await observeAnswers(connection, world, observation), diagnosing);
+
+function withClues(observation: Observation, { at, hosts, etcd: earlier }: Clues): Observation {
+  const etcd = Object.entries(observation.etcd).map(([name, endpoint]) => {
+    const before = earlier[name];
+    const isLinked = endpoint.state === "serving" && before?.state === "serving";
+    return [name, isLinked ? { ...endpoint, links: before.links } : endpoint] as const;
+  });
+  // Log lines are recent or not by the time at which they were read.
+  return { ...observation, at, hosts, etcd: Object.fromEntries(etcd) };
+}
+
+function apiStateOf(answers: Answers, diagnosing: Diagnosing): ApiState {
+  const { spec, observation } = answers;
+  const whole = judgeCluster(answers);
+  const { state, summary, causes, next, unreachable, quorum, members: verdicts } = whole;
+  const { entries, unexpectedMembers } = readListing(spec, observation);
+  const members = verdicts.map((verdict): MemberState => {
+    const desired = spec.members.find(({ name }) => name === verdict.name);
+    const entry = entries.get(verdict.name) ?? unexpectedMembers.get(verdict.name);
+    const stop = standingStop(observation, verdict.name);
+    return {
+      url: desired === undefined ? (entry?.clientUrls[0] ?? "") : servingUrl(observation, desired),
+      desired: desired !== undefined,
+      memberId: entry?.id,
+      ...memberState(answers, verdict),
+      ...apiServerState(observation, verdict.name),
+      ...(stop && { stop }),
+    };
+  });
+  return {
+    health: state,
+    verdict: { summary, causes, next, ...(unreachable && { unreachable }) },
+    diagnosis: diagnosing(forViewers(evidenceOf(answers, whole))),
+    clusterId: freshest(observation)?.clusterId,
+    leader: members.find(({ healthy, readOnly, role }) => role !== "learner" && (readOnly ?? healthy))?.follows,
+    quorum,
+    members,
+    alarms: raisedAlarms(spec, observation),
+  };
+}
+
+/** Only the ends of logs can have secrets, or the names of keys. */
+const forViewers = (evidence: ClusterEvidence): ClusterEvidence =>
+  evidence.members.some(({ log }) => log !== undefined) ? withoutSecrets(withMaskedKeys(evidence)) : evidence;
+
+function apiServerState(observation: Observation, name: string): Pick<MemberState, "apiServer"> {
+  const fact = apiServerOf(observation, name);
+  if (fact === undefined) return {};
+  if (fact.ready === "yes") return { apiServer: { ready: true } };
+  return { apiServer: { ready: fact.ready === "no" ? false : undefined, why: fact.why } };
+}

@@ -1,0 +1,110 @@
+/** The keys from just before a deletion, as the source of a restore. */
+import { savePossibleValues } from "../../adapters/records/saved-histories.js";
+import { adviceWord } from "../../base/errors/advice.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import type { KeySet } from "../../data/keys/key-set.js";
+import { obviousCandidate, type Candidate } from "../../data/undo/candidates.js";
+import type { Deletion } from "../../data/undo/deletion-report.js";
+import type { Subject } from "../../data/undo/history.js";
+import type { NamespacePlace } from "../../data/undo/namespace-deletions.js";
+import { openKeys, possibleLines, possibleValues } from "../../data/undo/possible-values.js";
+import { undoingKeys } from "../../data/undo/undoing-keys.js";
+import { demandClient } from "../connect/ask-health.js";
+import { clusterKeys } from "../connect/cluster-keys.js";
+import { searchDeletions, type FoundDeletions } from "./search-deletions.js";
+import type { Context } from "../connect/context.js";
+import { withSnapshotFile, type ReadingChoice } from "../connect/snapshot/snapshot-file.js";
+import { inTransfer, type JobOptions } from "../run/job.js";
+import { locateIn } from "./history-origin.js";
+import { withMemberPlaces } from "./member-places.js";
+import { noDeletion, textOf } from "./no-deletion.js";
+import type { DeletionChoice } from "./restore-source.js";
+
+/** What is restored. */
+export interface Target {
+  readonly subject: Subject;
+  /** The keys of the subject, if the operator has named each. */
+  readonly names?: ReadonlySet<string> | undefined;
+  readonly place?: NamespacePlace | undefined;
+}
+
+/** @throws QuorateError E_NO_DELETION, E_WHICH_DELETION; like `searchDeletions`; the errors of `work` */
+export function withKeysBeforeDeletion<T>(
+  context: Context,
+  options: ReadingChoice & DeletionChoice & JobOptions,
+  target: Target,
+  work: (keys: KeySet, undone: readonly Deletion[]) => Promise<T>,
+): Promise<T> {
+  const { subject, place } = target;
+  const { backup, snapshot, skipHashCheck, onEvent } = options;
+  return context.inConnection(async (connection, world) => {
+    await demandClient(connection, world);
+    const found = await inTransfer(options, (transfer) =>
+      searchDeletions(connection, world, {
+        ...transfer,
+        subject,
+        place,
+        backup,
+        origin: snapshot === undefined ? undefined : { file: snapshot, skipHashCheck },
+        withFile: snapshot === undefined ? undefined : (read) => withSnapshotFile(context, snapshot, options, read),
+        withMembers: (read) => withMemberPlaces(context, read),
+        onSaved: (path) => void onEvent?.({ type: "history-saved", path }),
+      }),
+    );
+    const chosen = chosenAmong(found.candidates, options.deletions ?? [], target);
+    const undone = chosen.map(({ deletion }) => deletion);
+    const deletions = found.candidates.map(({ deletion }) => deletion);
+    if (chosen.some(({ isHidden }) => isHidden))
+      throw new QuorateError(
+        "E_NAMESPACE",
+        "the Namespace is encrypted, so the beginning of its deletion is not seen",
+        {
+          next: "choose a revision before the deletion with --revision, and give --snapshot the file in which quorate has saved the history",
+        },
+      );
+    onEvent?.({ type: "deletions-found", deletions, chosen: undone, unread: found.unread });
+    if (chosen.length === 0) throw await noChoice(found, target, options.deletions ?? []);
+    const possible = possibleValues(chosen);
+    if (possible.size > 0) {
+      const path = await savePossibleValues(await world.recordsFolder(), possibleLines(possible));
+      onEvent?.({ type: "possible-values", path, keys: openKeys(possible, subject.kubernetesRoot) });
+    }
+    const present = place && (await clusterKeys(connection, world, undefined, place.root));
+    return work({ ...undoingKeys(chosen, found.histories, present), locate: locateIn(found.histories) }, undone);
+  });
+}
+
+/** @returns none unless all that are named were found */
+function chosenAmong(candidates: readonly Candidate[], ids: readonly string[], { names }: Target): Candidate[] {
+  const named = candidates.filter(({ deletion }) => ids.includes(deletion.id));
+  if (ids.length > 0) return ids.every((id) => named.some(({ deletion }) => deletion.id === id)) ? named : [];
+  // Named keys may have been deleted at different times.
+  const ofEachKey = [...(names ?? [])]
+    .map((name) => candidates.filter(({ values }) => values.has(name)))
+    .filter((own) => own.length > 0);
+  const obvious = (ofEachKey.length > 0 ? ofEachKey : [candidates]).map(obviousCandidate);
+  return obvious.includes(undefined) ? [] : candidates.filter((one) => obvious.includes(one));
+}
+
+async function noChoice(
+  { candidates, histories }: FoundDeletions,
+  target: Target,
+  ids: readonly string[],
+): Promise<QuorateError> {
+  const { subject, place } = target;
+  const prefix = textOf(subject.prefix);
+  const names = target.names && [...target.names].map(textOf);
+  const keys = names?.map((name) => `"${name}"`).join(" or ") ?? `keys that begin with "${prefix}"`;
+  const what = place === undefined ? `of ${keys}` : `in the namespace ${place.namespace}`;
+  const open = candidates.filter(({ deletion }) => !deletion.isUndone);
+  const example = (open[0] ?? candidates[0])?.deletion.id;
+  if (example === undefined) return noDeletion(histories, what, place === undefined ? { prefix, names } : undefined);
+  const absent = ids.find((id) => !candidates.some(({ deletion }) => deletion.id === id));
+  const message =
+    absent === undefined
+      ? `there are ${open.length} deletions ${what}`
+      : `there is no deletion ${JSON.stringify(absent)} ${what}`;
+  return new QuorateError("E_WHICH_DELETION", message, {
+    next: `choose one by its ID: run the same command with, for example, \`--deletion ${adviceWord(example)}\``,
+  });
+}

@@ -1,0 +1,22 @@
+/** The jobs that need nothing but a file. They load no code for clusters and vaults, which takes longer than most do. */
+import type { KeySet } from "../../data/keys/key-set.js";
+import { storedKeys } from "../../data/keys/stored-keys.js";
+import { usageOfDatabase } from "../../data/keys/usage/measure.js";
+import type { Usage, UsageChoice } from "../../data/keys/usage/usage.js";
+import type { Reader } from "../connect/snapshot/reader.js";
+import { withSnapshotFile, type ReadingChoice } from "../connect/snapshot/snapshot-file.js";
+
+export const duOfFile = (reader: Reader, path: string, options: ReadingChoice & UsageChoice): Promise<Usage> =>
+  withSnapshotFile(reader, path, options, (database) => usageOfDatabase(database, options));
+
+export function readKeysOfFile<T>(
+  reader: Reader,
+  path: string,
+  options: ReadingChoice,
+  work: (keys: KeySet) => Promise<T>,
+): Promise<T> {
+  const at = options.revision === "latest" ? undefined : options.revision;
+  return withSnapshotFile(reader, path, options, (database) =>
+    work({ ...storedKeys(database, at), origin: { file: path, skipHashCheck: options.skipHashCheck } }),
+  );
+}

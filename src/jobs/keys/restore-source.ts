@@ -1,0 +1,196 @@
+/** Where a restore into the running cluster gets its keys: from a backup or a file, or else from the history. */
+import type { Member } from "../../adapters/etcd/cluster.js";
+import type { SavedHistories } from "../../adapters/records/saved-histories.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import type { Reached } from "../../data/archive/events.js";
+import { readCatalogue } from "../../data/backup/catalogue.js";
+import { asFailure } from "../../data/backup/failure.js";
+import { ownAndOthers } from "../../data/backup/owner.js";
+import { endedLeaseTtl, type KeySet } from "../../data/keys/key-set.js";
+import { keyText } from "../../data/keys/key-text.js";
+import { storedKeys } from "../../data/keys/stored-keys.js";
+import type { Deletion } from "../../data/undo/deletion-report.js";
+import { keyWithNewerValue } from "../../data/undo/newer-values.js";
+import { isInside } from "../../data/undo/namespace-deletions.js";
+import { withSavedHistory } from "../../data/undo/snapshot-history.js";
+import { demandClient } from "../connect/ask-health.js";
+import { clusterKeys, currentMember } from "../connect/cluster-keys.js";
+import { breakFromKeys } from "./cluster-past.js";
+import { saveClusterHistory } from "./save-history.js";
+import type { Context } from "../connect/context.js";
+import { demandOneSource } from "../connect/snapshot/snapshot-file.js";
+import { inTransfer, type JobOptions } from "../run/job.js";
+import { withKeysBeforeDeletion, type Target } from "./before-deletion.js";
+import { readKeys, type ReadKeysOptions } from "./read-keys.js";
+import { askCluster, breakFromSource, readCheckedKeys, revisionInCluster } from "./revision-source.js";
+
+export interface DeletionChoice {
+  /**
+   * Undo a deletion, with the values from just before it: from etcd's history, the archive, the members' WALs and
+   * backups. `backup` or `snapshot` then names one more source.
+   */
+  readonly beforeDeletion?: boolean | undefined;
+  /** The IDs of the deletions to undo, from the event "deletions-found". They imply `beforeDeletion`. */
+  readonly deletions?: readonly string[] | undefined;
+}
+
+type Options = ReadKeysOptions & DeletionChoice & JobOptions & { readonly deleteExtra?: boolean | undefined };
+
+/** undone: empty unless the keys are those from before a deletion. */
+type Work<T> = (keys: KeySet, undone: readonly Deletion[]) => Promise<T>;
+
+/** Like `readKeys`, but by default from the latest proven backup. The history serves where no backup can. */
+export async function readKeysToRestore<T>(
+  context: Context,
+  options: Options,
+  target: Target,
+  work: Work<T>,
+): Promise<T> {
+  if (options.beforeDeletion === true || (options.deletions ?? []).length > 0) {
+    demandFitForDeletion(options);
+    return withKeysBeforeDeletion(context, options, target, work);
+  }
+  const live = await revisionInCluster(context, options);
+  if (live !== undefined)
+    return withKeysAt(context, options, live, (keys) => withEndedLeases(context, target, keys, work));
+  const isChosen = options.living === true || (options.snapshot ?? options.revision ?? options.time) !== undefined;
+  const backup = options.backup ?? (isChosen ? undefined : "proven");
+  const stored = await trySource(work, (opened) =>
+    readCheckedKeys(context, { ...options, backup }, async (keys, reached) => {
+      if (options.living !== true) await reportNewerValues(context, options, target, keys, reached);
+      return opened(keys, []);
+    }),
+  );
+  if (stored.kind === "used") return stored.result;
+  const { failure } = stored;
+  if (!(await isForHistory(context, options, failure))) throw failure;
+  const { revision } = options;
+  const history = await trySource(work, (opened) =>
+    typeof revision === "bigint"
+      ? withKeysAt(context, options, revision, opened)
+      : withKeysBeforeDeletion(context, options, target, opened),
+  );
+  if (history.kind === "used") return history.result;
+  if (history.failure.code === "E_WHICH_DELETION") throw history.failure;
+  const { code, message, details } = history.failure;
+  if (code === "E_NO_DELETION" && details.remedies !== undefined)
+    throw new QuorateError(failure.code, failure.message, { found: details.found, remedies: details.remedies });
+  throw new QuorateError(failure.code, failure.message, { ...failure.details, found: message });
+}
+
+type Tried<T> =
+  | { readonly kind: "used"; readonly result: T }
+  | { readonly kind: "no-keys"; readonly failure: QuorateError };
+
+/** A source that gives no keys is a value. What fails once `work` has them is thrown, so no second source follows. */
+async function trySource<T>(work: Work<T>, read: (opened: Work<T>) => Promise<T>): Promise<Tried<T>> {
+  let isOpen = false;
+  const opened: Work<T> = (keys, undone) => {
+    isOpen = true;
+    return work(keys, undone);
+  };
+  try {
+    return { kind: "used", result: await read(opened) };
+  } catch (error) {
+    if (isOpen) throw error;
+    return { kind: "no-keys", failure: asFailure(error) };
+  }
+}
+
+/** @throws QuorateError E_USAGE */
+function demandFitForDeletion(options: Options): void {
+  demandOneSource(options);
+  if ((options.revision ?? options.time) !== undefined || options.living === true)
+    throw new QuorateError("E_USAGE", "--before-deletion finds the point in time itself", {
+      next: "leave out --revision and --time, and do not name `live` as the source; to choose among several deletions, use --deletion",
+    });
+  if (options.deleteExtra === true)
+    throw new QuorateError("E_USAGE", "--before-deletion writes only the deleted keys, and deletes none", {
+      next: "leave out --delete-extra",
+    });
+}
+
+/** Whether there is no backup at all, or those of this very cluster do not reach the revision. */
+async function isForHistory(context: Context, options: Options, { code }: QuorateError): Promise<boolean> {
+  const { backup, snapshot, time, revision, living, deleteExtra } = options;
+  if (code !== "E_BACKUP_ABSENT" && code !== "E_NOT_ARCHIVED") return false;
+  const named = backup === "latest" && revision !== undefined ? undefined : backup;
+  if ((named ?? snapshot ?? time) !== undefined || living === true || revision === "latest" || revision === 0n)
+    return false;
+  if (revision === undefined && deleteExtra === true) return false;
+  const answer = await context
+    .inConnection(async (_, world) => {
+      const { backups, refused, unreachable } = ownAndOthers(await readCatalogue(await world.backups()));
+      if (backups.length + refused.length + unreachable.length === 0) return true;
+      const clusterId = await world.clusterId();
+      return revision !== undefined && backups.some(({ manifest }) => manifest.clusterId === clusterId);
+    })
+    .catch(asFailure);
+  return answer === true;
+}
+
+/** The history is saved first, so that no compaction takes the values while the operator reads the plan. */
+function withKeysAt<T>(context: Context, options: Options, revision: bigint, work: Work<T>): Promise<T> {
+  return context.inConnection(async (connection, world) => {
+    await demandClient(connection, world);
+    const saved = await inTransfer(options, (transfer) => saveClusterHistory(connection, world, transfer)).catch(
+      asFailure,
+    );
+    if (saved instanceof QuorateError) return work(await clusterKeys(connection, world, revision, options.prefix), []);
+    options.onEvent?.({ type: "history-saved", path: saved.newest });
+    const path = await newestWith(await currentMember(connection, world), revision, saved);
+    return withSavedHistory(path, (database) =>
+      work(storedKeys({ ...database, source: "etcd's history" }, revision), []),
+    );
+  });
+}
+
+/** etcd's history lacks the TTL of a lease that has ended, and a backup or the archive may have it. */
+async function withEndedLeases<T>(context: Context, target: Target, keys: KeySet, work: Work<T>): Promise<T> {
+  if ((await hasEndedLease(keys, target).catch(asFailure)) !== true) return work(keys, []);
+  const tried = await trySource(work, (opened) =>
+    readKeys(context, { revision: keys.revision }, (stored) => {
+      const ttlOf = async (lease: bigint): Promise<bigint> => {
+        const ttl = await keys.ttlOf(lease);
+        return ttl === endedLeaseTtl ? stored.ttlOf(lease) : ttl;
+      };
+      return opened({ ...keys, ttlOf }, []);
+    }),
+  );
+  return tried.kind === "used" ? tried.result : work(keys, []);
+}
+
+async function hasEndedLease(keys: KeySet, { subject }: Target): Promise<boolean> {
+  for await (const { lease } of keys.list(Buffer.from(subject.prefix, "latin1"), (key) => subject.has(key)))
+    if (lease !== 0n && (await keys.ttlOf(lease)) === endedLeaseTtl) return true;
+  return false;
+}
+
+/** An earlier run may have saved a history that a restore has discarded since. */
+async function newestWith(member: Member, revision: bigint, { newest, earlier }: SavedHistories): Promise<string> {
+  for (const path of [newest, ...earlier]) {
+    const fits = await withSavedHistory(path, async (database) => {
+      const keys = storedKeys(database, revision);
+      return path === newest || (await breakFromKeys(member, keys)) === undefined;
+    }).catch(asFailure);
+    if (fits === true) return path;
+  }
+  return newest;
+}
+
+/** A cluster that cannot be read is reported by the plan. */
+async function reportNewerValues(
+  context: Context,
+  options: Options,
+  target: Target,
+  keys: KeySet,
+  reached: Reached | undefined,
+): Promise<void> {
+  const { subject, place } = target;
+  const restored = place === undefined ? subject : { ...subject, has: (key: string) => isInside(place, key) };
+  const key = await askCluster(context, async (member) => {
+    const newer = await keyWithNewerValue(member, restored, keys.revision);
+    return newer !== undefined && (await breakFromSource(member, keys, reached)) === undefined ? newer : undefined;
+  });
+  if (key !== undefined) options.onEvent?.({ type: "history-is-newer", key: keyText(key) });
+}

@@ -1,0 +1,44 @@
+/**
+ * Saves etcd's history as a snapshot. A watch from the oldest revision would race with the next compaction, and slow
+ * the member's clients while it is far behind.
+ */
+import { asEtcdError, type Member } from "../../adapters/etcd/cluster.js";
+import { saveHistory, type SavedHistories } from "../../adapters/records/saved-histories.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import type { Connection } from "../../cluster-file/connection.js";
+import { stopIfAborted } from "../../data/backup/failure.js";
+import type { Transfer } from "../../data/backup/fetch.js";
+import { watchedSnapshot } from "../../data/backup/watched-snapshot.js";
+import type { ConnectedWorld } from "../../world/world.js";
+import { currentMember } from "../connect/cluster-keys.js";
+
+/** @throws QuorateError E_NO_QUORUM, E_KEYS_READ, E_JOURNAL, E_SNAPSHOT, E_INTERRUPTED */
+export async function saveClusterHistory(
+  connection: Connection,
+  world: ConnectedWorld,
+  transfer: Transfer,
+): Promise<SavedHistories> {
+  return readHistoryOf(await currentMember(connection, world), transfer, async (snapshot, about) =>
+    saveHistory(await world.recordsFolder(), { ...about, now: world.clock.now() }, snapshot, world.sealer),
+  );
+}
+
+/** @throws QuorateError E_KEYS_READ, E_SNAPSHOT, E_INTERRUPTED; the errors of `save` */
+export async function readHistoryOf<T>(
+  member: Member,
+  transfer: Transfer,
+  save: (snapshot: () => AsyncIterable<Uint8Array>, about: { clusterId: string; bytes: bigint }) => Promise<T>,
+): Promise<T> {
+  try {
+    const { clusterId, dbSize: bytes } = await member.status(10_000);
+    const onBytes = (soFar: number): void => transfer.progress?.(soFar, Number(bytes), "saving etcd's history");
+    const snapshot = (): AsyncIterable<Uint8Array> => watchedSnapshot(member, { signal: transfer.signal, onBytes });
+    return await save(snapshot, { clusterId, bytes });
+  } catch (error) {
+    stopIfAborted(transfer.signal);
+    if (error instanceof QuorateError) throw error;
+    throw new QuorateError("E_KEYS_READ", `etcd's history cannot be saved: ${asEtcdError(error).message}`, {
+      next: "run the same command again; with authentication, a snapshot needs a user with the role root",
+    });
+  }
+}

@@ -1,0 +1,68 @@
+/** Put keys of a backup or an export into a running cluster: `surveyKeys`, a plan for "keys-written", `applyKeys`. */
+import { catalogue } from "../../base/errors/catalogue.js";
+import { count } from "../../base/errors/count.js";
+import type { Connection } from "../../cluster-file/connection.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import type { Report } from "../../engine/apply/apply.js";
+import type { SkippedKey } from "../../data/coordination/live-writes.js";
+import { keyText } from "../../data/keys/key-text.js";
+import type { KeySet } from "../../data/keys/key-set.js";
+import { commitKeys, unwrittenKeys, type KeyGroup, type KeyWrites } from "../../data/keys/key-writes.js";
+import { noUpkeep, type Upkeep } from "../../engine/plan/upkeep.js";
+import type { KeyWriter, World } from "../../world/world.js";
+import { applyPlan, type ApplyPlanOptions } from "../run/apply-plan.js";
+import { compareKeys, type KeyChoice, type KeyComparison } from "./compare-keys.js";
+import type { Survey } from "../run/survey/survey.js";
+
+export type { KeyChoice };
+
+export interface KeySurvey<C extends Connection = Spec> extends Survey<C>, Pick<KeyComparison, "skipped" | "locks"> {
+  readonly writes: KeyWrites;
+  /** Number of keys with the prefix that only the cluster has, and that stay. */
+  readonly extra: number;
+}
+
+/** Compares the cluster with the source. @throws QuorateError E_NO_KEY, E_KEYS_READ, E_NO_QUORUM */
+export async function surveyKeys<C extends Connection = Spec>(
+  surveyed: Survey<C>,
+  world: Pick<World, "cluster">,
+  from: KeySet,
+  choice: KeyChoice = {},
+): Promise<KeySurvey<C>> {
+  const { writes, summary, extra, skipped, locks } = await compareKeys(surveyed.spec, world, from, choice);
+  const upkeep = writes.differences.length === 0 ? noUpkeep : { ...noUpkeep, keys: summary };
+  const shortfalls = keptAmong(skipped ?? []);
+  return { ...surveyed, upkeep: { ...upkeep, ...(shortfalls && { shortfalls }) }, writes, extra, skipped, locks };
+}
+
+const mostNamed = 20;
+
+function keptAmong(skipped: readonly SkippedKey[]): Upkeep["shortfalls"] {
+  const kept = skipped.filter(({ cause }) => cause === "written-anew");
+  if (kept.length === 0) return undefined;
+  const names = kept.slice(0, mostNamed).map(({ key }) => keyText(key));
+  const more = kept.length > mostNamed ? `, and ${kept.length - mostNamed} more, which --json lists` : "";
+  const message = `the newer value stays in ${count(kept.length, "key")} written since the deletion: ${names.join(", ")}${more}`;
+  return [{ code: "E_KEYS_KEPT", message, next: catalogue.E_KEYS_KEPT.next }];
+}
+
+/** Like `apply`: under the lock, with a journal, and with a check of the keys at the end. */
+export function applyKeys(options: ApplyPlanOptions & { readonly survey: KeySurvey }): Promise<Report> {
+  return applyPlan({ ...options, world: { ...options.world, keyWriter: keyWriterOf(options.survey.writes) } });
+}
+
+export const keyWriterOf = (writes: KeyWrites): KeyWriter => ({
+  write: (member, progress) =>
+    commitKeys(
+      member,
+      { source: writes.source, exact: writes.exact, waves: [accountsFirst(writes.differences)] },
+      progress,
+    ),
+  unwritten: (member) => unwrittenKeys(member, writes),
+});
+
+/** Kubernetes deletes a token whose ServiceAccount is missing, and the order of the keys has tokens first. */
+function accountsFirst(differences: KeyGroup): KeyGroup[] {
+  const isAccount = ({ key }: KeyGroup[number]): boolean => Buffer.from(key).includes("/serviceaccounts/");
+  return [differences.filter(isAccount), differences.filter((one) => !isAccount(one))];
+}

@@ -1,0 +1,54 @@
+import { losesWrites } from "../../engine/copies/judge-copies.js";
+import { compareHashes, type HashComparison } from "../../engine/observe/hashes.js";
+import { settledPlan } from "../run/settled-plan.js";
+import { surveyDatabase } from "../run/survey/survey-database.js";
+import type { PlanOptions } from "../run/survey/survey.js";
+import { lossOfPlan } from "./loss-of-plan.js";
+import type { HostSite } from "../../world/upkeep-world.js";
+import { carryOut, prepare, withPlanningAgain } from "../run/change.js";
+import type { ChangeOptions, TrialOptions } from "../run/options.js";
+import type { Prepared } from "../run/prepared.js";
+import type { ChangeResult } from "../run/result.js";
+import { demandSameName, type NameOptions } from "../run/consent.js";
+import type { Context } from "../connect/context.js";
+import { inSurvey } from "../run/job.js";
+
+/** `name` is needed only where writes may be lost. */
+export interface RebuildOptions extends ChangeOptions, NameOptions, TrialOptions {
+  /** Its name in the cluster file. */
+  readonly member: string;
+  /** Even if its data is not known to be wrong. */
+  readonly force?: boolean | undefined;
+}
+
+export interface RebuildResult extends ChangeResult {
+  /** The comparison of all members' data; undefined unless a run was done. */
+  readonly hashes?: HashComparison;
+}
+
+/** Replace wrong or broken data of a member by that of the others. */
+export const rebuild = (context: Context, options: RebuildOptions): Promise<RebuildResult> =>
+  context.inWorld({}, async (spec, world) => {
+    demandSameName(spec.name, options);
+    const result = await withPlanningAgain(options, async () =>
+      carryOut(context, await prepareRebuild(context, { spec, world }, options), options),
+    );
+    if (result.report?.outcome !== "done") return result;
+    return { ...result, hashes: await compareHashes(spec, world.cluster, world.clock) };
+  });
+
+export async function prepareRebuild(context: Context, site: HostSite, options: RebuildOptions): Promise<Prepared> {
+  const { spec, world } = site;
+  const { member, force } = options;
+  const planning: PlanOptions = { goal: "rebuilt" };
+  const planned = await inSurvey(options, spec, () =>
+    settledPlan(spec, world, planning, (surveyed) => surveyDatabase(surveyed, world, { rebuild: member, force })),
+  );
+  const setAside = await lossOfPlan(planned, world);
+  const needsName = losesWrites(setAside);
+  if (needsName) options.onEvent?.({ type: "loss-found", setAside });
+  const question = needsName
+    ? `This may lose writes of ${spec.name}.`
+    : `Remove ${member} from ${spec.name} and add it again, empty?`;
+  return prepare(context, { spec, world, planning, question, needsName }, options, planned);
+}

@@ -1,0 +1,141 @@
+/** Each repair as far as its consent, and then its staging. */
+import { supervisorOf } from "../../adapters/host/places/supervisors.js";
+import { byHand, quorate } from "../../base/errors/advice.js";
+import { inWorkFolder } from "../../base/files/work-folder.js";
+import type { MemberList } from "../../cluster-file/member-list.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import { wasFound } from "../../cluster-file/target.js";
+import { settingOf } from "../../engine/observe/member-start.js";
+import { reachableHost } from "../../engine/observe/observation.js";
+import { refuse, type Problem } from "../../engine/plan/plan.js";
+import type { RecoveryOptions } from "../../engine/recovery/situation.js";
+import { adviceFor } from "../../platforms/of-cluster.js";
+import type { Survey } from "../run/survey/survey.js";
+import { listInLastBackup } from "../connect/machines/last-backup.js";
+import { planRecovery } from "../recover/plan-recovery.js";
+import { joinTrials } from "./stage-join.js";
+import { stagingTrials } from "./stage-plan.js";
+import { joinedResults, noTrials, runTrials, type TrialResults } from "../run/preflight/trial.js";
+import { lossTrials } from "./try-loss.js";
+import { waitTrials } from "./try-waits.js";
+import { demandNoUnfinishedRepair } from "./unfinished-repair.js";
+import { withLock } from "../run/preflight/with-lock.js";
+import { hasHosts } from "../../world/upkeep-world.js";
+import type { World } from "../../world/world.js";
+import { demandNotAborted, prepare } from "../run/change.js";
+import type { Prepared } from "../run/prepared.js";
+import type { Context } from "../connect/context.js";
+import { earlierLists } from "../connect/machines/records.js";
+import { inPhase, progressOf, type JobOptions } from "../run/job.js";
+import { restore, type RestoreOptions } from "../restore/restore.js";
+import { prepareRebuild } from "../recover/rebuild.js";
+
+export interface Rehearsed {
+  readonly subject?: string | undefined;
+  readonly outageSeconds?: number;
+  /** Those of the plan. */
+  readonly problems: readonly Problem[];
+  readonly trials: TrialResults;
+}
+
+/** An election, and the first write after it. */
+const electionSeconds = 2;
+
+/** A member reads its whole database at its start. */
+const outageOf = (spec: Spec, startMs: number): number =>
+  Math.ceil((supervisorOf(spec).restartSeconds ?? 2) + electionSeconds + startMs / 1_000);
+
+export async function rehearseRestore(context: Context, options: RestoreOptions): Promise<Rehearsed> {
+  let measuredMs = 0;
+  let rehearsed: Rehearsed = { problems: [], trials: noTrials };
+  async function decide(prepared: Prepared): Promise<"leave"> {
+    const { spec, restoration } = prepared.survey;
+    const staged = await stage(context, prepared, options);
+    const started = { what: "the backup's data and any credentials, in a throw-away etcd", members: [] };
+    rehearsed = {
+      ...staged,
+      subject: restoration?.record.source,
+      outageSeconds: outageOf(spec, measuredMs),
+      trials: { ...staged.trials, tried: [started, ...staged.trials.tried] },
+    };
+    return "leave";
+  }
+  await restore(
+    { ...context, decide },
+    {
+      ...options,
+      isRehearsal: true,
+      onEvent(event) {
+        if (event.type === "restore-chosen") measuredMs = event.restore.measuredMs ?? 0;
+        // The plan is not applied, so it has no result of its own.
+        return event.type === "planned" || event.type === "result" ? undefined : options.onEvent?.(event);
+      },
+    },
+  );
+  return rehearsed;
+}
+
+export const rehearseRecovery = (context: Context, options: RecoveryOptions & JobOptions): Promise<Rehearsed> =>
+  context.inWorld({}, async (spec, world) => {
+    const recovery = await planRecovery(spec, world, { ...options, supposesLoss: true });
+    // The staging makes it again, since its time is measured.
+    await recovery.surveyed.newData?.remove();
+    const { planning, diagnosis } = recovery;
+    if (diagnosis.case === "data-denied") return { problems: deniedTo(diagnosis.members, spec), trials: noTrials };
+    const prepared = await prepare(context, { spec, world, planning, question: "" }, options, recovery);
+    const begun = world.clock.elapsed();
+    const staged = await stage(context, prepared, options);
+    const survivor = diagnosis.record?.survivor;
+    if (survivor === undefined) return { ...staged, subject: diagnosis.members.join(", "), outageSeconds: 0 };
+    // Without a quorum, the making of the new data counts too.
+    return { ...staged, subject: survivor, outageSeconds: outageOf(spec, world.clock.elapsed() - begun) };
+  });
+
+/** What follows the change of the owner depends on data that has not been read. */
+function deniedTo(members: readonly string[], spec: Spec): Problem[] {
+  const advice = adviceFor(spec, byHand`run ${quorate("recover")}, which first gives it to the user that runs etcd`);
+  return members.map((name) =>
+    refuse("E_PERMISSION", name, `another user owns the data of ${name}, so its repair cannot be rehearsed`, advice),
+  );
+}
+
+export const rehearseRebuild = (context: Context, options: JobOptions & { member: string }): Promise<Rehearsed> =>
+  context.inWorld({}, async (spec, world) => {
+    const prepared = await prepareRebuild(context, { spec, world }, { ...options, force: true });
+    return { ...(await stage(context, prepared, options)), subject: options.member, outageSeconds: 0 };
+  });
+
+/** @throws QuorateError E_UNFINISHED, E_LOCKED, E_INTERRUPTED */
+async function stage(context: Context, prepared: Prepared, options: JobOptions): Promise<Rehearsed> {
+  const { plan, survey: surveyed } = prepared;
+  const { problems } = plan;
+  if (prepared.kind !== "plan" || !hasHosts(prepared.site)) return { problems, trials: noTrials };
+  demandNotAborted(options);
+  const { world } = prepared.site;
+  const progress = progressOf(options) ?? (() => undefined);
+  const planned = { surveyed, plan };
+  const asked = await runTrials([
+    ...lossTrials(planned, await storedLists(surveyed, world)),
+    ...waitTrials(planned, world),
+  ]);
+  const staged = await inPhase(options, "transfer", () =>
+    withLock(surveyed, world, context.command, async () => {
+      await demandNoUnfinishedRepair(surveyed, world);
+      return inWorkFolder((folder) =>
+        runTrials([...stagingTrials(planned, world, progress), ...joinTrials(surveyed, world, folder)]),
+      );
+    }),
+  );
+  demandNotAborted(options);
+  const trials = [prepared.trials ?? noTrials, asked, staged].reduce(joinedResults);
+  const start = "the start of the members on the new data, with their own settings and scripts: no member is stopped";
+  const pauses = planned.plan.stages.some(({ steps }) => steps.some(({ kind }) => kind === "pause-client"));
+  const ofClients = pauses ? ["the stop and the start of the listed API servers, which lengthen the outage"] : [];
+  return { problems, trials: { ...trials, untried: [...trials.untried, start, ...ofClients] } };
+}
+
+async function storedLists({ spec, observation }: Survey, world: World): Promise<MemberList[]> {
+  if (!wasFound(spec)) return [];
+  const written = spec.members.map((one) => settingOf(one, reachableHost(observation, one.name), "initial-cluster"));
+  return [...(await listInLastBackup(spec, world)), ...(await earlierLists(spec.stateDir, written))];
+}

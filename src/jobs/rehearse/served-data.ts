@@ -1,0 +1,23 @@
+/** The database of a member that serves. Its file keeps changing, so a rehearsal asks for a snapshot. */
+import type { Member } from "../../adapters/etcd/cluster.js";
+import { memberNamed } from "../../cluster-file/spec.js";
+import { saveDatabase, saveSnapshot } from "../../data/salvage/served-database.js";
+import { servingUrl } from "../../engine/observe/observation.js";
+import type { World } from "../../world/world.js";
+import type { Survey } from "../run/survey/survey.js";
+import type { NewData } from "../../data/salvage/order.js";
+import { survivorsData, type CopyData } from "../../engine/steps/copy-data.js";
+
+const apiOf = (member: string, { spec, observation }: Survey, world: World): Member =>
+  world.cluster.member(servingUrl(observation, memberNamed(spec, member)));
+
+/** @throws QuorateError E_SNAPSHOT */
+export const saveSnapshotOf = (member: string, surveyed: Survey, world: World, to: string): Promise<void> =>
+  saveSnapshot(apiOf(member, surveyed, world), to);
+
+/** The survivor of a supposed loss gives its database in this way. A rehearsal starts even data that is sound. */
+export async function rehearsedData(step: CopyData, surveyed: Survey, world: World): Promise<NewData> {
+  const save = (to: string): Promise<void> => saveDatabase(apiOf(step.member, surveyed, world), to);
+  const data = await survivorsData(step, { ...surveyed, world }, surveyed.diagnosis?.isSupposed ? save : undefined);
+  return { ...data, isSound: false };
+}

@@ -1,0 +1,65 @@
+/** A restore on a machine without records takes the cluster file, the CA and the signing key from the vault. */
+import { existsSync } from "node:fs";
+import { resolve } from "node:path";
+import { pkiFolder } from "../../adapters/pki/files.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import { inspectFile, type FileState } from "../../cluster-file/file-context.js";
+import { loadSpec } from "../../cluster-file/load.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import { readCatalogue } from "../../data/backup/catalogue.js";
+import { chooseBackup } from "../../data/backup/choose.js";
+import { readContext } from "../../data/backup/fetch.js";
+import { adoptSigningKey } from "../../data/backup/signing-key.js";
+import { platformKeeps } from "../../platforms/of-cluster.js";
+import { inheritCa } from "./inherit-ca.js";
+import { openBackups } from "../../world/open-backups.js";
+import type { Context } from "../connect/context.js";
+import type { JobOptions } from "../run/job.js";
+import { createFile } from "../run/write-cluster-file.js";
+import type { BackupChoice } from "./source.js";
+
+/** A cluster file that exists is kept, so the operator can name new hosts in it. */
+export async function inheritRecords(context: Context, options: BackupChoice & JobOptions): Promise<void> {
+  const { cwd, file } = context;
+  // Members that were found need no file, and keep their own certificates.
+  const hasFile = existsSync(resolve(cwd, file));
+  if (context.namedBy === "caller") return;
+  if (hasFile && (await context.readSpec().catch(() => undefined))?.workload !== undefined) return;
+  const own = hasFile ? await specWithoutFiles(context) : undefined;
+  if (own !== undefined && existsSync(pkiFolder(own))) return;
+  const keys = { cwd, ...context.options.vaults };
+  const vaults = openBackups(keys, own);
+  try {
+    const store = await vaults.backups();
+    const backup = chooseBackup(await readCatalogue(store), options.backup);
+    if (own === undefined) {
+      const { clusterFile } = await readContext(store, backup);
+      if (clusterFile === "" && context.namedBy === "search") return;
+      if (clusterFile === "")
+        throw new QuorateError("E_NO_FILE", `backup ${backup.name} has no cluster file`, {
+          where: file,
+          next: "write one with `quorate init`, and restore again",
+        });
+      createFile(cwd, file, clusterFile);
+      options.onEvent?.({ type: "file-inherited", backup: backup.name });
+    }
+    const spec = own ?? (await specWithoutFiles(context));
+    // A copy under another name is another cluster, with keys of its own.
+    if (spec.name !== backup.manifest.cluster) return;
+    if (keys.signingKey !== undefined) await adoptSigningKey(spec.stateDir, keys.signingKey);
+    // The CAs of kubeadm go to the nodes.
+    if (platformKeeps(spec, "certificates")) return;
+    const ca = await inheritCa(spec, store, backup);
+    if (ca === "written") options.onEvent?.({ type: "ca-inherited", spec, folder: pkiFolder(spec) });
+    if (ca === "absent") options.onEvent?.({ type: "ca-inherited", spec, folder: undefined });
+  } finally {
+    await vaults.close();
+  }
+}
+
+/** Files that the cluster file names may be in the backup, so they are reported as missing only afterwards. */
+function specWithoutFiles({ file, cwd, options: { env } }: Context): Promise<Spec> {
+  const inspect = (path: string): FileState =>
+    existsSync(path) ? inspectFile(path) : { kind: "file", worldWritable: false };
+  return loadSpec(file, { cwd, env, inspect });
+}

@@ -1,0 +1,182 @@
+/** A new restore: fetches the snapshot, chooses version, token and revision, and checks that it can be restored. */
+import { randomBytes } from "node:crypto";
+import { supervisorOf } from "../../adapters/host/places/supervisors.js";
+import { rootsIn } from "../../data/salvage/stored-users.js";
+import { judgeCopies } from "../../engine/copies/judge-copies.js";
+import { servedCopy } from "../../engine/copies/served-copy.js";
+import { factsOf, plannedClusterId } from "../../engine/observe/facts-of.js";
+import { servingIn } from "../../engine/observe/observation.js";
+import { latestRestore, pointOf, type RestoreRecord } from "../../engine/observe/restore-record.js";
+import type { PreparedRestore } from "../../engine/plan/restoration.js";
+import { revisionAfter, type KnownRevision } from "../../engine/plan/revision-bump.js";
+import { compareVersions } from "../../base/versions/versions.js";
+import { leftOutOf, type ExactChoice } from "../../data/coordination/coordination.js";
+import { putsOf, v2KeysWith, v2KeysWithout } from "../../data/coordination/old-data.js";
+import { platformKeeps, platformOfCluster } from "../../platforms/of-cluster.js";
+import type { World } from "../../world/world.js";
+import { changedPeerUrls } from "./changed-peer-urls.js";
+import { asUnfit, contentOf, fitSnapshot, oldDataOf } from "./fit-snapshot.js";
+import { keepAuth } from "./keep-auth.js";
+import { keepDefinitions } from "./keep-definitions.js";
+import { prepareV2Keys } from "./prepare-v2-keys.js";
+import type { RestoreSource } from "./restore-source.js";
+import { demandUnambiguous, servedIn } from "./served-history.js";
+import type { Survey } from "../run/survey/survey.js";
+
+export interface RestoreChoices extends ExactChoice {
+  readonly source: RestoreSource;
+  /** A private folder on this machine, with room for the snapshot twice, which exists until the restore ends. */
+  readonly folder: string;
+  /** Only finish the last restore. No other one is begun, however long ago that one has ended. */
+  readonly continue?: boolean | undefined;
+  /** Give up an unfinished restore. */
+  readonly anew?: boolean | undefined;
+  /**
+   * Keep clients out until the started members are checked, which needs a second start and a world that was opened with
+   * `behindFence`. By default only a restore that was begun with the fence has it.
+   */
+  readonly fence?: boolean | undefined;
+  /** Leave out the backup's keys of the v2 API. Without this, a cluster that would not serve them is refused. */
+  readonly dropV2?: boolean | undefined;
+  /** Where the data has no authentication and the present users are unknown, give every client full access. */
+  readonly acceptNoAuth?: boolean | undefined;
+  /** Do not try units, certificates and peer connections on the hosts before the old members stop. */
+  readonly skipHostChecks?: boolean | undefined;
+  /** The plan for a restore-tested backup leaves the throw-away start of its new data to the run. */
+  readonly defersTrial?: boolean | undefined;
+  /** @deprecated Use `defersTrial`. With this, that start begins at once, and the caller gets it. */
+  readonly onTrial?: ((trial: Promise<unknown>) => void) | undefined;
+  /**
+   * Nobody reads the question, as with `--yes`; in the library by default without `confirm`. A cluster that serves its
+   * own history then needs a named backup or point in time, if the archive has later writes.
+   */
+  readonly unattended?: boolean | undefined;
+  /** No unfinished restore is continued, and the cluster's data counts as lost. */
+  readonly isRehearsal?: boolean | undefined;
+  /** Added to the revision, in place of the computed amount; 0n keeps the revision and the history. */
+  readonly bumpRevision?: bigint | undefined;
+}
+
+/** Changes nothing on a host. @throws QuorateError E_RESTORE_SOURCE, and the errors of the source */
+export async function prepareRestore(
+  surveyed: Survey,
+  world: World,
+  choices: RestoreChoices,
+): Promise<PreparedRestore> {
+  const { spec, observation, formed } = surveyed;
+  const latest = latestRestore(spec, observation);
+  const earlier = latest?.record;
+  const { formed: old, recovery } = factsOf(spec, observation, [], formed);
+  const jumps = [
+    ...bumps(surveyed, earlier),
+    // Another operator may have recovered the cluster since the backup.
+    ...(recovery === undefined ? [] : [{ revision: BigInt(recovery.bumpTo), at: observation.at }]),
+  ];
+  const isServed = choices.isRehearsal === true ? undefined : servedIn(surveyed, world, jumps);
+  const onHosts = latest?.phases.includes("done") === true ? pointOf(latest.record) : undefined;
+  const lastRestore = earlier === undefined || (formed?.restored?.at ?? 0) > earlier.at ? formed?.restored : onHosts;
+  const stored = await choices.source.fetch(choices.folder, undefined, { isServed, lastRestore });
+  if (choices.unattended === true) demandUnambiguous(stored);
+  const content = await contentOf(stored);
+  const { coordination, values, definitionsRead } = await keepDefinitions(surveyed, world, {
+    ...(await oldDataOf(stored, choices)),
+    revision: content.revision,
+    manifest: stored.manifest,
+    exact: choices.exact,
+  });
+  const keepsPresent = coordination.definitions?.some(({ gets }) => gets === "present") === true;
+  const fetched = {
+    ...stored,
+    v2Keys: stored.v2Keys && v2KeysWith(v2KeysWithout(stored.v2Keys, coordination), values),
+  };
+  const { version: taken = surveyed.version } = fetched;
+  const version =
+    (platformKeeps(spec, "versions") ? surveyed.version : spec.etcd.version) ??
+    (old === "no" || compareVersions(taken, surveyed.version) > 0 ? taken : surveyed.version);
+  const recorded = [formed?.clusterId ?? fetched.clusterId ?? old, fetched.clusterId];
+  // A host may have the record of another cluster with the same name.
+  const lineage = earlier === undefined ? [] : [earlier.clusterId, earlier.replaces];
+  const own = [...recorded, ...(lineage.some((id) => recorded.includes(id)) ? lineage : [])].filter(
+    (id) => id !== undefined,
+  );
+  const auth = await keepAuth({
+    surveyed,
+    world,
+    fetched,
+    revision: content.revision,
+    own,
+    folder: choices.folder,
+    wasEnabled: content.roots !== undefined,
+    version,
+    acceptNoAuth: choices.acceptNoAuth === true,
+    words: choices.source.words ?? [],
+  }).catch(asUnfit(fetched));
+  const at = Math.floor(world.clock.now());
+  const live = servingIn(observation.etcd).map(({ status }) => ({ revision: status.revision, at: observation.at }));
+  const known = [{ revision: content.revision, at: fetched.at }, ...fetched.others, ...live, ...jumps];
+  const bumpedTo =
+    choices.bumpRevision === undefined ? revisionAfter(known, at) : content.revision + choices.bumpRevision;
+  const token = `restore-${new Date(at).toISOString().replace(/[-:]|\.\d+/g, "")}-${randomBytes(2).toString("hex")}`;
+  const v2 = prepareV2Keys(spec, fetched, version, choices);
+  const { snapshot, newData, keys, measuredMs } = await fitSnapshot({
+    spec,
+    world,
+    fetched,
+    content: auth.data === undefined ? content : { ...content, roots: rootsIn(auth.data) },
+    auth: auth.data,
+    version,
+    bumpedTo,
+    leftOut: leftOutOf(coordination, "v3"),
+    puts: putsOf(values, bumpedTo > content.revision ? bumpedTo : content.revision + 1n),
+    folder: choices.folder,
+    token,
+    at,
+    v2Keys: v2.keys,
+    onTrial: choices.onTrial,
+    defersTrial: choices.defersTrial,
+  });
+  const record: RestoreRecord = {
+    token,
+    number: (earlier?.number ?? 0) + 1,
+    clusterId: plannedClusterId({ ...spec, token }),
+    replaces: old,
+    asked: choices.source.asked,
+    source: fetched.title,
+    ...(fetched.name !== undefined && { backup: fetched.name }),
+    version,
+    at,
+    keys,
+    revision: String(content.revision),
+    bumpedTo: String(bumpedTo),
+    tried: true,
+    ...(choices.fence === true && { fenced: true }),
+    ...((coordination.leftOut.length > 0 || keepsPresent) && { leavesOutKeys: true }),
+    ...(fetched.missing !== undefined && { missing: fetched.missing }),
+    ...((auth.unset?.length ?? 0) > 0 && { unsetPasswords: auth.unset }),
+  };
+  const copies = servingIn(observation.etcd).map(({ name, status }) => servedCopy(name, status));
+  return {
+    record,
+    snapshot,
+    newData,
+    changedPeerUrls: await changedPeerUrls(spec, fetched),
+    v2Outcome: v2.outcome,
+    coordination,
+    definitionsRead,
+    sourceWords: fetched.words,
+    own,
+    auth: auth.outcome,
+    measuredMs,
+    restartMs: platformOfCluster(spec).hasControlPlane === true ? 0 : 1_000 * (supervisorOf(spec).restartSeconds ?? 0),
+    fence: choices.fence === true,
+    hasLater: fetched.hasLater,
+    oldRevision: live[0]?.revision,
+    reverting: judgeCopies(copies).reverting({ clusterId: fetched.clusterId, revision: content.revision }),
+  };
+}
+
+/** The revisions at which earlier restores continued, by the hosts' records and the operator's. */
+const bumps = ({ formed }: Survey, earlier: RestoreRecord | undefined): KnownRevision[] => [
+  ...(earlier === undefined ? [] : [{ revision: BigInt(earlier.bumpedTo), at: earlier.at }]),
+  ...(formed?.bumpedTo === undefined ? [] : [{ revision: BigInt(formed.bumpedTo), at: Date.parse(formed.at) }]),
+];

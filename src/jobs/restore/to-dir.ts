@@ -1,0 +1,55 @@
+import { resolve } from "node:path";
+import { inWorkFolder } from "../../base/files/work-folder.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import { demandKeptAuth } from "./to-dir/folder-auth.js";
+import { planFolders, writeFolders, type BackupFolderChoice, type FolderChoice } from "./to-dir/write-directories.js";
+import type { RestoredFolders } from "./to-dir/restored-folders.js";
+import { recordRestored } from "../../world/cluster-id.js";
+import type { Context } from "../connect/context.js";
+import { inFileWork, inTransfer, type JobOptions } from "../run/job.js";
+import { sourceOf, type SourceChoice } from "./source.js";
+import { demandOneSource } from "../connect/snapshot/snapshot-file.js";
+import { withUnpacked } from "../connect/snapshot/unpacked.js";
+
+/** By default from the latest proven backup, with all later writes that the backup locations can give. */
+export interface RestoreToFolderOptions extends FolderChoice, SourceChoice, JobOptions {}
+
+/** The members are by default those of the backup. */
+export interface RestoreBackupToFolderOptions extends BackupFolderChoice, SourceChoice, JobOptions {}
+
+/** Write a data folder for each member of a new cluster. Nothing is started, and no name is resolved. */
+export async function restoreToFolder(
+  context: Context,
+  options: RestoreBackupToFolderOptions,
+): Promise<RestoredFolders> {
+  const { snapshot, revision } = options;
+  demandOneSource(options);
+  if (snapshot !== undefined && revision !== undefined)
+    throw new QuorateError("E_USAGE", "only chosen keys can be restored from an earlier revision of a file", {
+      next: "leave out --revision",
+    });
+  const choice = { ...options, folder: resolve(context.cwd, options.folder) };
+  if (snapshot !== undefined) {
+    const plan = planFolders(choice);
+    return withUnpacked(context, snapshot, options, (unpacked) =>
+      inFileWork(options, (progress) => writeFolders(plan, { ...unpacked, others: [] }, Date.now(), progress)),
+    );
+  }
+  // A mistake in the members is reported before the transfer.
+  const given = options.initialCluster === undefined ? undefined : planFolders(choice);
+  return context.inVaults((world, spec) =>
+    inWorkFolder(async (folder) => {
+      const source = sourceOf(world, context, options);
+      const fetched = await inTransfer(options, (transfer) => source.fetch(folder, transfer));
+      if (options.acceptNoAuth !== true) await demandKeptAuth(fetched, spec);
+      const plan = given ?? planFolders(choice, await fetched.readMembers?.());
+      const now = world.clock.now();
+      const written = await inFileWork(options, (progress) => writeFolders(plan, fetched, now, progress));
+      if (fetched.clusterId !== undefined) {
+        const predecessor = { clusterId: fetched.clusterId, until: new Date(now).toISOString() };
+        await recordRestored(written.clusterId, predecessor, context.options.env);
+      }
+      return written;
+    }),
+  );
+}

@@ -1,0 +1,37 @@
+/** A new member copies the leader's database. A wrong value in it would then have a majority. */
+import { compareHashes } from "../../engine/observe/hashes.js";
+import { endpointsIn } from "../../engine/observe/observation.js";
+import { isVoter } from "../../engine/observe/quorum.js";
+import { refused, type Plan } from "../../engine/plan/plan.js";
+import type { World } from "../../world/world.js";
+import { planOf, type PlanOptions, type Survey } from "./survey/survey.js";
+
+export interface Planned {
+  readonly surveyed: Survey;
+  readonly plan: Plan;
+}
+
+/** Plans. If that adds a member, the hashes of those that it may copy become a part of the survey. */
+export async function planComparing(
+  surveyed: Survey,
+  options: PlanOptions,
+  { cluster, clock }: Pick<World, "cluster" | "clock">,
+): Promise<Planned> {
+  const plan = planOf(surveyed, options);
+  const names = refused(plan) ? [] : sourcesIn(plan);
+  const members = endpointsIn(surveyed.spec, surveyed.observation).members.filter(({ name }) => names.includes(name));
+  if (members.length < 2) return { surveyed, plan };
+  const compared = { ...surveyed, sources: await compareHashes({ members }, cluster, clock) };
+  return { surveyed: compared, plan: planOf(compared, options) };
+}
+
+/** The voters that serve now, and are still members when the first one is added. */
+function sourcesIn({ before, stages }: Plan): string[] {
+  const steps = stages.flatMap((stage) => stage.steps);
+  const added = steps.findIndex(({ kind }) => kind === "add-member");
+  if (added < 0) return [];
+  const leaving = steps.slice(0, added).filter(({ kind }) => kind === "remove-member" || kind === "stop-member");
+  return Object.entries(before.members)
+    .filter(([name, one]) => isVoter(one) && one.serving === "yes" && !leaving.some(({ member }) => member === name))
+    .map(([name]) => name);
+}

@@ -1,0 +1,88 @@
+/** The journals of runs, from the operator's records or from the hosts, and the logs of members. */
+import type { RunEvent } from "../../engine/apply/events.js";
+import { parseJournal } from "../../engine/apply/journal.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import type { HostObservation } from "../../adapters/host/host.js";
+import { journalPath, questionFor, runsIndex } from "../../engine/observe/question.js";
+import { memberNamed, type MemberSpec, type Spec } from "../../cluster-file/spec.js";
+import { goals } from "../../engine/plan/goals/goals.js";
+import type { World } from "../../world/world.js";
+import { demandOneHost, observeHosts, textOn } from "./survey/observe-hosts.js";
+
+/** Name of a run → text of its journal: one event per line, as JSON. */
+export type Journals = ReadonlyMap<string, string>;
+
+/** The runs that are recorded on this machine. */
+export async function journalsOfOperator({ ledger }: World): Promise<Journals> {
+  const names = await ledger.runs();
+  return new Map(await Promise.all(names.map(async (name) => [name, await ledger.read(name)] as const)));
+}
+
+/** Find a run by its name or the beginning of it. @throws QuorateError E_NO_RUN unless exactly one run matches */
+export function runNamed(names: readonly string[], runName: string): string {
+  const matching = names.filter((name) => name.startsWith(runName));
+  const [name] = matching;
+  if (name === undefined)
+    throw new QuorateError("E_NO_RUN", `there is no run ${runName}`.trimEnd(), { found: runName });
+  if (matching.length === 1) return name;
+  const expected = `one of ${matching.join(", ")}`;
+  throw new QuorateError("E_NO_RUN", `${matching.length} runs begin with ${runName}`, { found: runName, expected });
+}
+
+/**
+ * The journals on the hosts, of the runs of every operator. A host has the journals of runs that it took part in; of
+ * several journals of one run, the longest is the most complete.
+ * @throws QuorateError E_SSH_* and others when no host can be reached
+ */
+export async function journalsOfHosts(spec: Spec, world: World): Promise<Journals> {
+  const index = await observeHosts(spec, world, (member) => ({ ...little, texts: [runsIndex(member)] }));
+  demandOneHost(index);
+  return readJournals(spec, world, (member) => runsOn(member, index[member.name]));
+}
+
+/** Read the journals of these runs in one round trip. A run without a journal on any host is left out. */
+export async function readJournals(
+  spec: Spec,
+  world: Pick<World, "host">,
+  runsOf: (member: MemberSpec) => readonly string[],
+): Promise<Journals> {
+  const members = spec.members.filter((member) => runsOf(member).length > 0);
+  const hosts = await observeHosts({ ...spec, members }, world, (member) => ({
+    ...little,
+    texts: runsOf(member).map((run) => journalPath(member, run)),
+  }));
+  const found = new Map<string, string>();
+  for (const member of members)
+    for (const run of runsOf(member)) {
+      const text = textOn(hosts[member.name], journalPath(member, run)) ?? "";
+      if (text.length > (found.get(run)?.length ?? 0)) found.set(run, text);
+    }
+  return new Map([...found].sort(([a], [b]) => (a < b ? -1 : 1)));
+}
+
+/**
+ * The newest lines of a member's log, from its host: at most 200.
+ * @param name of a member of the cluster file
+ * @throws QuorateError E_SSH_* and others when its host cannot be reached
+ */
+export async function memberLog(spec: Spec, world: Pick<World, "host">, name: string): Promise<readonly string[]> {
+  const host = await world.host(name).observe({ ...questionFor(spec, memberNamed(spec, name), []), log: true });
+  if (host.reach === "unreachable") throw host.error;
+  return host.service.logTail;
+}
+
+/** Journals are large, so nothing else is read with them. */
+const little = { stats: [], digests: [] };
+
+/** The first event of a run that applied a cluster file; undefined for every other run. */
+export function applied(journal: string, run?: string): Extract<RunEvent, { type: "run-started" }> | undefined {
+  const [begun] = parseJournal(journal, run);
+  if (begun?.type !== "run-started") return undefined;
+  return Object.values(goals).some(({ goal, fulfilsFile }) => fulfilsFile === true && goal === begun.plan.goal)
+    ? begun
+    : undefined;
+}
+
+/** The runs that a host has recorded, oldest first. @param host its observation must include `runsIndex` */
+export const runsOn = (member: MemberSpec, host: HostObservation | undefined): string[] =>
+  [...new Set((textOn(host, runsIndex(member)) ?? "").split("\n"))].filter((run) => /^[\w-]+$/.test(run)).sort();

@@ -1,0 +1,86 @@
+/** Asks the rule of new connections about quorate and a member that was found. The planner does so for a cluster file. */
+import type { X509Certificate } from "node:crypto";
+import tls from "node:tls";
+import { leafIn, readableCertificates } from "../../../adapters/pki/leaf-certificate.js";
+import { fingerprintsOf } from "../../../adapters/pki/pem.js";
+import { QuorateError } from "../../../base/errors/errors.js";
+import { canDial, obstacleText, type Dial, type Obstacle } from "../../../base/tls/can-dial.js";
+import { clientSide, memberSide, type Settings } from "../../../base/tls/side.js";
+import type { Connection } from "../../../cluster-file/connection.js";
+import type { MemberSpec } from "../../../cluster-file/spec.js";
+import type { ListenerFiles } from "../../../cluster-file/workload.js";
+import type { ClientPem, World } from "../../../world/world.js";
+import type { Trial } from "./trial.js";
+
+export interface Handshake {
+  readonly member: string;
+  readonly settings: Settings;
+  readonly files: ListenerFiles | undefined;
+  readonly own: ClientPem | undefined;
+  /** The name that the member's certificate must have; undefined where that is taken from the certificate. */
+  readonly host: string | undefined;
+  readonly verifiesMember: boolean;
+}
+
+export function handshakeTrial({ name, client }: MemberSpec, spec: Connection, world: World): Trial[] {
+  const { members = [], clientTrust } = spec.workload ?? spec.machines ?? {};
+  const found = members.find((one) => one.name === name);
+  if (found === undefined || !client.url.startsWith("https:")) return [];
+  const host = spec.login?.serverName ?? client.address;
+  const handshake = {
+    member: name,
+    settings: ("settings" in found ? found.settings : found.place.definition?.settings) ?? {},
+    files: found.clientFiles,
+    host: clientTrust?.otherNames?.has(host) === true ? undefined : host,
+    verifiesMember: (spec.login?.insecureSkipTlsVerify ?? clientTrust?.insecureSkipTlsVerify) !== true,
+  };
+  async function run(): Promise<string | undefined> {
+    const refusal = refusalOf({ ...handshake, own: await world.foundLogin?.storedClient() }, world.clock.now());
+    if (refusal !== undefined) throw refusal;
+    const isUnread = handshake.verifiesMember && handshake.files?.certificate === undefined;
+    return isUnread ? "the member's own could not be read" : undefined;
+  }
+  return [{ what: "the certificates for the client port", member: name, run }];
+}
+
+const nameCertificate = "name a client certificate that it accepts, with --cert and --key";
+
+/** @returns undefined unless an obstacle is known */
+export function refusalOf(handshake: Handshake, now: number): QuorateError | undefined {
+  const dial = dialOf(handshake, now);
+  const refusal = (why: string, next: string): QuorateError =>
+    new QuorateError("E_CANNOT_ASK", `${handshake.member} could not be asked after the repair: ${why}`, { next });
+  if (dial.listener.verifiesDiallers && handshake.own?.cert === undefined)
+    return refusal("it demands a client certificate, and none could be read", nameCertificate);
+  const obstacle = canDial(dial, now).obstacles.find((one) => handshake.verifiesMember || !isOfVerification(one));
+  return obstacle && refusal(obstacleText(dial, obstacle), nextStepFor(obstacle));
+}
+
+const isOfVerification = ({ certificateOf, kind }: Obstacle): boolean =>
+  certificateOf === "listener" && kind !== "key-type";
+
+function nextStepFor(obstacle: Obstacle): string {
+  if (obstacle.certificateOf === "dialler") return nameCertificate;
+  if (!isOfVerification(obstacle)) return "correct its settings, and run the same command again";
+  if (obstacle.kind === "issuer") return "name the CA that has issued it, with --cacert";
+  return "replace that certificate, or accept it with --insecure-skip-tls-verify";
+}
+
+function dialOf({ member, settings, files, own, host }: Handshake, now: number): Dial {
+  const ownCas = readableCertificates(own?.ca ?? defaultCas());
+  const memberCas = readableCertificates(files?.ca);
+  const certificate = leafIn(files?.certificate, ownCas, now);
+  return {
+    dialler: clientSide("quorate", { certificate: leafIn(own?.cert, memberCas, now), trustedCas: known(ownCas) }),
+    listener: memberSide(member, "client", settings, { certificate, trustedCas: known(memberCas) }),
+    // Unlike Go, Node may accept the common name.
+    host: certificate?.commonName === host ? undefined : host,
+  };
+}
+
+const known = (cas: readonly X509Certificate[]): string[] | undefined =>
+  cas.length === 0 ? undefined : fingerprintsOf(cas);
+
+/** Node tells from 22.15 on which CAs it trusts. */
+const defaultCas = (): string | undefined =>
+  (tls as { getCACertificates?: () => string[] }).getCACertificates?.().join("\n");

@@ -1,0 +1,68 @@
+/** Survey and plan, and repeat that while the problems may end within seconds. */
+import type { Clock } from "../../base/time/clock.js";
+import { parseJournal } from "../../engine/apply/journal.js";
+import type { Ledger } from "../../adapters/records/ledger.js";
+import { isTransient, type Plan } from "../../engine/plan/plan.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import type { HostSite } from "../../world/upkeep-world.js";
+import type { World } from "../../world/world.js";
+import { planComparing, type Planned } from "./compare-before-adding.js";
+import { survey, type PlanOptions, type Survey } from "./survey/survey.js";
+import { withNamesResolved } from "./survey/resolve-names.js";
+
+/** Milliseconds between two surveys while members start or catch up. */
+const pauseMs = 3_000;
+const mostSurveys = 5;
+
+/** @param closer adds to each survey what only this plan needs */
+export async function settledPlan(
+  spec: Spec,
+  world: World,
+  options: PlanOptions = {},
+  closer: (surveyed: Survey) => Promise<Survey> = async (surveyed) => surveyed,
+): Promise<{ readonly surveyed: Survey; readonly plan: Plan }> {
+  return settledPlanFrom(await survey(spec, world, options.goal), { spec, world }, options, closer);
+}
+
+/** Like `settledPlan`, for a caller that has made the first survey. */
+export function settledPlanFrom(
+  first: Survey,
+  { spec, world }: HostSite,
+  options: PlanOptions,
+  closer: (surveyed: Survey) => Promise<Survey>,
+): Promise<Planned> {
+  const unused = [first];
+  return untilSettled(world.clock, async () => {
+    const found = await closer(unused.pop() ?? (await survey(spec, world, options.goal)));
+    const surveyed = { ...found, past: await pastMembers(options.remove ?? [], world.ledger) };
+    return planComparing(await withNamesResolved(surveyed, options, world), options, world);
+  });
+}
+
+/** @param once surveys and plans */
+export async function untilSettled<T extends { readonly plan: Plan }>(
+  clock: Clock,
+  once: () => Promise<T>,
+): Promise<T> {
+  for (let surveys = 1; ; surveys += 1) {
+    const planned = await once();
+    if (surveys >= mostSurveys || !isTransient(planned.plan)) return planned;
+    await clock.sleep(pauseMs);
+  }
+}
+
+/**
+ * The words that name earlier members, by the journals of this operator's runs.
+ * @param words names or IDs of members; an ID is known from the command that removed the member
+ */
+async function pastMembers(words: readonly string[], ledger: Ledger): Promise<string[]> {
+  const found = new Set<string>();
+  for (const run of words.length === 0 ? [] : await ledger.runs()) {
+    const [begun] = parseJournal(await ledger.read(run), run);
+    if (begun?.type !== "run-started") continue;
+    const removes = begun.plan.stages.some(({ steps }) => steps.some(({ kind }) => kind === "remove-member"));
+    const known = [...Object.keys(begun.plan.before.members), ...(removes ? begun.command.split(/[\s=]/) : [])];
+    for (const word of words) if (known.includes(word)) found.add(word);
+  }
+  return [...found];
+}

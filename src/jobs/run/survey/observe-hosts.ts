@@ -1,0 +1,29 @@
+/** Observe every host of the cluster file, in one round trip each. */
+import type { HostObservation, HostQuestion } from "../../../adapters/host/host.js";
+import { perMember } from "../../../engine/observe/observe.js";
+import { questionFor } from "../../../engine/observe/question.js";
+import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
+import type { World } from "../../../world/world.js";
+
+/** Observations of hosts, by the name of the member. */
+export type Hosts = Readonly<Record<string, HostObservation>>;
+
+/** @param asked replaces parts of the usual question. @returns one observation per host, also if it is unreachable */
+export const observeHosts = (
+  spec: Spec,
+  world: Pick<World, "host">,
+  asked: (member: MemberSpec) => Partial<HostQuestion> = () => ({}),
+): Promise<Hosts> =>
+  perMember(spec.members, (member) =>
+    world.host(member.name).observe({ ...questionFor(spec, member, []), ...asked(member) }),
+  );
+
+/** The text of a file that was asked for; undefined when the file is absent or the host is unreachable. */
+export const textOn = (host: HostObservation | undefined, path: string): string | undefined =>
+  host?.reach === "reachable" ? host.texts[path] : undefined;
+
+/** @throws QuorateError E_SSH_* and others when no host can be reached */
+export function demandOneHost(hosts: Hosts): void {
+  const [first, ...others] = Object.values(hosts);
+  if (first?.reach === "unreachable" && others.every(({ reach }) => reach === "unreachable")) throw first.error;
+}

@@ -1,0 +1,43 @@
+/** The sources from which a survey chooses the version. */
+import type { Formed } from "../../../adapters/records/ledger.js";
+import { QuorateError } from "../../../base/errors/errors.js";
+import { oldestFirst } from "../../../base/versions/versions.js";
+import type { Spec } from "../../../cluster-file/spec.js";
+import { factsOf } from "../../../engine/observe/facts-of.js";
+import { startOf } from "../../../engine/observe/member-start.js";
+import { reachableHost, type Observation } from "../../../engine/observe/observation.js";
+
+/**
+ * The newest version that the units of members with data start. The records may be older: they get the version only at
+ * the end of a run in which everything succeeded.
+ */
+export function versionInUnits(spec: Spec, observation: Observation, formed: Formed | undefined): string | undefined {
+  const facts = factsOf(spec, observation, [], formed);
+  if (facts.formed === "no") return undefined;
+  const started = spec.members.filter(({ name }) => facts.members[name]?.data === "ours");
+  const starts = started.map((member) => startOf(member, reachableHost(observation, member.name)));
+  return oldestFirst(starts.flatMap((start) => start?.version ?? [])).at(-1);
+}
+
+interface VersionChoice {
+  readonly version: string;
+  /** Where the version comes from, in words. */
+  readonly source: string;
+  readonly warnings: readonly string[];
+  readonly unpinned?: string | undefined;
+}
+
+/**
+ * Without a version in the cluster file, a running cluster keeps its version, whatever was chosen for it earlier.
+ * Members that run different versions are the result of an interrupted run. They go to the newest of these versions,
+ * since a downgrade has to be enabled in etcd and is done only on request.
+ */
+export const versionNamed = (version: string | undefined, source: string): VersionChoice | undefined =>
+  version === undefined ? undefined : { version, source, warnings: [] };
+
+export function firstArch(observation: Observation): string {
+  for (const host of Object.values(observation.hosts)) if (host.reach === "reachable") return host.arch;
+  const failure = Object.values(observation.hosts).find((host) => host.reach === "unreachable");
+  if (failure?.reach === "unreachable") throw failure.error;
+  throw new QuorateError("E_HOST_UNREACHABLE", "no host can be reached");
+}

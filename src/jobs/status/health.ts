@@ -1,0 +1,63 @@
+import { setTimeout as pause } from "node:timers/promises";
+import { specBehind } from "../../cluster-file/connection.js";
+import type { ConnectionHealth } from "../../engine/observe/endpoint-health.js";
+import type { HashComparison } from "../../engine/observe/hashes.js";
+import { platformOfCluster } from "../../platforms/of-cluster.js";
+import { hashCheck as compareMembers, health as askMembers } from "../connect/ask-health.js";
+import { unfinishedRun } from "./unfinished-run.js";
+import type { Context } from "../connect/context.js";
+
+export interface HealthOptions {
+  /** For each request to a member. Default: the connection's command timeout, or 5 s, as etcdctl's. */
+  readonly timeoutMs?: number | undefined;
+}
+
+export interface WatchHealthOptions extends HealthOptions {
+  readonly onHealth: (health: ConnectionHealth) => void;
+  /** The pause between two checks. Default: 2 s. */
+  readonly everyMs?: number | undefined;
+  /** Aborting ends the watch. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** Check that every member can commit a proposal. */
+export const health = (context: Context, { timeoutMs }: HealthOptions = {}): Promise<ConnectionHealth> =>
+  withCheck(context, timeoutMs, (check) => check());
+
+/** Repeat the check over the same connections. @returns the last result */
+export const watchHealth = (context: Context, options: WatchHealthOptions): Promise<ConnectionHealth> =>
+  withCheck(context, options.timeoutMs, async (check) => {
+    const { everyMs = 2_000, signal } = options;
+    for (;;) {
+      const found = await check();
+      options.onHealth(found);
+      await pause(everyMs, undefined, { signal }).catch(() => undefined);
+      if (signal?.aborted === true) return found;
+    }
+  });
+
+/** A node that is gone must not delay the answer for longer than its member does. */
+const connectSeconds = 5;
+
+async function withCheck(
+  context: Context,
+  timeoutMs: number | undefined,
+  work: (check: () => Promise<ConnectionHealth>) => Promise<ConnectionHealth>,
+): Promise<ConnectionHealth> {
+  const given = await context.readConnection();
+  const deadline = timeoutMs ?? given.timeouts?.commandMs;
+  if (platformOfCluster(given).hasControlPlane !== true) {
+    const found = await context.inConnection(async (connection, api) => {
+      const needsHosts = specBehind(connection) !== undefined && (await unfinishedRun(api)) !== undefined;
+      return needsHosts ? undefined : work(() => askMembers(connection, api, deadline));
+    });
+    if (found !== undefined) return found;
+  }
+  const { healthWithNodes } = await import("./node-health.js");
+  return context.inWorld({ observing: true, connectSeconds }, (spec, world) =>
+    work(() => healthWithNodes(spec, world, deadline)),
+  );
+}
+
+/** Compare the hash of every member's keys at one revision. */
+export const hashCheck = (context: Context): Promise<HashComparison> => context.inConnection(compareMembers);

@@ -1,0 +1,61 @@
+/** Gives a new client its user: in the cluster file, and in etcd, where nothing else is changed. */
+import { QuorateError, QuorateErrors } from "../../base/errors/errors.js";
+import { quorateText } from "../../base/errors/instructions.js";
+import type { AuthSpec, LiveUsers } from "../../cluster-file/auth-spec.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import { withAddition, type UserAddition } from "../../cluster-file/user-addition.js";
+import { readLiveUsers } from "../../engine/observe/auth.js";
+import type { World } from "../../world/world.js";
+import { applyQuestion, makeChange } from "../run/change.js";
+import type { Context } from "../connect/context.js";
+
+export interface UsersNow {
+  /** The cluster has been started. */
+  readonly isFormed: boolean;
+  /** undefined when etcd could not be asked. */
+  readonly live: LiveUsers | undefined;
+}
+
+export const usersNow = (context: Context): Promise<UsersNow> =>
+  context.inApi(async (spec, api) => {
+    const isFormed = (await api.ledger.formed()) !== undefined;
+    return { isFormed, live: isFormed && spec.tls !== undefined ? await readLiveUsers(spec, api) : undefined };
+  });
+
+export const specWith = (spec: Spec, addition: UserAddition | undefined): Spec =>
+  spec.auth === undefined || addition === undefined ? spec : { ...spec, auth: withAddition(spec.auth, addition) };
+
+/**
+ * Gives etcd this user of the spec, with its roles, under the cluster's lock. The job that asks for it is the consent.
+ * @returns why etcd does not have the user yet, as a sentence; undefined when it has
+ */
+export async function applyUser(
+  context: Context,
+  { spec, world }: { readonly spec: Spec; readonly world: World },
+  name: string,
+  { isFormed, live }: UsersNow,
+): Promise<string | undefined> {
+  const up = quorateText(spec, "up");
+  if (!isFormed) return `the user ${name} exists once ${up} has started the cluster`;
+  const pending = (why: string): string => `etcd lacks the rights of the user ${name} until you run ${up}: ${why}`;
+  if (live === undefined || spec.auth === undefined) return pending("no member has answered");
+  const own = { ...spec, auth: { ...withUserAlone(spec.auth, name), enabled: live.enabled } };
+  const change = { spec: own, world, planning: { goal: "users-added" as const }, question: applyQuestion(spec) };
+  try {
+    const { outcome, problems, report } = await makeChange(context, change, { checkHealth: false });
+    if (outcome === "done") return undefined;
+    return pending(report?.failure?.message ?? problems[0]?.message ?? "its step has failed");
+  } catch (error) {
+    if (error instanceof QuorateError || error instanceof QuorateErrors) return pending(error.message);
+    throw error;
+  }
+}
+
+function withUserAlone({ users, roles }: AuthSpec, name: string): Omit<AuthSpec, "enabled"> {
+  const held = users[name]?.roles ?? [];
+  return {
+    exclusive: false,
+    roles: Object.fromEntries(Object.entries(roles).filter(([role]) => held.includes(role))),
+    users: Object.fromEntries(Object.entries(users).filter(([user]) => user === name)),
+  };
+}

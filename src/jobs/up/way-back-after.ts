@@ -1,0 +1,44 @@
+/** The way back from an edit whose run has failed. It is named only after it was planned. */
+import { isEmpty, isOverride, type Problem } from "../../engine/plan/plan.js";
+import { byHand, quorate } from "../../base/errors/advice.js";
+import { ifQuorateError, QuorateError, QuorateErrors } from "../../base/errors/errors.js";
+import type { Instructions, Remedy } from "../../base/errors/remedy.js";
+import { adviceFor } from "../../platforms/of-cluster.js";
+import { firstUnfinishedRun } from "./way-back.js";
+import type { Context } from "../connect/context.js";
+import type { ChangeResult } from "../run/result.js";
+import { undo } from "./undo.js";
+
+/** Where no plan leads back, it says what is in the way. @returns undefined when the cluster file was not edited */
+export async function wayBackAfter(context: Context, { survey }: ChangeResult): Promise<Instructions | undefined> {
+  const run = await context.inWorld({}, (_spec, world) => firstUnfinishedRun(world)).catch(ifQuorateError);
+  if (run === undefined) return undefined;
+  try {
+    return adviceFor(survey.spec, await planned(context, run));
+  } catch (error) {
+    // The failure of the run matters more, for example than a file that only the earlier text names.
+    if (error instanceof QuorateErrors) return adviceFor(survey.spec, blocked(run, error.problems));
+    if (error instanceof QuorateError) return adviceFor(survey.spec, blocked(run, [error]));
+    throw error;
+  }
+}
+
+async function planned(context: Context, run: string): Promise<Remedy> {
+  const usual = await undo(context, { run, dryRun: true });
+  const isUnchanged = isEmpty(usual.plan) && !usual.problems.some(isObstacle);
+  if (isUnchanged) return byHand`undo your edit of the cluster file; the members have their previous settings`;
+  if (leadsBack(usual)) return byHand`run ${quorate("undo", run)}`;
+  const withDowntime = await undo(context, { run, dryRun: true, acceptDowntime: true });
+  if (leadsBack(withDowntime)) return byHand`run ${quorate("undo", run, "--accept-downtime")}`;
+  const obstacles = withDowntime.problems.filter(isObstacle);
+  return blocked(run, obstacles);
+}
+
+function blocked(run: string, [first]: readonly { readonly message: string }[]): Remedy {
+  const why = first === undefined ? "" : ` (${first.message})`;
+  return byHand`first resolve what blocks the undo${why}; until then, ${quorate("undo", run)} cannot undo the whole change`;
+}
+
+const leadsBack = ({ outcome, problems }: ChangeResult): boolean => outcome === "planned" && !problems.some(isObstacle);
+
+const isObstacle = (problem: Problem): boolean => problem.severity !== "warn" && !isOverride(problem);

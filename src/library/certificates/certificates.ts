@@ -1,9 +1,0 @@
-import type { Certificates } from "../../use-cases/certificates/certificate-rows.js";
-import { collectCertificates } from "../../use-cases/certificates/certificates.js";
-import type { Context } from "../context.js";
-
-/** The certificates on this machine, on the hosts, and as served. */
-export const certificates = (context: Context): Promise<Certificates> =>
-  context.inWorld({}, async (spec, world) =>
-    spec.tls === undefined ? { rows: [], remarks: ["this cluster has no TLS"] } : collectCertificates(spec, world),
-  );

@@ -1,9 +1,0 @@
-/** What the search on named hosts has read there, for an examination that follows at once. */
-import type { HostsRequest } from "../../cluster-file/machines.js";
-import type { FoundMember } from "../../use-cases/discovery/find-member.js";
-
-/** By the JSON text of their targets, since several hosts may differ only in their ports. */
-export type FoundMembers = ReadonlyMap<string, FoundMember>;
-
-/** A connection is plain data and may be printed, so this lies beside its request. */
-export const lastSearches = new WeakMap<HostsRequest, FoundMembers>();

@@ -1,6 +1,0 @@
-import type { DrillReport } from "../../adapters/records/drill-report.js";
-import type { Context } from "../context.js";
-
-/** The reports of this operator's drills, newest first. */
-export const drills = (context: Context): Promise<readonly DrillReport[]> =>
-  context.inApi((_spec, { ledger }) => ledger.drills());
