@@ -6,7 +6,7 @@ import { dataFolderOf, valueOf } from "../../src/jobs/connect/discovery/discover
 import { readHost } from "../../src/jobs/connect/discovery/read-host.js";
 import { findMember } from "../../src/jobs/connect/discovery/find-member.js";
 import { subjectOfFound } from "../../src/jobs/doctor/hosts/found-subject.js";
-import { endpointsOf } from "../../src/jobs/connect/here/endpoints.js";
+import { endpointsOf } from "../../src/jobs/connect/here/search.js";
 import { findAllHere, findHere } from "../../src/jobs/connect/here/find-here.js";
 import { foreignWorld, processIn, unitFact } from "./foreign-world.js";
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { environmentFileOf } from "../../src/adapters/host/places/systemd/environment-file.js";
 import { serviceSection } from "../../src/adapters/host/places/systemd/unit-file.js";
-import { environmentFault } from "../../src/jobs/connect/discovery/environment-fault.js";
+import { environmentFault } from "../../src/jobs/connect/discovery/definitions.js";
 
 test.each([
   ["# c\rA=1\rB=2\r", { A: "1", B: "2" }],

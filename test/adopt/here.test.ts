@@ -2,7 +2,7 @@
 import { afterAll, describe, expect, test } from "vitest";
 import type { Host } from "../../src/adapters/host/host.js";
 import type { RancherData } from "../../src/jobs/connect/discovery/pods.js";
-import { endpointsOf, type OwnEndpoints } from "../../src/jobs/connect/here/endpoints.js";
+import { endpointsOf, type OwnEndpoints } from "../../src/jobs/connect/here/search.js";
 import { findAllHere, type FoundHere } from "../../src/jobs/connect/here/find-here.js";
 import { setUpAdopt } from "./adopting.js";
 import { foreignWorld, processIn, unitFact, type ForeignHost } from "./foreign-world.js";

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import type { Spec } from "../../src/cluster-file/spec.js";
 import { parseVault } from "../../src/cluster-file/vault-url.js";
 import { adviseOnStorage } from "../../src/engine/diagnosis/advice/backup-storage.js";
-import { placeOfLocation } from "../../src/jobs/backup/location-place.js";
+import { placeOfLocation } from "../../src/jobs/advise/storage-advice.js";
 import { exampleMember, exampleSpec } from "../pki/example-spec.js";
 import { testFolder } from "../pki/test-folder.js";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { newLines } from "../../src/jobs/logs/new-lines.js";
+import { newLines } from "../../src/jobs/logs/logs.js";
 
 const linesOf = (text: string) => text.split(" ").filter(Boolean);
 

@@ -4,7 +4,7 @@ import { QuorateError } from "../../src/base/errors/errors.js";
 import type { Connection } from "../../src/cluster-file/connection.js";
 import type { WorkloadMember } from "../../src/cluster-file/workload.js";
 import type { Problem } from "../../src/engine/plan/plan.js";
-import { unreadyPods } from "../../src/jobs/run/unready-pods.js";
+import { unreadyPods } from "../../src/jobs/run/side-effects.js";
 
 const names = ["etcd-0", "etcd-1", "etcd-2"];
 

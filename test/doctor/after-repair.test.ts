@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { ClusterEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import { examineAfterRepair } from "../../src/jobs/doctor/after-repair.js";
+import { examineAfterRepair } from "../../src/jobs/doctor/fix.js";
 import { healthy, logOf } from "./sample-evidence.js";
 
 /** The first member has just failed to dial the second. */

@@ -5,7 +5,7 @@ import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
 import { withBackupWords, withVaults } from "../../src/engine/diagnosis/evidence/access.js";
 import type { BackupEvidence, ClusterEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
 import { repairFor } from "../../src/engine/diagnosis/repair.js";
-import { unintendedBreak } from "../../src/jobs/doctor/break-since-backup.js";
+import { unintendedBreak } from "../../src/jobs/doctor/examine-without-file.js";
 import { readRecordings } from "../repairs/recordings.js";
 import { healthy } from "./sample-evidence.js";
 

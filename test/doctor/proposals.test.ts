@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { parseSpec } from "../../src/cluster-file/load.js";
 import { unifiedDiff } from "../../src/render/diff.js";
 import type { Measurement, Proposal } from "../../src/jobs/doctor/measure/measurement.js";
-import { percentilesOf } from "../../src/jobs/doctor/measure/percentiles.js";
+import { percentilesOf } from "../../src/jobs/doctor/measure/measure-host.js";
 import { proposeQuota, proposeTimeouts, type Room } from "../../src/jobs/doctor/measure/propose.js";
 import { withSetting } from "../../src/jobs/doctor/measure/with-setting.js";
 

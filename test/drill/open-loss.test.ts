@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { actionToFinish } from "../../src/jobs/drill/open-loss.js";
+import { actionToFinish } from "../../src/jobs/drill/finish.js";
 
 const membership = (desired: string, spares: string, listed: string) => ({
   desired: desired.split(" "),

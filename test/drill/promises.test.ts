@@ -5,7 +5,7 @@ import { judge } from "../../src/jobs/drill/oracle/judge.js";
 import { promisesOfFault, promisesOfHealing, type FaultSeen } from "../../src/jobs/drill/promises.js";
 import { reportOf } from "../../src/jobs/drill/report.js";
 import { electionsIn, raisedTermAlone, wasCutOff, wasFrozen, type Sighting } from "../../src/jobs/drill/sightings.js";
-import { timelineOf } from "../../src/jobs/drill/timeline.js";
+import { timelineOf } from "../../src/jobs/drill/conclude.js";
 import { soundHistory } from "../workload/sample-history.js";
 
 const span = { from: 400, to: 1_000, isWhole: true };

@@ -2,11 +2,10 @@
 import { expect, it, vi } from "vitest";
 import { drillsSummary } from "../../src/render/drill-text.js";
 import type { Workload } from "../../src/jobs/drill/clients/workload.js";
-import { wasHeldUp } from "../../src/jobs/drill/own-delays.js";
+import { endOfRun, underLoad, wasHeldUp } from "../../src/jobs/drill/under-load.js";
 import { reportOf, type DrillEvidence } from "../../src/jobs/drill/report.js";
 import type { FindingKind, Verdict } from "../../src/jobs/drill/verdict.js";
 import type { ErrorCode } from "../../src/base/errors/errors.js";
-import { endOfRun, underLoad } from "../../src/jobs/drill/under-load.js";
 
 const subject = { run: "1", cluster: "x", at: "", fault: "kill-leader", member: "a", version: "3.5.30" } as const;
 

@@ -1,8 +1,7 @@
 /** What `recover` advises when it refuses because members may have a quorum. */
 import { expect, test } from "vitest";
 import type { Diagnosed } from "../../src/engine/recovery/diagnosis.js";
-import { withCauses } from "../../src/jobs/recover/explain-refusal.js";
-import { planRecovery } from "../../src/jobs/recover/plan-recovery.js";
+import { planRecovery, withCauses } from "../../src/jobs/recover/plan-recovery.js";
 import { byHand, quorate } from "../../src/base/errors/advice.js";
 import { generally } from "../../src/base/errors/instructions.js";
 import type { Cause } from "../../src/engine/observe/verdict.js";

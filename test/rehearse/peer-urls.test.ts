@@ -4,7 +4,7 @@ import { StatusResponse } from "../../src/adapters/etcd/proto/rpc.js";
 import { specOfWorkload } from "../../src/cluster-file/workload-spec.js";
 import type { ServingEndpoint } from "../../src/engine/observe/observation.js";
 import { runTrials } from "../../src/jobs/run/preflight/trial.js";
-import { peerUrlTrials } from "../../src/jobs/run/preflight/try-peer-urls.js";
+import { peerUrlTrials } from "../../src/jobs/run/preflight/try-plan.js";
 import { connectionOf } from "../../src/jobs/connect/workload/connection.js";
 import { readStart, type ContainerStart } from "../../src/jobs/connect/workload/read-start.js";
 import { memberFlags, pod } from "../containers/found.js";

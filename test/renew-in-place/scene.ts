@@ -6,7 +6,7 @@ import type { Host, PemFile } from "../../src/adapters/host/host.js";
 import { findCaKeys, type KeySources } from "../../src/jobs/certs/on-hosts/ca-keys.js";
 import { decideRenewal, type RenewalChoice } from "../../src/jobs/certs/on-hosts/decide.js";
 import { leavesOn } from "../../src/jobs/certs/on-hosts/leaves.js";
-import { replaceCertificates } from "../../src/jobs/certs/on-hosts/replace.js";
+import { replaceCertificates } from "../../src/jobs/certs/on-hosts/renew.js";
 import type { FileRenewal } from "../../src/jobs/certs/on-hosts/report.js";
 import type { HostSurvey } from "../../src/jobs/certs/on-hosts/survey.js";
 import { openBareHost } from "../../src/world/open-hosts.js";

@@ -4,7 +4,7 @@ import { pathToFileURL } from "node:url";
 import { afterAll, expect, it } from "vitest";
 import { writeDrillReport } from "../../src/cli/report-file.js";
 import type { DrillReport } from "../../src/index.js";
-import { timelineOf } from "../../src/jobs/drill/timeline.js";
+import { timelineOf } from "../../src/jobs/drill/conclude.js";
 import { needProgram } from "../support/programs.js";
 import { soundHistory } from "../workload/sample-history.js";
 import { expectText, expectUsable, newPage } from "./browser.js";

@@ -1,13 +1,17 @@
-import { specBehind } from "../../cluster-file/connection.js";
-import { mostSevereFirst, type Advice } from "../../engine/diagnosis/advice/advise.js";
-import { platformKeeps } from "../../platforms/of-cluster.js";
-import { adviceOf, adviceOfConnection } from "./collect-advice.js";
+import { within } from "../../base/time/within.js";
+import { specBehind, type Connection } from "../../cluster-file/connection.js";
+import type { Advice } from "../../engine/diagnosis/advice/advice.js";
+import { mostSevereFirst } from "../../engine/diagnosis/advice/advise.js";
 import type { IdleHealing } from "../../engine/diagnosis/advice/idle-healing.js";
-import { adviceOnHealing, idleHealing } from "../status/idle-healing.js";
-import { rehearsalAdvice } from "./rehearsal-advice.js";
-import { storageAdvice } from "./storage-advice.js";
+import { adviseOnRehearsals, canRehearse } from "../../engine/diagnosis/advice/rehearsals.js";
+import { platformKeeps } from "../../platforms/of-cluster.js";
 import { connectedWorld } from "../../world/connected.js";
+import type { ConnectedWorld } from "../../world/world.js";
 import type { Context } from "../connect/context.js";
+import { lastRehearsals } from "../run/last-rehearsals.js";
+import { adviceOnHealing, idleHealing } from "../status/idle-healing.js";
+import { adviceOf, adviceOfConnection } from "./collect-advice.js";
+import { storageAdvice } from "./storage-advice.js";
 
 /** Problems and risks of the cluster. Without a cluster file, a note says what was not checked. */
 export async function advise(context: Context): Promise<readonly Advice[]> {
@@ -38,4 +42,25 @@ async function together(
 ): Promise<readonly Advice[]> {
   const [advice, idle] = await Promise.all([Promise.all(advising), asking]);
   return mostSevereFirst([...advice.flat(), ...(idle === undefined ? [] : [adviceOnHealing(idle)])]);
+}
+
+type Needed = Pick<ConnectedWorld, "backups" | "clock" | "recordsFolder">;
+
+/** Only a note depends on the vaults, so it is not worth a long wait. */
+const timeoutMs = 10_000;
+
+/** What `advise` says about rehearsals. */
+async function rehearsalAdvice(connection: Connection, world: Needed): Promise<Advice[]> {
+  const [last, hasTestedBackup] = await Promise.all([
+    lastRehearsals(connection, () => world.recordsFolder()),
+    canRehearse(connection) && within(timeoutMs, findsTestedBackup(world), false),
+  ]);
+  return adviseOnRehearsals(connection, { ...last, hasTestedBackup, now: world.clock.now() });
+}
+
+/** Never rejects: vaults that cannot be read have advice of their own. */
+async function findsTestedBackup(world: Needed): Promise<boolean> {
+  const { backupState } = await import("../backup/backup-state.js");
+  const state = await backupState(world, { recent: true }).catch(() => undefined);
+  return state?.proven !== undefined;
 }

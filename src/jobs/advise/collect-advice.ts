@@ -2,30 +2,35 @@
 import { asEtcdError } from "../../adapters/etcd/cluster.js";
 import { isKeptClientValid } from "../../adapters/pki/kept-client.js";
 import { certificateNameOf } from "../../cluster-file/clients/every-kind.js";
-import { keysGiveAccess } from "../../engine/observe/full-access.js";
-import { platformKeeps } from "../../platforms/of-cluster.js";
-import { servingUrl, type Observation } from "../../engine/observe/observation.js";
-import { siteOf } from "../../engine/diagnosis/site-of.js";
-import { configurationFlags } from "../../engine/observe/configuration-file.js";
-import { configurationFileOf, type Flags } from "../../engine/observe/flags.js";
-import { advise, type Advice } from "../../engine/diagnosis/advice/advise.js";
-import { advisedCluster, processOf } from "./advised-cluster.js";
-import { observeEndpoints, observeTrust, withPublished } from "../../engine/observe/observe.js";
-import { observeVerdict, verdictOnMembers } from "../../engine/diagnosis/verdict/observe-answers.js";
-import type { Spec } from "../../cluster-file/spec.js";
 import type { Connection } from "../../cluster-file/connection.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import type { Advice } from "../../engine/diagnosis/advice/advice.js";
+import { advise } from "../../engine/diagnosis/advice/advise.js";
+import { lacksCause, withCause } from "../../engine/diagnosis/advice/causes.js";
 import type { AdvisedCluster } from "../../engine/diagnosis/advice/input.js";
 import { advisedMembers } from "../../engine/diagnosis/advice/of-members.js";
-import type { SeenMembers } from "../../engine/observe/identify-members.js";
 import { accessTo } from "../../engine/diagnosis/evidence/access.js";
+import type { ClusterEvidence, MemberEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
+import { readingOf } from "../../engine/diagnosis/evidence/metrics-reading.js";
 import { evidenceOf } from "../../engine/diagnosis/evidence/of-observation.js";
+import { siteOf } from "../../engine/diagnosis/site-of.js";
+import { observeVerdict, verdictOnMembers } from "../../engine/diagnosis/verdict/observe-answers.js";
+import { configurationFlags } from "../../engine/observe/configuration-file.js";
+import { configurationFileOf, type Flags } from "../../engine/observe/flags.js";
+import { keysGiveAccess } from "../../engine/observe/full-access.js";
+import { healthDeadline } from "../../engine/observe/health.js";
+import type { SeenMembers } from "../../engine/observe/identify-members.js";
+import { reporterOf } from "../../engine/observe/member-metrics.js";
+import { servingUrl, type Observation } from "../../engine/observe/observation.js";
 import { observeMembers } from "../../engine/observe/observe-members.js";
+import { observeEndpoints, observeTrust, withPublished } from "../../engine/observe/observe.js";
+import { platformKeeps } from "../../platforms/of-cluster.js";
 import type { BackupWorld, ConnectionWorld, World } from "../../world/world.js";
 import { backupSummary } from "../backup/backup-summary.js";
-import { observeHosts, textOn, type Hosts } from "../run/survey/observe-hosts.js";
-import { restoreNeeds } from "../restore/restore-needs.js";
-import { withCauses } from "./advice-causes.js";
 import { connectionCertificates, expiriesOf, type ConnectionCertificates } from "../connect/connection-certificates.js";
+import { observeHosts, textOn, type Hosts } from "../run/survey/observe-hosts.js";
+import { advisedCluster, processOf } from "./advised-cluster.js";
+import { restoreNeeds } from "./restore-needs.js";
 
 /** @returns the most severe advice first; it includes hosts and members that do not answer */
 export async function adviceOf(spec: Spec, world: World): Promise<Advice[]> {
@@ -121,4 +126,20 @@ async function readConfigurations(spec: Spec, world: World, hosts: Hosts): Promi
       return flags === undefined ? [] : [[`${member}:${path}`, flags]];
     }),
   );
+}
+
+/** Asks doctor's judges about the advice that has a symptom. Only then are the metrics read, once. */
+async function withCauses(all: Advice[], evidence: ClusterEvidence, world: ConnectionWorld): Promise<Advice[]> {
+  if (!all.some(lacksCause)) return all;
+  const { diagnose } = await import("../../engine/diagnosis/diagnose.js");
+  const members = await Promise.all(evidence.members.map((member) => withReading(member, world)));
+  const { findings } = diagnose({ ...evidence, members });
+  return all.map((advice) => withCause(advice, findings));
+}
+
+async function withReading(member: MemberEvidence, { cluster, clock }: ConnectionWorld): Promise<MemberEvidence> {
+  if (member.api?.state !== "serving") return member;
+  const read = await cluster.member(member.api.url).metrics?.(healthDeadline);
+  if (read === undefined || (reporterOf(read) ?? member.id) !== member.id) return member;
+  return { ...member, metrics: { first: readingOf(read, clock.now()) } };
 }

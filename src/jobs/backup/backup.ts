@@ -1,12 +1,15 @@
 import { existsSync } from "node:fs";
-import { signingKeyPath } from "../../data/backup/signing-key.js";
+import { rm } from "node:fs/promises";
 import { recordProject } from "../../adapters/records/project-records.js";
+import { isExposed, savedIn, snapshotsFolder } from "../../adapters/records/saved-snapshots.js";
 import { isStale } from "../../data/backup/backup.js";
-import { backupRound, type Round } from "./backup-round.js";
-import { pruneSnapshots } from "./prune-snapshots.js";
+import { asFailure } from "../../data/backup/failure.js";
+import { signingKeyPath } from "../../data/backup/signing-key.js";
 import type { ConnectedWorld } from "../../world/world.js";
 import type { Context } from "../connect/context.js";
 import { inTransfer, type JobOptions } from "../run/job.js";
+import { backupRound, type Round } from "./backup-round.js";
+import { backupState } from "./backup-state.js";
 
 export interface BackupOptions extends JobOptions {
   /** Do only what the schedule asks for now, which may be nothing, a proof, or copies. */
@@ -62,4 +65,24 @@ export async function watchSigningKey(world: ConnectedWorld, report: (path: stri
   const path = await world.recordsFolder().then(signingKeyPath, () => undefined);
   const wasAbsent = path !== undefined && !existsSync(path);
   return () => void (wasAbsent && existsSync(path) && report(path));
+}
+
+/** A mistake in a repair is noticed within this time, as a rule. */
+const keptMs = 24 * 3_600_000;
+
+/**
+ * Removes the snapshots in the records that could not be encrypted, once a backup has made up for them.
+ * @returns the paths of those that were a day old, and older than a restore-tested backup
+ */
+async function pruneSnapshots(world: Pick<ConnectedWorld, "recordsFolder" | "backups" | "clock">): Promise<string[]> {
+  // Without an answer of the cluster, its records may be unknown. The backup reports that.
+  const records = await world.recordsFolder().catch(asFailure);
+  const saved = typeof records === "string" ? await savedIn(snapshotsFolder(records)) : [];
+  const old = saved.filter((one) => isExposed(one) && world.clock.now() - one.at > keptMs);
+  if (old.length === 0) return [];
+  const { proven } = await backupState(world, { recent: true });
+  if (proven?.provenAt === undefined) return [];
+  const paths = old.filter(({ at }) => at < Date.parse(proven.takenAt)).map(({ path }) => path);
+  for (const path of paths) await rm(path, { force: true });
+  return paths;
 }

@@ -1,6 +1,37 @@
 /** The shape of the evidence in a bundle, which may come from anyone. A later quorate may add fields. */
 import { z } from "zod";
-import { repairShapes } from "./repair-shapes.js";
+import { memberStates } from "../../engine/triage/wreck.js";
+
+const mostListed = 1_000;
+const urls = z.array(z.string());
+const amount = z.number().nonnegative().optional();
+
+const memberList = z.looseObject({
+  source: z.enum(["answer", "data", "cluster-file", "backup", "record", "log", "mentions", "settings"]),
+  members: z.array(z.looseObject({ id: z.string().optional(), name: z.string(), peerUrls: urls })).max(mostListed),
+  index: amount,
+  term: amount,
+  revision: amount,
+});
+
+const triaged = z.looseObject({
+  name: z.string(),
+  state: z.enum(memberStates),
+  seat: z.enum(["voter", "learner", "none"]),
+});
+
+const surveyed = z.looseObject({
+  members: z.array(triaged).max(mostListed),
+  hasQuorum: z.boolean(),
+  bestCopy: z.looseObject({ name: z.string(), mostRevision: amount }).optional(),
+});
+
+/** The parts of a bundle on which the choice of a repair rests. */
+const repairShapes: Readonly<Record<"memberList" | "surveyed" | "refusal", z.ZodType>> = {
+  memberList: memberList.optional(),
+  surveyed: surveyed.optional(),
+  refusal: z.looseObject({ repair: z.string(), code: z.string(), message: z.string(), next: z.string() }).optional(),
+};
 
 const text = z.string();
 const texts = z.array(text);

@@ -1,10 +1,9 @@
 /** Reads the data folder of a member that does not start. Changes nothing, and reads each byte a few times at most. */
-import { readdir } from "node:fs/promises";
+import { readdir, readFile, stat } from "node:fs/promises";
 import { FolderFiles, type FolderFile } from "../../data/salvage/folder-files.js";
 import type { MemberEvidence, SourceReport } from "../../engine/diagnosis/evidence/cluster-evidence.js";
 import type { DataEvidence } from "../../engine/diagnosis/evidence/data-evidence.js";
 import { filesEvidence } from "../../engine/recovery/files-evidence.js";
-import { lockHolder } from "./lock-holder.js";
 
 export interface ExaminedData {
   /** Its name is that in its own member list, or else its ID or the folder. */
@@ -70,3 +69,24 @@ function obstacleAmong(files: readonly FolderFile[]): string | undefined {
     return "a Raft snapshot has more than 256 MiB";
   return undefined;
 }
+
+/**
+ * Finds the process that has locked a file, in Linux's table of locks; see proc_locks(5).
+ * @returns undefined when there is none, and when that cannot be told
+ */
+async function lockHolder(path: string): Promise<number | undefined> {
+  try {
+    const { dev, ino } = await stat(path, { bigint: true });
+    const major = (dev >> 8n) & 0xfffn;
+    const minor = (dev & 0xffn) | ((dev >> 12n) & 0xfff00n);
+    const file = `${twoDigits(major)}:${twoDigits(minor)}:${ino}`;
+    // The lines of those who wait have an arrow before the kind.
+    const locks = (await readFile("/proc/locks", "utf8")).matchAll(/^\d+: FLOCK +\S+ +\S+ +([1-9]\d*) (\S+) /gm);
+    const pid = [...locks].find((lock) => lock[2] === file)?.[1];
+    return pid === undefined ? undefined : Number(pid);
+  } catch {
+    return undefined;
+  }
+}
+
+const twoDigits = (number: bigint): string => number.toString(16).padStart(2, "0");

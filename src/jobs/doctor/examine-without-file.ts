@@ -1,21 +1,35 @@
 /** Asks the members of a cluster that has no cluster file. Those that were found are the ones that a repair would have. */
+import { readdir } from "node:fs/promises";
+import { join } from "node:path";
+import { ifEtcdFails, type Cluster, type Member } from "../../adapters/etcd/cluster.js";
 import { QuorateError } from "../../base/errors/errors.js";
-import { clusterFolder } from "../../base/files/user-state-folder.js";
+import { clusterFolder, clustersFolder, userStateFolder } from "../../base/files/user-state-folder.js";
 import type { Connection } from "../../cluster-file/connection.js";
+import { isUsable } from "../../data/backup/backup.js";
+import { readCatalogue } from "../../data/backup/catalogue.js";
 import { asFailure } from "../../data/backup/failure.js";
+import { readContext } from "../../data/backup/fetch.js";
+import { liveIdentity } from "../../data/backup/live-lineage.js";
 import type { Manifest } from "../../data/backup/manifest.js";
+import { deadline } from "../../data/backup/source.js";
+import { identityInManifest } from "../../data/backup/succession.js";
+import { compareLineage, compareRestored, reasonText, wasBroughtIn, type Reason } from "../../data/lineage/compare.js";
+import type { DataIdentity } from "../../data/lineage/identity.js";
 import { accessTo, withBackupWords } from "../../engine/diagnosis/evidence/access.js";
-import type { BackupEvidence, ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
-import { breakSinceBackup } from "./break-since-backup.js";
-import { examineConnection, type ClusterExamineOptions } from "./examine-cluster.js";
-import { knownBackupOf, type BackupSearch } from "./known-backup.js";
-import { mayHaveUnfinishedRepair } from "../status/unfinished-run.js";
+import type {
+  BackupEvidence,
+  ClusterEvidence,
+  MemberEvidence,
+  NamesakeBackup,
+} from "../../engine/diagnosis/evidence/cluster-evidence.js";
 import { predecessorsOf } from "../../world/cluster-id.js";
-import { backupsForRepair } from "../../world/open-backups.js";
+import { backupsForRepair, openBackups } from "../../world/open-backups.js";
 import { openClusterApi, openJournals } from "../../world/open.js";
 import type { BackupWorld, ConnectionWorld } from "../../world/world.js";
 import type { Context } from "../connect/context.js";
-import { findNamesakeBackup } from "./namesake-backup.js";
+import { mayHaveUnfinishedRepair } from "../status/unfinished-run.js";
+import { examineConnection, type ClusterExamineOptions } from "./examine-cluster.js";
+import { knownBackupOf, type BackupSearch } from "./known-backup.js";
 
 type Options = Omit<ClusterExamineOptions, "fileFlag">;
 
@@ -93,3 +107,81 @@ const described = (manifest: Manifest): BackupEvidence => ({
   clusterId: manifest.clusterId,
   bytes: manifest.parts.snapshot.plainSize,
 });
+
+/**
+ * Whether the members that serve continue a backup, by the comparison that the next backup would make.
+ * It asks one member for each leader, since a single one may have bootstrapped a cluster of its own.
+ * @returns why none continues the backup; undefined when one may, as does any that does not serve
+ */
+async function breakSinceBackup(
+  manifest: Manifest,
+  members: readonly MemberEvidence[],
+  cluster: Pick<Cluster, "member">,
+): Promise<string | undefined> {
+  const urls = new Map<string, string>();
+  for (const { api } of members) {
+    if (api?.state !== "serving" || api.leaderId === undefined) return undefined;
+    if (!api.isLearner) urls.set(api.leaderId, api.url);
+  }
+  const reasons = await Promise.all(
+    [...urls.values()].map((url) => breakAt(cluster.member(url), manifest).catch(ifEtcdFails(undefined))),
+  );
+  const [first] = reasons;
+  return first === undefined || reasons.includes(undefined) ? undefined : reasonText(first);
+}
+
+async function breakAt(member: Member, manifest: Manifest): Promise<Reason | undefined> {
+  // After this read, a member that lagged has every write of its cluster.
+  await member.proveQuorum(deadline);
+  const present = await liveIdentity({ member, status: await member.status(deadline) }, manifest);
+  return unintendedBreak(identityInManifest(manifest), present);
+}
+
+/** A recovery is no fault, and neither is a restore that has given the data a new ID and new numbers of Raft. */
+export function unintendedBreak(backup: DataIdentity, present: DataIdentity): Reason | undefined {
+  const { reason } = compareLineage(backup, present);
+  if (reason?.kind === "recovered") return undefined;
+  if (present.clusterId === backup.clusterId) return reason;
+  const isRestored = wasBroughtIn(present, undefined) || compareRestored(backup, present).relation === "continues";
+  return isRestored ? undefined : reason;
+}
+
+/**
+ * Backups belong to a cluster's ID or to its hosts, and successors on new hosts have neither. Only their names lead to
+ * the backups on this machine. Other clusters may have the same names, so no job chooses such a backup by itself.
+ * @returns the newest backup in a default location whose cluster had members of all these names
+ */
+async function findNamesakeBackup(
+  names: readonly string[],
+  env: NodeJS.ProcessEnv,
+): Promise<NamesakeBackup | undefined> {
+  const clusters = clustersFolder(env);
+  const ofPlaces = await readdir(clusters).catch(() => []);
+  const found: NamesakeBackup[] = [];
+  for (const folder of [userStateFolder(env), ...ofPlaces.map((name) => join(clusters, name))]) {
+    const read = await newestOfEachCluster(join(folder, "backups"), env).catch(asFailure);
+    if (!(read instanceof QuorateError)) found.push(...read);
+  }
+  return found
+    .filter(({ members }) => names.every((name) => members.some((member) => member.name === name)))
+    .toSorted((a, b) => b.at - a.at)[0];
+}
+
+async function newestOfEachCluster(vault: string, env: NodeJS.ProcessEnv): Promise<NamesakeBackup[]> {
+  const world = openBackups({ from: [vault], env });
+  try {
+    const store = await world.backups();
+    const usable = (await readCatalogue(store)).backups.filter(isUsable);
+    const newest = new Map(usable.toReversed().map((backup) => [backup.manifest.cluster, backup]));
+    const found: NamesakeBackup[] = [];
+    for (const backup of newest.values()) {
+      const context = await readContext(store, backup).catch(asFailure);
+      if (context === undefined || context instanceof QuorateError || BigInt(backup.manifest.revision) <= 1n) continue;
+      const members = context.members.map(({ name, peerUrls }) => ({ name, peerUrls }));
+      found.push({ name: backup.name, vault, at: Date.parse(backup.manifest.takenAt), members });
+    }
+    return found;
+  } finally {
+    await world.close();
+  }
+}

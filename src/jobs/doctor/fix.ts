@@ -1,14 +1,15 @@
 /** `doctor --fix`: examine, repair, and examine again. */
 import { diagnose } from "../../engine/diagnosis/diagnose.js";
+import type { ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
 import { isServing } from "../../engine/diagnosis/judges/ending/runs.js";
+import { lastingLinks } from "../../engine/diagnosis/judges/peers/failed-links.js";
 import { repairFor, type NoRepair, type Repair } from "../../engine/diagnosis/repair.js";
-import { examineAfterRepair } from "./after-repair.js";
-import { demandNotAborted } from "../run/change.js";
-import { hasEnded, type ChangeResult } from "../run/result.js";
-import { demandSameName } from "../run/consent.js";
 import type { Context } from "../connect/context.js";
-import { examineForRepair, type DoctorOptions, type Examination } from "./doctor.js";
 import { afterRemoval } from "../recover/remove-gone.js";
+import { demandNotAborted } from "../run/change.js";
+import { demandSameName } from "../run/consent.js";
+import { hasEnded, type ChangeResult } from "../run/result.js";
+import { examineForRepair, type DoctorOptions, type Examination } from "./doctor.js";
 import { runRepair, type RepairOptions } from "./run-repair.js";
 
 export interface FixOptions extends Omit<RepairOptions, "copyFrom">, Pick<DoctorOptions, "sampleMs"> {
@@ -110,3 +111,25 @@ async function attempt(
   options.onEvent?.({ type: "repair-ended", ...made });
   return made;
 }
+
+const mostExaminations = 4;
+const pauseMs = 3_000;
+
+/**
+ * The examination that follows a repair. A dial that began while a member was down may fail after its return, and etcd
+ * then calls that connection inactive until the next one succeeds.
+ * @returns the first examination in which no dial to a serving member fails, or else the last
+ */
+export async function examineAfterRepair<T extends { readonly evidence: ClusterEvidence }>(
+  examine: () => Promise<T>,
+  sleep: (milliseconds: number) => Promise<void>,
+): Promise<T> {
+  for (let count = 1; ; count += 1) {
+    const examination = await examine();
+    if (count >= mostExaminations || !mayReconnect(examination.evidence)) return examination;
+    await sleep(pauseMs);
+  }
+}
+
+const mayReconnect = (evidence: ClusterEvidence): boolean =>
+  lastingLinks(evidence, "unresolved", "refused", "undelivered").some(({ to }) => isServing(to.seen));

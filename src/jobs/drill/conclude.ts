@@ -1,13 +1,19 @@
 /** The report of a drill that has run its course. Pure. */
-import type { DrilledMember, DrillMark, DrillPromise, DrillReport } from "../../adapters/records/drill-report.js";
+import type {
+  DrilledMember,
+  DrillMark,
+  DrillPromise,
+  DrillReport,
+  DrillTimeline,
+} from "../../adapters/records/drill-report.js";
 import { drillName, isCut, isLoss } from "../../cluster-file/drill.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { adviceAfter } from "./advice.js";
 import type { Seen } from "./course.js";
+import { witnessName, type History, type Read, type Write } from "./history.js";
 import { promisesOfFault, promisesOfHealing } from "./promises.js";
 import { reportOf, spareOf, type Subject } from "./report.js";
 import { electionsIn, raisedTermAlone, type Sighting } from "./sightings.js";
-import { timelineOf } from "./timeline.js";
 
 export interface Ended extends Readonly<Seen> {
   readonly subject: Subject;
@@ -67,4 +73,34 @@ function marksOf({ subject, span, repair, sightings }: Ended): DrillMark[] {
   const lasts = isLoss(subject.fault) || span.to > span.from;
   const name = `${drillName(subject)} on ${subject.member}`;
   return [{ kind: "fault", name, from: span.from, to: lasts ? span.to : undefined }, ...marks];
+}
+
+const shortestStepMs = 500;
+/** A report stays at a few kilobytes, however long a repair takes. */
+const mostSteps = 120;
+
+/** A history as the few values that its charts need. */
+export function timelineOf(history: History, marks: readonly DrillMark[]): DrillTimeline {
+  const stepMs = Math.max(1, Math.ceil(history.endedAt / mostSteps / shortestStepMs)) * shortestStepMs;
+  const steps = Math.floor(history.endedAt / stepMs);
+  function byStep(operations: readonly (Read | Write)[]): number[][] {
+    const latencies = Array.from({ length: steps }, (): number[] => []);
+    for (const { client, invoked, returned, failure } of operations)
+      if (failure === undefined && client !== witnessName)
+        latencies[Math.floor(returned / stepMs)]?.push(returned - invoked);
+    return latencies;
+  }
+  const slowest = (latencies: readonly number[]): number | null =>
+    latencies.length === 0 ? null : Math.ceil(Math.max(...latencies));
+  const writes = byStep(history.writes);
+  return {
+    startedAt: Date.parse(history.startedAt),
+    stepMs,
+    writes: writes.map(({ length }) => length),
+    slowestWriteMs: writes.map(slowest),
+    slowestReadMs: byStep(history.reads).map(slowest),
+    marks: marks
+      .map(({ from, to, ...mark }) => ({ ...mark, from: Math.round(from), to: to && Math.round(to) }))
+      .toSorted((one, other) => one.from - other.from),
+  };
 }

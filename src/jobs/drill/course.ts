@@ -1,21 +1,20 @@
 /** The course of one drill under its lock: the clients, the stages of its plan, and after a loss the repair. */
 import type { Loss } from "../../adapters/records/drill-report.js";
 import { invariant, QuorateError } from "../../base/errors/errors.js";
-import { electionMsIn, roleFor, type Drill } from "../../cluster-file/drill.js";
+import { electionMsIn, isCut, isLoss, roleFor, type Drill, type Fault } from "../../cluster-file/drill.js";
 import type { StagesResult } from "../../engine/apply/apply.js";
 import type { RunEvent } from "../../engine/apply/events.js";
 import { failureOf } from "../../engine/apply/step-events.js";
-import { servingUrl } from "../../engine/observe/observation.js";
+import { reachableHost, servingUrl, type Observation } from "../../engine/observe/observation.js";
 import { observe } from "../../engine/observe/observe.js";
 import { isFit } from "../../engine/plan/rules/reliable-members.js";
 import type { ApplyPlanOptions } from "../run/apply-plan.js";
 import { dependentsLeftDown } from "./effects.js";
 import type { History } from "./history.js";
-import { wasInflicted } from "./inflicted.js";
 import { drillPrefix, removeDrillKeys, startLoad } from "./load.js";
 import { DrillLookout, type Voter } from "./lookout.js";
 import { WayBack, type Healed, type Healing } from "./loss.js";
-import type { Span } from "./sightings.js";
+import { wasCutOff, wasFrozen, type Sighting, type Span } from "./sightings.js";
 import { underLoad } from "./under-load.js";
 import { untilHealthy } from "./until-healthy.js";
 import type { Verdict } from "./verdict.js";
@@ -188,4 +187,31 @@ export class Course {
     if (await untilHealthy(this.#options, this.lookout.signal)) seen.openLoss = undefined;
     else if (!this.lookout.signal.aborted) seen.troubles.push(`${member} was put back, and does not serve`);
   }
+}
+
+interface Meanwhile {
+  readonly sightings: readonly Sighting[];
+  /** undefined: it has not begun. */
+  readonly fault: Span | undefined;
+}
+
+/** Whether a fault took place. A command that succeeded does not show it. */
+function wasInflicted(
+  fault: Fault,
+  member: string,
+  before: Observation,
+  after: Observation,
+  { sightings, fault: span }: Meanwhile = { sightings: [], fault: undefined },
+): boolean {
+  if (fault === "transfer-leadership") {
+    const [then, now] = [before.etcd[member], after.etcd[member]];
+    return then?.state === "serving" && now?.state === "serving" && now.status.raftTerm > then.status.raftTerm;
+  }
+  // The steps of a loss have observed it.
+  if (isLoss(fault)) return span !== undefined;
+  if (isCut(fault)) return span !== undefined && wasCutOff(sightings, member, span);
+  if (fault === "freeze-leader") return span !== undefined && wasFrozen(sightings, member, span);
+  const [then, now] = [before, after].map((observation) => reachableHost(observation, member)?.service);
+  // In a container, every process has the same ID.
+  return then?.pid !== undefined && now !== undefined && (now.pid !== then.pid || now.invocation !== then.invocation);
 }

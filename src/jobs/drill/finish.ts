@@ -4,16 +4,16 @@ import { QuorateError } from "../../base/errors/errors.js";
 import { runName } from "../../engine/apply/apply.js";
 import { holderOf, takeLock } from "../../engine/apply/lock.js";
 import { firstOf } from "../../engine/plan/rules/reliable-members.js";
-import { recordDrill } from "./apply-drill.js";
-import { removeDrillKeys } from "./load.js";
-import { actionToFinish } from "./open-loss.js";
-import { finishedReport, isUnfinished } from "./report.js";
-import { untilHealthy } from "./until-healthy.js";
 import type { HostSite } from "../../world/upkeep-world.js";
+import type { Context } from "../connect/context.js";
+import type { HealAction } from "../heal/decision.js";
 import type { ChangeOptions } from "../run/options.js";
 import type { ChangeResult } from "../run/result.js";
-import type { Context } from "../connect/context.js";
+import { recordDrill } from "./apply-drill.js";
+import { removeDrillKeys } from "./load.js";
 import { listedMembers, repairLoss, type Listed } from "./repair-loss.js";
+import { finishedReport, isUnfinished } from "./report.js";
+import { untilHealthy } from "./until-healthy.js";
 
 export interface Finished extends ChangeResult {
   readonly drill: DrillReport;
@@ -98,4 +98,28 @@ async function finishRepair(
   const drill = finishedReport(last, healed);
   await recordDrill(world.ledger, drill);
   return { ...healed.result, drill };
+}
+
+/** Names, as they are now. */
+interface Membership {
+  /** In the cluster file, after its recorded replacements. */
+  readonly desired: readonly string[];
+  readonly spares: readonly string[];
+  /** In etcd's member list. */
+  readonly listed: readonly string[];
+}
+
+/**
+ * What is left to do for a member that an earlier drill has removed.
+ * @returns undefined when the operator, or healing, has since taken another way
+ */
+export function actionToFinish(
+  { member, spare }: Pick<Loss, "member" | "spare">,
+  { desired, spares, listed }: Membership,
+): HealAction | undefined {
+  // The job leaves a member alone that is whole again.
+  if (spare === undefined) return desired.includes(member) ? { kind: "rebuild", member } : undefined;
+  if (listed.includes(member)) return undefined;
+  const isStillMeant = desired.includes(member) ? spares.includes(spare) : desired.includes(spare);
+  return isStillMeant ? { kind: "replace", member, spare } : undefined;
 }

@@ -1,16 +1,21 @@
 /** Healing's part in lose-data and lose-host. */
 import type { Loss } from "../../adapters/records/drill-report.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { MemberSpec } from "../../cluster-file/spec.js";
-import type { Healed, Healing, HealingRun } from "./loss.js";
-import type { HealAction, Hold } from "../heal/decision.js";
-import type { HealingMemory } from "../heal/stored.js";
+import { QuorateError, QuorateErrors } from "../../base/errors/errors.js";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
+import { errorOf } from "../../data/backup/failure.js";
 import type { HostSite } from "../../world/upkeep-world.js";
+import { backup } from "../backup/backup.js";
 import type { Context } from "../connect/context.js";
 import type { JobEvent } from "../events.js";
+import type { HealAction, Hold } from "../heal/decision.js";
+import { closedPort } from "../heal/spare-ports.js";
+import type { HealingMemory } from "../heal/stored.js";
+import { surveySpare, withSpare } from "../heal/survey-spare.js";
+import { rehearse } from "../rehearse/rehearse.js";
+import type { JobOptions } from "../run/job.js";
 import { awaitDecision } from "./await-decision.js";
-import { rehearseRebuild, takeTestedBackup, trySpare } from "./before-loss.js";
 import { lent, withHosts } from "./lent-context.js";
+import type { Healed, Healing, HealingRun } from "./loss.js";
 import { repairLoss } from "./repair-loss.js";
 
 /** These show another failure, and nothing about the repair. */
@@ -108,3 +113,42 @@ export class DrillHealing implements Healing {
     return faults.map(([name, { why }]) => `the spare ${name} is not usable: ${why}`).join("; ");
   }
 }
+
+/**
+ * It runs before the fault, so there is none if it throws.
+ * @returns the backup's name
+ */
+async function takeTestedBackup(context: Context, options: JobOptions): Promise<string> {
+  const { verified, problems } = await backup(context, { ...options, verify: true }).catch((error: unknown) => {
+    throw error instanceof QuorateErrors ? error.problems[0] : error;
+  });
+  if (verified !== undefined && verified.proven.length > 0) return verified.name;
+  const [problem] = problems;
+  throw problem ? errorOf(problem) : new QuorateError("E_DRILL", "no backup has passed a test restore");
+}
+
+async function rehearseRebuild(context: Context, member: string, options: JobOptions): Promise<void> {
+  const [obstacle] = (await rehearse(context, { ...options, repair: "rebuild", member })).obstacles;
+  if (obstacle === undefined) return;
+  throw new QuorateError("E_DRILL", `the rehearsal of the repair has failed: ${obstacle.message}`, {
+    found: obstacle.found,
+    next: obstacle.next,
+  });
+}
+
+/** @returns why the spare could not join; undefined when it could */
+const trySpare = (
+  context: Context,
+  spec: Spec,
+  spare: MemberSpec,
+  how: { readonly serving: readonly MemberSpec[]; readonly isPortsOnly: boolean },
+): Promise<string | undefined> =>
+  context.inWorld({ spec: withSpare(spec, spare), observing: true }, async (_, world) => {
+    try {
+      const fault = how.isPortsOnly ? undefined : await surveySpare(spare, spec, world);
+      return fault ?? (await closedPort(spare, how.serving, world));
+    } catch (error) {
+      if (error instanceof QuorateError) return error.message;
+      throw error;
+    }
+  });

@@ -1,20 +1,20 @@
 /** Performs the stages of a drill while clients use the cluster. */
+import type { DrillReport } from "../../adapters/records/drill-report.js";
+import { byHand, quorate } from "../../base/errors/advice.js";
 import { count } from "../../base/errors/count.js";
+import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
+import type { Clock } from "../../base/time/clock.js";
+import { milliseconds } from "../../base/time/monotonic.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import type { Ending, Report, StagesResult } from "../../engine/apply/apply.js";
 import { failureOf } from "../../engine/apply/step-events.js";
 import type { Deviation } from "../../engine/conformance/deviation.js";
 import { adviceFor } from "../../platforms/of-cluster.js";
-import { recordDelays, wasHeldUp } from "./own-delays.js";
-import type { DrillEvidence } from "./report.js";
 import type { Workload } from "./clients/workload.js";
 import type { History } from "./history.js";
 import { judge } from "./oracle/judge.js";
+import type { DrillEvidence } from "./report.js";
 import { changeName, defaultLimits } from "./verdict.js";
-import { byHand, quorate } from "../../base/errors/advice.js";
-import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
-import type { DrillReport } from "../../adapters/records/drill-report.js";
-import type { Clock } from "../../base/time/clock.js";
 
 /** Milliseconds for which the clients run before the fault, and after the member is back. */
 const calmMs = 3_000;
@@ -94,4 +94,44 @@ export function endOfDrill(spec: Spec, { outcome, failure }: Ending, { run, verd
     byHand`read the findings with ${quorate("drills", run)}, and run ${quorate("status")}`,
   );
   return { outcome: "failed", failure: failureOf(new QuorateError("E_DRILL_VIOLATED", message, advice)) };
+}
+
+interface Delay {
+  readonly from: number;
+  readonly to: number;
+}
+
+const tickMs = 50;
+/** Half of the shortest attempt of a client. */
+const shortestDelayMs = 250;
+/** The time for which a client retries at least, and for which its lease lasts. */
+const windowMs = 10_000;
+
+/**
+ * Notices when this process does not get to run, as on an overloaded machine. Its clients then miss their answers.
+ * @returns a function that ends the measurement, and returns the delays
+ */
+function recordDelays(): () => readonly Delay[] {
+  const delays: Delay[] = [];
+  let last = milliseconds();
+  const tick = (): void => {
+    const from = last + tickMs;
+    const to = milliseconds();
+    if (to - from >= shortestDelayMs) delays.push({ from, to });
+    last = to;
+  };
+  const timer = setInterval(tick, tickMs).unref();
+  return () => {
+    clearInterval(timer);
+    tick();
+    return delays;
+  };
+}
+
+/** Whether the delays took half of the time that a request has. */
+export function wasHeldUp(delays: readonly Delay[]): boolean {
+  return delays.some(({ from: start }, index) => {
+    const parts = delays.slice(index).map(({ from, to }) => Math.max(0, Math.min(to, start + windowMs) - from));
+    return parts.reduce((sum, part) => sum + part, 0) >= windowMs / 2;
+  });
 }

@@ -1,15 +1,16 @@
 /** Make the text of a new cluster file from flags, the tutorial's environment and cfssl's files. */
-import { draftFrom, type InitFlags } from "../../cluster-file/init.js";
+import { resolve } from "node:path";
+import { QuorateError, QuorateErrors } from "../../base/errors/errors.js";
 import type { Draft, DraftTls } from "../../cluster-file/draft.js";
 import { writtenPath, type ReadOptions } from "../../cluster-file/file-context.js";
+import { draftFrom, type InitFlags } from "../../cluster-file/init.js";
 import { layouts, layoutUsers, type LayoutName } from "../../cluster-file/layouts.js";
 import { readSpec, type Reading } from "../../cluster-file/load.js";
 import { formatDays } from "../../cluster-file/quantities.js";
 import { resolveConsumers } from "../../cluster-file/resolve/resolve.js";
+import type { SuppliedPair } from "../../cluster-file/spec.js";
 import { readNamedText } from "../../cluster-file/text/named-file.js";
 import { writeSpec } from "../../cluster-file/write.js";
-import { QuorateError, QuorateErrors } from "../../base/errors/errors.js";
-import { caOf, type CaFiles } from "./init-ca.js";
 import { atInput } from "./init-problems.js";
 
 /** Paths are relative to the folder `cwd`. */
@@ -119,3 +120,30 @@ async function cfsslOf(
 }
 
 const days = (value: number | undefined): string | undefined => (value === undefined ? undefined : formatDays(value));
+
+interface CaFiles {
+  /** The certificate of the CA that is to sign for the cluster, in PEM. Needs `caKey`. */
+  readonly caCert?: string | undefined;
+  /** Its key. It stays where it is, and goes to no host. */
+  readonly caKey?: string | undefined;
+}
+
+/**
+ * `--ca-cert` and `--ca-key` of `init`: checks the two files, and names them as the cluster file must.
+ * @param file the cluster file, to which its paths are relative
+ * @returns undefined when neither file is named
+ * @throws QuorateError E_USAGE when only one is; the first problem of the files, such as E_KEY_MISMATCH
+ */
+async function caOf({ caCert, caKey }: CaFiles, cwd: string, file: string): Promise<SuppliedPair | undefined> {
+  if (caCert === undefined && caKey === undefined) return undefined;
+  if (caCert === undefined || caKey === undefined) {
+    const [given, missing] = caKey === undefined ? ["--ca-cert", "--ca-key"] : ["--ca-key", "--ca-cert"];
+    throw new QuorateError("E_USAGE", `${given} needs ${missing}: quorate signs the members' certificates with both`, {
+      where: given,
+      next: `add ${missing} FILE; cfssl calls the two files ca.pem and ca-key.pem`,
+    });
+  }
+  const { demandSigningCa } = await import("../../adapters/pki/signing-ca.js");
+  await demandSigningCa({ cert: resolve(cwd, caCert), key: resolve(cwd, caKey) }, Date.now());
+  return { cert: writtenPath(caCert, cwd, file), key: writtenPath(caKey, cwd, file) };
+}

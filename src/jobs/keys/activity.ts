@@ -1,6 +1,14 @@
+import { asEtcdError, type MemberMetrics } from "../../adapters/etcd/cluster.js";
+import { prefixRange } from "../../adapters/etcd/keys/bytes.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import type { Connection } from "../../cluster-file/connection.js";
 import type { Activity } from "../../data/keys/usage/activity.js";
+import { requestsBetween } from "../../data/keys/usage/request-counts.js";
+import type { UsageChoice } from "../../data/keys/usage/usage.js";
+import { WriteTally } from "../../data/keys/usage/write-tally.js";
+import type { ConnectionWorld } from "../../world/world.js";
 import { demandClient } from "../connect/ask-health.js";
-import { watchActivity, type ActivityChoice } from "./watch-activity.js";
+import { currentMember } from "../connect/cluster-keys.js";
 import type { Context } from "../connect/context.js";
 
 export type ActivityOptions = ActivityChoice;
@@ -11,4 +19,57 @@ export function activity(context: Context, options: ActivityOptions): Promise<Ac
     await demandClient(connection, world);
     return watchActivity(connection, world, options);
   });
+}
+
+interface ActivityChoice extends UsageChoice {
+  /** How long to watch: above 0, and at most a day. */
+  readonly seconds: number;
+  /** Aborting ends the watch early, with the result so far. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+const metricsMs = 3_000;
+
+/**
+ * Watches what clients write, and counts their requests. Only reads.
+ * @throws QuorateError E_USAGE, E_NO_QUORUM, E_KEYS_READ
+ */
+async function watchActivity(
+  connection: Connection,
+  world: Pick<ConnectionWorld, "cluster" | "clock">,
+  choice: ActivityChoice,
+): Promise<Activity> {
+  if (!(choice.seconds > 0 && choice.seconds <= 86_400))
+    throw new QuorateError("E_USAGE", "the time to watch must be above 0 seconds, and at most a day");
+  const { cluster, clock } = world;
+  const tally = new WriteTally(choice);
+  const source = `cluster ${connection.name}`;
+  const client = await (await currentMember(connection, world)).keys();
+  const readMetrics = (): Promise<(MemberMetrics | undefined)[]> =>
+    Promise.all(connection.members.map(async ({ client: { url } }) => cluster.member(url).metrics?.(metricsMs)));
+  // Waiting for an endpoint that is down would count the others' requests for longer than the writes.
+  const answering = await readMetrics();
+  const before = await Promise.all(
+    connection.members.map(
+      async ({ client: { url } }, at) => answering[at] && cluster.member(url).metrics?.(metricsMs),
+    ),
+  );
+  const began = clock.elapsed();
+  const over = AbortSignal.timeout(Math.ceil(choice.seconds * 1_000));
+  const signal = choice.signal === undefined ? over : AbortSignal.any([over, choice.signal]);
+  const { key, rangeEnd } = prefixRange(tally.prefix);
+  // Changes that come late, after an interruption, may not come before the end.
+  const onInterruption = (error: Error): never => {
+    throw error;
+  };
+  try {
+    for await (const { events } of client.watch(key, { rangeEnd, signal, onInterruption }))
+      for (const event of events) tally.add(event, clock.now());
+  } catch (error) {
+    throw new QuorateError("E_KEYS_READ", `${source}: ${asEtcdError(error).message}`);
+  }
+  const seconds = (clock.elapsed() - began) / 1_000;
+  const after = await readMetrics();
+  const readings = connection.members.map(({ name }, at) => ({ endpoint: name, before: before[at], after: after[at] }));
+  return { source, seconds, ...tally.result(), ...requestsBetween(readings) };
 }

@@ -1,24 +1,27 @@
 /** The keys from just before a deletion, as the source of a restore. */
 import { savePossibleValues } from "../../adapters/records/saved-histories.js";
-import { adviceWord } from "../../base/errors/advice.js";
+import { adviceWord, byHand } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
+import { hasClusterFile } from "../../cluster-file/connection.js";
 import type { KeySet } from "../../data/keys/key-set.js";
+import { keyArgument, keyText } from "../../data/keys/key-text.js";
+import { commandOn } from "../../data/keys/origin-command.js";
 import { obviousCandidate, type Candidate } from "../../data/undo/candidates.js";
 import type { Deletion } from "../../data/undo/deletion-report.js";
-import type { Subject } from "../../data/undo/history.js";
+import type { KeyHistory, Subject } from "../../data/undo/history.js";
+import type { MemberPlace } from "../../data/undo/member-wals.js";
 import type { NamespacePlace } from "../../data/undo/namespace-deletions.js";
+import { lossesIn, type Loss } from "../../data/undo/other-losses.js";
 import { openKeys, possibleLines, possibleValues } from "../../data/undo/possible-values.js";
 import { undoingKeys } from "../../data/undo/undoing-keys.js";
 import { demandClient } from "../connect/ask-health.js";
 import { clusterKeys } from "../connect/cluster-keys.js";
-import { searchDeletions, type FoundDeletions } from "./search-deletions.js";
 import type { Context } from "../connect/context.js";
 import { withSnapshotFile, type ReadingChoice } from "../connect/snapshot/snapshot-file.js";
 import { inTransfer, type JobOptions } from "../run/job.js";
-import { locateIn } from "./history-origin.js";
-import { withMemberPlaces } from "./member-places.js";
-import { noDeletion, textOf } from "./no-deletion.js";
+import { lastingOrigin, locateIn } from "./history-origin.js";
 import type { DeletionChoice } from "./restore-source.js";
+import { searchDeletions, type FoundDeletions } from "./search-deletions.js";
 
 /** What is restored. */
 export interface Target {
@@ -107,4 +110,68 @@ async function noChoice(
   return new QuorateError("E_WHICH_DELETION", message, {
     next: `choose one by its ID: run the same command with, for example, \`--deletion ${adviceWord(example)}\``,
   });
+}
+
+/**
+ * The members whose files can be read: those of a cluster file, or the one that was found on this machine.
+ * @throws QuorateError E_NEEDS_HOSTS; the errors of opening the hosts
+ */
+async function withMemberPlaces<T>(
+  context: Context,
+  work: (members: readonly MemberPlace[]) => Promise<T>,
+): Promise<T> {
+  const connection = await context.readConnection();
+  if (hasClusterFile(connection))
+    return context.inWorld({}, (spec, world) =>
+      work(spec.members.map((place) => ({ host: world.host(place.name), place }))),
+    );
+  if (connection.here === undefined)
+    throw new QuorateError("E_NEEDS_HOSTS", "that needs a cluster file, or --here on a member's machine");
+  const { memberHere, onThisMachine } = await import("../connect/here/search.js");
+  const { subjectOfFound } = await import("../doctor/hosts/found-subject.js");
+  const { place } = subjectOfFound(await memberHere(connection.here), []);
+  if (place === undefined) throw new QuorateError("E_NEEDS_HOSTS", "the member's data directory was not found");
+  return onThisMachine((host) => work([{ host, place: { ...place, host: { kind: "local" } } }]));
+}
+
+const textOf = (key: string): string => keyText(Buffer.from(key, "latin1"));
+
+/**
+ * The error for a search that finds no deletion. Where values were lost in another way, it says how they come back.
+ * @param keys undefined for a namespace, whose restore overwrites nothing
+ */
+async function noDeletion(
+  histories: readonly KeyHistory[],
+  what: string,
+  keys: { readonly prefix: string; readonly names: readonly string[] | undefined } | undefined,
+): Promise<QuorateError> {
+  const message = `no source has a deletion ${what} with the values before it`;
+  for (const history of histories) {
+    const { origin } = history;
+    if (keys === undefined || origin === undefined) continue;
+    const losses = lossesIn(history);
+    const [newest] = losses;
+    if (newest === undefined) continue;
+    const largest = losses.reduce((most, one) => (one.keys.size > most.keys.size ? one : most));
+    const revision = String(largest.first - 1n);
+    const lost = keys.names && [...largest.keys].map((key) => keyArgument(Buffer.from(key, "latin1")));
+    const choice = [...(lost ?? ["--prefix", keys.prefix]), "--revision", revision];
+    const restore = commandOn(await lastingOrigin(origin, history), "keys", "restore", ...choice);
+    return new QuorateError("E_NO_DELETION", message, {
+      found: [...new Set([largest, newest])].map(lossText).join("\n"),
+      remedies: [byHand`to get the values of revision ${revision} back, run ${restore}`],
+    });
+  }
+  const spans = histories.map(
+    ({ source, unit, first, last }) =>
+      `${source.name}: ${unit === "entry" ? "entries" : "revisions"} ${first} to ${last}`,
+  );
+  return new QuorateError("E_NO_DELETION", message, { found: spans.join("\n") });
+}
+
+function lossText({ kind, first, keys }: Loss): string {
+  const [key = ""] = [...keys].sort();
+  const which = keys.size === 1 ? textOf(key) : `${textOf(key)} and ${keys.size - 1} more`;
+  const overwritten = keys.size === 1 ? "was overwritten" : "were overwritten";
+  return `${which} ${kind === "overwritten" ? overwritten : "ended with a lease"} after revision ${first - 1n}`;
 }

@@ -1,8 +1,7 @@
 import { setTimeout as pause } from "node:timers/promises";
-import { journalsOfHosts, journalsOfOperator, memberLog, type Journals } from "../run/journals.js";
-import { newLines, type NewLines } from "./new-lines.js";
-import { demandMembers } from "../run/check-options.js";
 import type { Context } from "../connect/context.js";
+import { demandMembers } from "../run/check-options.js";
+import { journalsOfHosts, journalsOfOperator, memberLog, type Journals } from "../run/journals.js";
 
 export interface LogsOptions {
   /** Its name in the cluster file. */
@@ -49,3 +48,23 @@ export const followLog = (context: Context, { member, onLines, signal }: FollowL
 /** The text of each run's journal, by the name of the run. */
 export const journals = (context: Context, { hosts = false }: JournalsOptions = {}): Promise<Journals> =>
   context.inWorld({}, (spec, world) => (hosts ? journalsOfHosts(spec, world) : journalsOfOperator(world)));
+
+interface NewLines {
+  readonly lines: readonly string[];
+  /** The readings do not overlap, as after a restart or a burst, so lines before these may be missing. */
+  readonly mayFollowGap: boolean;
+}
+
+/** Compares two readings of the end of a log. */
+export function newLines(before: readonly string[], now: readonly string[]): NewLines {
+  if (before.length === 0 || now.length === 0) return { lines: now, mayFollowGap: false };
+  // A reading that is limited in bytes may begin within a line.
+  const isSame = (line: string, at: number, earlier: string | undefined): boolean =>
+    earlier !== undefined && (at === 0 ? earlier.endsWith(line) || line.endsWith(earlier) : earlier === line);
+  const endsAt = (last: number): boolean =>
+    now
+      .slice(Math.max(0, last + 1 - before.length), last + 1)
+      .every((line, at, shared) => isSame(line, at, before.at(at - shared.length)));
+  const last = now.findLastIndex((line, at) => line === before.at(-1) && endsAt(at));
+  return { lines: now.slice(last + 1), mayFollowGap: last < 0 };
+}

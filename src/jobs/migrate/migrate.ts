@@ -1,19 +1,21 @@
 import { resolve } from "node:path";
 import { QuorateError, QuorateErrors } from "../../base/errors/errors.js";
+import { lineOf } from "../../base/versions/versions.js";
+import { containerIn, program } from "../../platforms/bitnami/migration/translate.js";
+import { openUpkeep } from "../../world/open-upkeep.js";
+import type { ConnectedWorld } from "../../world/world.js";
 import { backupRound } from "../backup/backup-round.js";
+import { watchSigningKey } from "../backup/backup.js";
+import type { Context } from "../connect/context.js";
+import { demandSameName, obtainConsent, type ConsentOptions, type NameOptions } from "../run/consent.js";
+import { inPhase, inTransfer, type JobOptions } from "../run/job.js";
 import { whyUnsound } from "./next-move.js";
 import { observeSet, openSet, type SetObservation, type SetSite } from "./observe-set.js";
 import { planMigration } from "./plan-migration.js";
+import { targetOf, type MigrationRecord } from "./record.js";
 import type { MigrateResult, MigrationPlan, MigrationStep } from "./report.js";
 import { runMigration } from "./run-migration.js";
-import { tryDefinition, tryImage } from "./try-migration.js";
 import { planManifests, writeManifests } from "./write-manifests.js";
-import { openUpkeep } from "../../world/open-upkeep.js";
-import type { ConnectedWorld } from "../../world/world.js";
-import { watchSigningKey } from "../backup/backup.js";
-import { demandSameName, obtainConsent, type ConsentOptions, type NameOptions } from "../run/consent.js";
-import type { Context } from "../connect/context.js";
-import { inPhase, inTransfer, type JobOptions } from "../run/job.js";
 
 export interface MigrateOptions extends JobOptions, ConsentOptions, NameOptions {
   /** etcd's official image, with the whole version in its tag. Needed unless there is `undo`. */
@@ -98,4 +100,32 @@ async function testedBackup({ connection, world }: ConnectedSite, options: JobOp
     found: problems.map(({ code, message }) => `${message} (${code})`).join("\n"),
     next: "correct that, and run the same command again; a test restore needs etcd on PATH, or a way to download it",
   });
+}
+
+/**
+ * What is tried before consent, so that no member stops for a definition that cannot run.
+ * Dry runs on the server. @returns the goal with the server's defaults, as later observations have them
+ */
+async function tryDefinition(
+  { editor }: SetSite,
+  { set }: SetObservation,
+  goal: MigrationRecord,
+): Promise<MigrationRecord> {
+  const held = { template: targetOf(goal), updateStrategy: { type: "OnDelete" } };
+  const { template } = await editor.tryDefinition(set, held);
+  return goal.direction === "forward" ? { ...goal, after: template } : goal;
+}
+
+/** @returns what has run; undefined when no pod is on a node @throws QuorateError E_MIGRATE */
+async function tryImage({ editor, container }: SetSite, goal: MigrationRecord): Promise<string | undefined> {
+  const { image, command } = containerIn(targetOf(goal), container);
+  // A migration that an earlier release has begun names the program by its path.
+  const named = goal.direction === "forward" ? command?.[0] : undefined;
+  const versions = await editor.tryImage(image, named ?? program);
+  const other = versions.find((version) => lineOf(version) !== lineOf(goal.version));
+  if (other !== undefined)
+    throw new QuorateError("E_MIGRATE", `${image} has etcd ${other}, and the data is of ${lineOf(goal.version)}`, {
+      next: "name an image of that minor version; no member was stopped",
+    });
+  return versions[0] && `etcd ${versions[0]} of the image starts on the members' nodes`;
 }

@@ -1,23 +1,28 @@
 /** Diagnose a cluster, and plan the change that its case needs. */
-import type { Spec } from "../../cluster-file/spec.js";
+import { ifQuorateError } from "../../base/errors/errors.js";
+import { memberNamed, type Spec } from "../../cluster-file/spec.js";
+import type { NewData } from "../../data/salvage/order.js";
+import { gatherEvidence } from "../../engine/diagnosis/evidence/gather.js";
+import { explainCauses } from "../../engine/diagnosis/explain.js";
 import { reachableHost } from "../../engine/observe/observation.js";
 import { isFenced } from "../../engine/observe/recovery-record.js";
 import { restoreFolders } from "../../engine/observe/restore-folders.js";
+import type { Cause } from "../../engine/observe/verdict.js";
 import { votersNeededToAdd } from "../../engine/plan/hazards/reconfig.js";
 import { withDenials } from "../../engine/plan/hazards/recovery.js";
 import { isTransient, refused, type Plan } from "../../engine/plan/plan.js";
 import { diagnose } from "../../engine/recovery/diagnose.js";
-import type { Diagnosed, Diagnosis } from "../../engine/recovery/diagnosis.js";
+import type { Diagnosed, Diagnosis, Objection } from "../../engine/recovery/diagnosis.js";
 import { versionOf, type RecoveryOptions, type Situation } from "../../engine/recovery/situation.js";
+import { workplaceOf } from "../../engine/recovery/workplace.js";
+import { survivorsData, type CopyData } from "../../engine/steps/copy-data.js";
 import type { World } from "../../world/world.js";
 import { planComparing } from "../run/compare-before-adding.js";
-import { explainRefusal } from "./explain-refusal.js";
+import { withNamesResolved } from "../run/survey/resolve-names.js";
 import { surveyDatabase } from "../run/survey/survey-database.js";
 import { survey, type PlanOptions, type Survey } from "../run/survey/survey.js";
 import { situationOf } from "./situation-of.js";
 import { supposeLoss } from "./suppose-loss.js";
-import { withNamesResolved } from "../run/survey/resolve-names.js";
-import { withDataOnHost, withFetchedData } from "./new-data.js";
 
 export interface PlannedRecovery extends Diagnosed {
   readonly surveyed: Survey;
@@ -138,4 +143,87 @@ function withFolders(diagnosis: Diagnosis, { spec, observation }: Survey): Diagn
   if (record === undefined || survivor === undefined || isFenced(record)) return diagnosis;
   const token = record.copy.replace(/^aside-/, "");
   return { ...diagnosis, folders: restoreFolders(survivor, reachableHost(observation, survivor.name), token) };
+}
+
+const lacksCause = ({ code, next }: Objection): boolean =>
+  (code === "E_QUORUM_ALIVE" || code === "E_MAY_SERVE") && next === undefined;
+
+/** Adds the cause to a recovery that is refused because members run, but cannot be asked or cannot reach each other. */
+async function explainRefusal(diagnosed: Diagnosed, spec: Spec, world: World): Promise<Diagnosed> {
+  const { objections = [] } = diagnosed.diagnosis;
+  if (!objections.some(lacksCause)) return diagnosed;
+  const { findConnectionCauses } = await import("../../engine/diagnosis/verdict/causes.js");
+  const causes = findConnectionCauses(await gatherEvidence(spec, world));
+  const first = spec.members[0]?.name ?? "";
+  const explained = objections.map((one) => (lacksCause(one) ? withCauses(one, causes, first) : one));
+  return { ...diagnosed, diagnosis: { ...diagnosed.diagnosis, objections: explained } };
+}
+
+/** Such a fault is why `recover` was run, and not why it is refused. Its advice is the refused command. */
+const isForRecover = ({ commands = [] }: Cause): boolean =>
+  commands.some((words) => words[words.indexOf("quorate") + 1] === "recover");
+
+/** @param first the member whose log is to be read when neither a cause nor the objection names one */
+export function withCauses(objection: Objection, all: readonly Cause[], first: string): Objection {
+  const { code, member, message } = objection;
+  const own = all.filter(({ members }) => member === undefined || members.length === 0 || members.includes(member));
+  const causes = own.filter((cause) => !isForRecover(cause));
+  if (causes.length === 0 && own.length > 0 && code === "E_QUORUM_ALIVE") return objection;
+  const { text, next } = explainCauses(causes, member ?? first);
+  // A known cause does not end by itself, so there is nothing to wait for.
+  return { ...(causes.length === 0 ? objection : { code, member }), message: `${message}. ${text}`, next };
+}
+
+/** @returns the step whose data is to be made now, if there is one */
+function stepToPrepare(
+  { diagnosis, plan, survivors }: PlannedRecovery,
+  options: PlanningOptions,
+): CopyData | undefined {
+  const step = plan.stages.flatMap(({ steps }) => steps).find((one) => one.kind === "copy-data");
+  if (step === undefined || refused(plan) || diagnosis.isSupposed === true) return undefined;
+  const dependsOnData = step.order.setsBack !== undefined || survivors.some((one) => one.isUnchecked);
+  return dependsOnData || options.makesData === true ? step : undefined;
+}
+
+/**
+ * Makes a recovery's new data while it is planned. Only that shows which keys are left out, since the WAL may change
+ * any.
+ * @returns undefined when no data was made, also because the survey has fetched the database already
+ */
+async function withDataOnHost(
+  planned: PlannedRecovery,
+  world: World,
+  options: PlanningOptions,
+): Promise<PlannedRecovery | undefined> {
+  const { surveyed, survivors } = planned;
+  const step = stepToPrepare(planned, options);
+  const chosen = survivors.find(({ name }) => name === step?.member);
+  if (step === undefined || (chosen?.store?.source !== "api" && chosen?.isUnchecked !== true)) return undefined;
+  const member = memberNamed(surveyed.spec, step.member);
+  const workplace = workplaceOf(surveyed, member, step.order.version);
+  const salvaged = workplace && (await world.salvageOnHost?.(member, step.order, workplace, options.copies));
+  if (salvaged === undefined) return undefined;
+  const checked = survivors.map((one) => (one === chosen ? { ...one, isUnchecked: undefined } : one));
+  return withData({ ...planned, survivors: checked }, step, { ...salvaged, files: { [step.member]: salvaged.files } });
+}
+
+async function withFetchedData(
+  planned: PlannedRecovery,
+  world: World,
+  options: PlanningOptions,
+): Promise<PlannedRecovery> {
+  const step = stepToPrepare(planned, options);
+  if (step === undefined || world.salvage === undefined) return planned;
+  const context = { ...planned.surveyed, world };
+  // The preflight checks and the step meet the same obstacle, and report it with their advice.
+  return withData(planned, step, await survivorsData(step, context, undefined, options.copies).catch(ifQuorateError));
+}
+
+function withData(planned: PlannedRecovery, { order }: CopyData, newData: NewData | undefined): PlannedRecovery {
+  const surveyed = { ...planned.surveyed, newData };
+  if (order.setsBack === undefined) return { ...planned, surveyed };
+  const coordination = newData?.coordination ?? "unread";
+  const hasUnlistedLeases = newData?.hasUnlistedLeases;
+  const diagnosis = { ...planned.diagnosis, coordination, ...(hasUnlistedLeases && { hasUnlistedLeases }) } as const;
+  return { ...planned, surveyed, diagnosis };
 }

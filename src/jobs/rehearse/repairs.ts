@@ -1,34 +1,42 @@
 /** Each repair as far as its consent, and then its staging. */
+import { stat } from "node:fs/promises";
+import { join } from "node:path";
+import type { HostAction } from "../../adapters/host/host.js";
 import { supervisorOf } from "../../adapters/host/places/supervisors.js";
 import { byHand, quorate } from "../../base/errors/advice.js";
+import { QuorateError } from "../../base/errors/errors.js";
 import { inWorkFolder } from "../../base/files/work-folder.js";
 import type { MemberList } from "../../cluster-file/member-list.js";
-import type { Spec } from "../../cluster-file/spec.js";
+import { memberNamed, type Spec } from "../../cluster-file/spec.js";
 import { wasFound } from "../../cluster-file/target.js";
+import { digestOfFile } from "../../data/salvage/salvage.js";
+import { factsOf } from "../../engine/observe/facts-of.js";
 import { settingOf } from "../../engine/observe/member-start.js";
-import { reachableHost } from "../../engine/observe/observation.js";
+import { reachableHost, servingIn } from "../../engine/observe/observation.js";
+import { observe } from "../../engine/observe/observe.js";
+import { restoreFolders } from "../../engine/observe/restore-folders.js";
 import { refuse, type Problem } from "../../engine/plan/plan.js";
 import type { RecoveryOptions } from "../../engine/recovery/situation.js";
 import { adviceFor } from "../../platforms/of-cluster.js";
-import type { Survey } from "../run/survey/survey.js";
-import { listInLastBackup } from "../connect/machines/last-backup.js";
-import { planRecovery } from "../recover/plan-recovery.js";
-import { joinTrials } from "./stage-join.js";
-import { stagingTrials } from "./stage-plan.js";
-import { joinedResults, noTrials, runTrials, type TrialResults } from "../run/preflight/trial.js";
-import { lossTrials } from "./try-loss.js";
-import { waitTrials } from "./try-waits.js";
-import { demandNoUnfinishedRepair } from "./unfinished-repair.js";
-import { withLock } from "../run/preflight/with-lock.js";
 import { hasHosts } from "../../world/upkeep-world.js";
 import type { World } from "../../world/world.js";
-import { demandNotAborted, prepare } from "../run/change.js";
-import type { Prepared } from "../run/prepared.js";
 import type { Context } from "../connect/context.js";
+import { listInLastBackup } from "../connect/machines/last-backup.js";
 import { earlierLists } from "../connect/machines/records.js";
-import { inPhase, progressOf, type JobOptions } from "../run/job.js";
-import { restore, type RestoreOptions } from "../restore/restore.js";
+import { planRecovery } from "../recover/plan-recovery.js";
 import { prepareRebuild } from "../recover/rebuild.js";
+import { restore, type RestoreOptions } from "../restore/restore.js";
+import { demandNotAborted, prepare } from "../run/change.js";
+import { inPhase, progressOf, type JobOptions } from "../run/job.js";
+import { lackOfRoom } from "../run/preflight/room-to-stage.js";
+import { joinedResults, noTrials, runTrials, type Trial, type TrialResults } from "../run/preflight/trial.js";
+import { withLock } from "../run/preflight/with-lock.js";
+import type { Prepared } from "../run/prepared.js";
+import type { Survey } from "../run/survey/survey.js";
+import { saveSnapshotOf } from "./served-data.js";
+import { stagingOfData, stagingTrials } from "./stage-plan.js";
+import { lossTrials } from "./try-loss.js";
+import { waitTrials } from "./try-waits.js";
 
 export interface Rehearsed {
   readonly subject?: string | undefined;
@@ -138,4 +146,56 @@ async function storedLists({ spec, observation }: Survey, world: World): Promise
   if (!wasFound(spec)) return [];
   const written = spec.members.map((one) => settingOf(one, reachableHost(observation, one.name), "initial-cluster"));
   return [...(await listInLastBackup(spec, world)), ...(await earlierLists(spec.stateDir, written))];
+}
+
+/**
+ * The staged data of an unfinished repair lies where a rehearsal would put its own.
+ * To be called under the lock, since a repair may have begun after the survey. @throws QuorateError E_UNFINISHED
+ */
+async function demandNoUnfinishedRepair({ spec, versions }: Survey, world: World): Promise<void> {
+  const observation = await observe(spec, world, versions);
+  const { members, recovery } = factsOf(spec, observation, versions, await world.ledger.formed());
+  const isRestoring = Object.values(members).some(({ restore }) => restore);
+  if (!isRestoring && (recovery?.phase ?? "done") === "done") return;
+  throw new QuorateError("E_UNFINISHED", "a restore or a recovery is unfinished", {
+    remedies: [byHand`${quorate("doctor", "--fix")} continues it`],
+  });
+}
+
+/**
+ * What a rebuilt member would get from the others: it starts in a throw-away etcd, and is written to the member's disk.
+ * @param folder a private one on this machine
+ */
+function joinTrials(surveyed: Survey, world: World, folder: string): Trial[] {
+  const { spec, observation, upkeep, version } = surveyed;
+  const source = servingIn(observation.etcd).find(({ name, status }) => name !== upkeep?.rebuild && !status.isLearner);
+  if (upkeep === undefined || upkeep.rebuild === "" || source === undefined) return [];
+  const member = memberNamed(spec, upkeep.rebuild);
+  const file = join(folder, "snapshot.db");
+  const saving = saveSnapshotOf(source.name, surveyed, world, file);
+  async function start(): Promise<undefined> {
+    await saving;
+    await (await world.scratchEtcd(file, version)).stop();
+    return undefined;
+  }
+  async function stage(): Promise<string | undefined> {
+    if (!(await saving.then(() => true).catch(() => false))) return "there is no snapshot";
+    const { size: length } = await stat(file);
+    const lack = lackOfRoom(surveyed, member, length);
+    if (lack !== undefined) return lack;
+    const [{ staged } = { staged: "" }] = restoreFolders(member, reachableHost(observation, member.name), "");
+    const { user: owner, group } = spec.service;
+    const cleanUp: HostAction = { do: "remove", path: staged };
+    const sent = { staged, name: "member/snap/db", source: { file, length }, sha256: await digestOfFile(file) };
+    try {
+      await world.host(member.name).act([cleanUp, { do: "receive-file", ...sent, owner, group }]);
+    } finally {
+      await world.host(member.name).act([cleanUp]);
+    }
+    return undefined;
+  }
+  return [
+    { what: `the data of ${source.name}, in a throw-away etcd`, member: undefined, run: start },
+    { what: stagingOfData, member: member.name, run: stage },
+  ];
 }

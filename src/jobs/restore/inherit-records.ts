@@ -1,17 +1,20 @@
 /** A restore on a machine without records takes the cluster file, the CA and the signing key from the vault. */
 import { existsSync } from "node:fs";
-import { resolve } from "node:path";
+import { mkdir, rename, rm } from "node:fs/promises";
+import { join, resolve } from "node:path";
 import { pkiFolder } from "../../adapters/pki/files.js";
 import { QuorateError } from "../../base/errors/errors.js";
+import { makeRecordsFolder, syncFolder, writeNew } from "../../base/files/durable-file.js";
 import { inspectFile, type FileState } from "../../cluster-file/file-context.js";
 import { loadSpec } from "../../cluster-file/load.js";
 import type { Spec } from "../../cluster-file/spec.js";
+import type { Backup } from "../../data/backup/backup.js";
 import { readCatalogue } from "../../data/backup/catalogue.js";
 import { chooseBackup } from "../../data/backup/choose.js";
-import { readContext } from "../../data/backup/fetch.js";
+import { readCaKeys, readContext } from "../../data/backup/fetch.js";
 import { adoptSigningKey } from "../../data/backup/signing-key.js";
+import type { Store } from "../../data/backup/store.js";
 import { platformKeeps } from "../../platforms/of-cluster.js";
-import { inheritCa } from "./inherit-ca.js";
 import { openBackups } from "../../world/open-backups.js";
 import type { Context } from "../connect/context.js";
 import type { JobOptions } from "../run/job.js";
@@ -62,4 +65,26 @@ function specWithoutFiles({ file, cwd, options: { env } }: Context): Promise<Spe
   const inspect = (path: string): FileState =>
     existsSync(path) ? inspectFile(path) : { kind: "file", worldWritable: false };
   return loadSpec(file, { cwd, env, inspect });
+}
+
+/**
+ * Gives a machine that has only a vault and its keys the CA of a backup.
+ * Writes all files of the CA or none, and never beside those of another CA.
+ * @returns "kept" when the records have a CA, and "absent" when neither they nor the backup have one
+ * @throws like `fetchSnapshot`
+ */
+export async function inheritCa(spec: Spec, store: Store, backup: Backup): Promise<"kept" | "absent" | "written"> {
+  if (existsSync(pkiFolder(spec))) return "kept";
+  const files = await readCaKeys(store, backup);
+  if (files === undefined) return "absent";
+  const partial = `${pkiFolder(spec)}.part`;
+  await makeRecordsFolder(spec.stateDir);
+  await rm(partial, { recursive: true, force: true });
+  await mkdir(partial, { mode: 0o700 });
+  for (const [name, content] of Object.entries(files))
+    await writeNew(join(partial, name), Buffer.from(content, "base64"));
+  await syncFolder(partial);
+  await rename(partial, pkiFolder(spec));
+  await syncFolder(spec.stateDir);
+  return "written";
 }

@@ -1,13 +1,19 @@
 /** Decides who the users of a restored cluster are, so that old data never switches authentication off. */
+import { join } from "node:path";
 import type { Hidden } from "../../adapters/pki/passwords.js";
 import { byHand, otherwise, quorate, withFile } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
+import { inWorkFolder } from "../../base/files/work-folder.js";
 import type { AuthSpec } from "../../cluster-file/auth-spec.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import { writeEmptyDatabase } from "../../data/salvage/data-folder.js";
 import { hasSameRights, withFileUsers, withoutUsers } from "../../data/salvage/file-users.js";
-import { usersInFile, type AuthData } from "../../data/salvage/stored-users.js";
+import { usersInFile, usersOfMember, type AuthData } from "../../data/salvage/stored-users.js";
 import { retiredUsers } from "../../engine/observe/retired-users.js";
 import type { AuthOutcome } from "../../engine/plan/restoration.js";
-import { hashPasswords } from "./hash-passwords.js";
+import { failsAs } from "../../engine/steps/ask-cluster.js";
+import type { World } from "../../world/world.js";
+import { makeMembers } from "./make-members.js";
 import { presentAuth, type AuthSearch, type PresentAuth } from "./present-auth.js";
 
 export interface AuthKeeping extends AuthSearch {
@@ -79,4 +85,33 @@ function wouldSwitchOff(present: PresentAuth | undefined, { fetched, words }: Au
       otherwise(byHand`to give every client full access, add --accept-no-auth, as in ${accepting}`),
     ],
   });
+}
+
+const deadlineMs = 60_000;
+
+/**
+ * Has a throw-away etcd hash passwords, so that the hashes are exactly those that the cluster would have made.
+ * @returns the hashes by user @throws QuorateError E_SCRATCH_ETCD
+ */
+async function hashPasswords(
+  passwords: ReadonlyMap<string, Hidden>,
+  { spec, world, version }: { readonly spec: Spec; readonly world: World; readonly version: string },
+): Promise<Map<string, Uint8Array>> {
+  if (passwords.size === 0) return new Map();
+  const cost = spec.etcd.settings["bcrypt-cost"];
+  const { member, stop } = await inWorkFolder(async (folder) => {
+    const empty = join(folder, "empty.db");
+    await writeEmptyDatabase(empty);
+    const { first } = await makeMembers(spec, empty, { token: "hashes", v2Keys: undefined, now: 0 }, folder);
+    return world.scratchEtcd(first, version, cost === undefined ? [] : [`--bcrypt-cost=${cost}`]);
+  });
+  async function hashAll(): Promise<Map<string, Uint8Array>> {
+    for (const [user, password] of passwords)
+      await member.auth.change({ what: "add-user", user, password: password.reveal() }, deadlineMs);
+    const { users } = await usersOfMember(member);
+    return new Map(Array.from(users, ([name, { password }]) => [name, password]));
+  }
+  return hashAll()
+    .catch(failsAs("E_SCRATCH_ETCD", "the passwords could not be hashed", spec.name))
+    .finally(stop);
 }

@@ -1,27 +1,28 @@
 /** A new restore: fetches the snapshot, chooses version, token and revision, and checks that it can be restored. */
 import { randomBytes } from "node:crypto";
 import { supervisorOf } from "../../adapters/host/places/supervisors.js";
+import { ifQuorateError, QuorateError } from "../../base/errors/errors.js";
+import { compareVersions } from "../../base/versions/versions.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import { canServeV2, servesV2 } from "../../data/backup/v2-part.js";
+import { leftOutOf, type ExactChoice } from "../../data/coordination/coordination.js";
+import { putsOf, v2KeysWith, v2KeysWithout } from "../../data/coordination/old-data.js";
 import { rootsIn } from "../../data/salvage/stored-users.js";
 import { judgeCopies } from "../../engine/copies/judge-copies.js";
 import { servedCopy } from "../../engine/copies/served-copy.js";
 import { factsOf, plannedClusterId } from "../../engine/observe/facts-of.js";
 import { servingIn } from "../../engine/observe/observation.js";
 import { latestRestore, pointOf, type RestoreRecord } from "../../engine/observe/restore-record.js";
-import type { PreparedRestore } from "../../engine/plan/restoration.js";
+import type { ChangedPeerUrl, PreparedRestore } from "../../engine/plan/restoration.js";
 import { revisionAfter, type KnownRevision } from "../../engine/plan/revision-bump.js";
-import { compareVersions } from "../../base/versions/versions.js";
-import { leftOutOf, type ExactChoice } from "../../data/coordination/coordination.js";
-import { putsOf, v2KeysWith, v2KeysWithout } from "../../data/coordination/old-data.js";
 import { platformKeeps, platformOfCluster } from "../../platforms/of-cluster.js";
 import type { World } from "../../world/world.js";
-import { changedPeerUrls } from "./changed-peer-urls.js";
+import type { Survey } from "../run/survey/survey.js";
 import { asUnfit, contentOf, fitSnapshot, oldDataOf } from "./fit-snapshot.js";
 import { keepAuth } from "./keep-auth.js";
 import { keepDefinitions } from "./keep-definitions.js";
-import { prepareV2Keys } from "./prepare-v2-keys.js";
-import type { RestoreSource } from "./restore-source.js";
+import type { FetchedSnapshot, RestoreSource } from "./restore-source.js";
 import { demandUnambiguous, servedIn } from "./served-history.js";
-import type { Survey } from "../run/survey/survey.js";
 
 export interface RestoreChoices extends ExactChoice {
   readonly source: RestoreSource;
@@ -180,3 +181,50 @@ const bumps = ({ formed }: Survey, earlier: RestoreRecord | undefined): KnownRev
   ...(earlier === undefined ? [] : [{ revision: BigInt(earlier.bumpedTo), at: earlier.at }]),
   ...(formed?.bumpedTo === undefined ? [] : [{ revision: BigInt(formed.bumpedTo), at: Date.parse(formed.at) }]),
 ];
+
+/**
+ * A restore writes the member list anew. A peer URL that quorate has misread would stay in it, so the plan shows it.
+ * @returns undefined when the source has no member list that can be read, which must not prevent the restore
+ */
+async function changedPeerUrls(
+  { members }: Spec,
+  { readMembers }: Pick<FetchedSnapshot, "readMembers">,
+): Promise<ChangedPeerUrl[] | undefined> {
+  const listed = await readMembers?.().catch(ifQuorateError);
+  if (listed === undefined) return undefined;
+  return members.flatMap(({ name, peer }) => {
+    const inBackup = listed.find((entry) => entry.name === name)?.peerUrls;
+    return inBackup === undefined || inBackup.includes(peer.url) ? [] : { member: name, inBackup, restored: peer.url };
+  });
+}
+
+interface PreparedV2Keys {
+  /** For each member's new data; absent when no such keys are restored. */
+  readonly keys?: FetchedSnapshot["v2Keys"];
+  /** What becomes of the keys, in words; absent when neither the source nor the cluster has that API. */
+  readonly outcome?: string;
+}
+
+/**
+ * What a restore does about the keys of the v2 API. They become part of the new data, so no later step can lose them.
+ * @throws QuorateError E_RESTORE_SOURCE when the keys would be lost, and the operator has not accepted that
+ */
+function prepareV2Keys(
+  spec: Spec,
+  { title, v2Keys }: FetchedSnapshot,
+  version: string,
+  { dropV2 }: RestoreChoices,
+): PreparedV2Keys {
+  const isServed = servesV2(spec, version);
+  if (v2Keys === undefined) return isServed ? { outcome: "none in this source, so the v2 API starts empty" } : {};
+  const amount = `${v2Keys.length} with their directories`;
+  if (dropV2 === true) return { outcome: `${amount}, which are left out` };
+  if (!isServed) {
+    const why = canServeV2(version) ? "the cluster file does not enable it" : `etcd ${version} does not have it`;
+    const settings = `${canServeV2(version) ? "" : "a `version` of 3.5 and "}\`enable-v2: true\` under \`settings\``;
+    throw new QuorateError("E_RESTORE_SOURCE", `${title} has keys of the v2 API, and ${why}`, {
+      next: `write ${settings} into the cluster file; or add --drop-v2 to restore without these keys`,
+    });
+  }
+  return { keys: v2Keys, outcome: `${amount}, as the backup has them` };
+}

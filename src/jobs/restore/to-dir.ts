@@ -1,15 +1,18 @@
 import { resolve } from "node:path";
-import { inWorkFolder } from "../../base/files/work-folder.js";
 import { QuorateError } from "../../base/errors/errors.js";
-import { demandKeptAuth } from "./to-dir/folder-auth.js";
-import { planFolders, writeFolders, type BackupFolderChoice, type FolderChoice } from "./to-dir/write-directories.js";
-import type { RestoredFolders } from "./to-dir/restored-folders.js";
+import { inWorkFolder } from "../../base/files/work-folder.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import { asFailure } from "../../data/backup/failure.js";
+import { snapshotContent } from "../../data/backup/snapshot-content.js";
 import { recordRestored } from "../../world/cluster-id.js";
 import type { Context } from "../connect/context.js";
-import { inFileWork, inTransfer, type JobOptions } from "../run/job.js";
-import { sourceOf, type SourceChoice } from "./source.js";
 import { demandOneSource } from "../connect/snapshot/snapshot-file.js";
 import { withUnpacked } from "../connect/snapshot/unpacked.js";
+import { inFileWork, inTransfer, type JobOptions } from "../run/job.js";
+import type { FetchedSnapshot } from "./restore-source.js";
+import { sourceOf, type SourceChoice } from "./source.js";
+import type { RestoredFolders } from "./to-dir/restored-folders.js";
+import { planFolders, writeFolders, type BackupFolderChoice, type FolderChoice } from "./to-dir/write-directories.js";
 
 /** By default from the latest proven backup, with all later writes that the backup locations can give. */
 export interface RestoreToFolderOptions extends FolderChoice, SourceChoice, JobOptions {}
@@ -52,4 +55,24 @@ export async function restoreToFolder(
       return written;
     }),
   );
+}
+
+/**
+ * Data directories get the users of their backup, so one from before authentication would open a cluster.
+ * @throws QuorateError E_AUTH_OFF
+ */
+async function demandKeptAuth(fetched: FetchedSnapshot, spec: Spec | undefined): Promise<void> {
+  if (spec?.auth?.enabled === false || snapshotContent(fetched.file).roots !== undefined) return;
+  const witness = spec?.auth === undefined ? await laterBackupWithAuth(fetched) : "the cluster file";
+  if (witness === undefined) return;
+  throw new QuorateError("E_AUTH_OFF", `${fetched.title} has no authentication, but ${witness} has it enabled`, {
+    found: "data directories get only the users of their backup; nothing was written",
+    next: "to give every client full access, run the same command with --accept-no-auth; or name a later backup",
+  });
+}
+
+async function laterBackupWithAuth({ readNewest }: FetchedSnapshot): Promise<string | undefined> {
+  const newest = await readNewest?.().catch(asFailure);
+  if (newest === undefined || newest instanceof QuorateError) return undefined;
+  return newest.context.auth?.enabled === true ? `the later backup ${newest.name}` : undefined;
 }

@@ -1,10 +1,11 @@
 /** The library's `apply`. It takes a plan and the survey from which the plan was made. */
-import { apply, type ApplyOptions, type Report } from "../../engine/apply/apply.js";
+import type { HostObservation } from "../../adapters/host/host.js";
 import type { MemberSpec } from "../../cluster-file/spec.js";
-import { isRepair } from "../../engine/plan/plan.js";
-import { withCrashLoopsAsIn } from "./crash-loops.js";
-import { expectationOf, planOf, type PlanOptions, type Survey } from "./survey/survey.js";
+import { apply, type ApplyOptions, type Report } from "../../engine/apply/apply.js";
+import { reachableHost, type Observation } from "../../engine/observe/observation.js";
 import { allowancesOf } from "../../engine/plan/allowances.js";
+import { isRepair } from "../../engine/plan/plan.js";
+import { expectationOf, planOf, type PlanOptions, type Survey } from "./survey/survey.js";
 
 export interface ApplyPlanOptions
   extends
@@ -41,3 +42,19 @@ export async function applyPlan(options: ApplyPlanOptions): Promise<Report> {
 }
 
 const stampOf = ({ observation }: Survey): string => new Date(observation.at).toISOString().replace(/[:.]/g, "-");
+
+/**
+ * A member that crash-loops runs in one observation and has failed in the next. That is no change of the cluster.
+ * @returns the observation, with each such member at the point of its loop at which it was `earlier`
+ */
+function withCrashLoopsAsIn(earlier: Observation, now: Observation): Observation {
+  const hosts = Object.entries(now.hosts).map(([name, host]): [string, HostObservation] => {
+    const before = reachableHost(earlier, name)?.service;
+    if (before === undefined || host.reach !== "reachable") return [name, host];
+    const states = [before.state, host.service.state];
+    const isSilent = [earlier, now].every(({ etcd }) => etcd[name]?.state !== "serving");
+    const loops = isSilent && states.includes("failed") && !states.includes("stopped");
+    return [name, loops ? { ...host, service: before } : host];
+  });
+  return { ...now, hosts: Object.fromEntries(hosts) };
+}

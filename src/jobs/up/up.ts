@@ -1,12 +1,18 @@
 import { forgetSettledReplacements } from "../../adapters/records/healing.js";
+import { byHand, quorate } from "../../base/errors/advice.js";
+import { ifQuorateError, QuorateError, QuorateErrors } from "../../base/errors/errors.js";
+import type { Instructions, Remedy } from "../../base/errors/remedy.js";
 import { demandCurrentFile } from "../../cluster-file/replacements.js";
-import { withDeferredEdits } from "./applied-file.js";
-import { blockedPorts } from "./blocked-ports.js";
+import { isEmpty, isOverride, type Problem } from "../../engine/plan/plan.js";
+import { adviceFor } from "../../platforms/of-cluster.js";
 import type { Context } from "../connect/context.js";
 import { applyQuestion, changeAndCheck, type Change } from "../run/change.js";
 import { planningOf, type Allowances, type ChangeOptions, type TrialOptions } from "../run/options.js";
 import type { ChangeResult } from "../run/result.js";
-import { wayBackAfter } from "./way-back-after.js";
+import { withDeferredEdits } from "./applied-file.js";
+import { blockedPorts } from "./blocked-ports.js";
+import { undo } from "./undo.js";
+import { firstUnfinishedRun } from "./way-back.js";
 
 export interface UpOptions extends ChangeOptions, Allowances, TrialOptions {}
 
@@ -30,3 +36,40 @@ const applyFile = (context: Context, options: UpOptions): Promise<ChangeResult> 
     const change = { spec, world, planning, question: applyQuestion(spec), closer, obstaclesTo };
     return changeAndCheck(context, change, options);
   });
+
+/**
+ * The way back from an edit whose run has failed. It is named only after it was planned.
+ * Where no plan leads back, it says what is in the way. @returns undefined when the cluster file was not edited
+ */
+async function wayBackAfter(context: Context, { survey }: ChangeResult): Promise<Instructions | undefined> {
+  const run = await context.inWorld({}, (_spec, world) => firstUnfinishedRun(world)).catch(ifQuorateError);
+  if (run === undefined) return undefined;
+  try {
+    return adviceFor(survey.spec, await planned(context, run));
+  } catch (error) {
+    // The failure of the run matters more, for example than a file that only the earlier text names.
+    if (error instanceof QuorateErrors) return adviceFor(survey.spec, blocked(run, error.problems));
+    if (error instanceof QuorateError) return adviceFor(survey.spec, blocked(run, [error]));
+    throw error;
+  }
+}
+
+async function planned(context: Context, run: string): Promise<Remedy> {
+  const usual = await undo(context, { run, dryRun: true });
+  const isUnchanged = isEmpty(usual.plan) && !usual.problems.some(isObstacle);
+  if (isUnchanged) return byHand`undo your edit of the cluster file; the members have their previous settings`;
+  if (leadsBack(usual)) return byHand`run ${quorate("undo", run)}`;
+  const withDowntime = await undo(context, { run, dryRun: true, acceptDowntime: true });
+  if (leadsBack(withDowntime)) return byHand`run ${quorate("undo", run, "--accept-downtime")}`;
+  const obstacles = withDowntime.problems.filter(isObstacle);
+  return blocked(run, obstacles);
+}
+
+function blocked(run: string, [first]: readonly { readonly message: string }[]): Remedy {
+  const why = first === undefined ? "" : ` (${first.message})`;
+  return byHand`first resolve what blocks the undo${why}; until then, ${quorate("undo", run)} cannot undo the whole change`;
+}
+
+const leadsBack = ({ outcome, problems }: ChangeResult): boolean => outcome === "planned" && !problems.some(isObstacle);
+
+const isObstacle = (problem: Problem): boolean => problem.severity !== "warn" && !isOverride(problem);

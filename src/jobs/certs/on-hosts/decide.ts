@@ -2,14 +2,16 @@
 import type { X509Certificate } from "node:crypto";
 import { fingerprintOf, validityOf } from "../../../adapters/pki/pem.js";
 import { validityFor, type Validity } from "../../../adapters/pki/validity.js";
+import { adviceWord } from "../../../base/errors/advice.js";
 import { QuorateError } from "../../../base/errors/errors.js";
 import { nameOf } from "../../connect/discovery/discovered-member.js";
 import { isShelved } from "../../connect/discovery/find-member.js";
-import { clientRestarts, failedClients } from "./client-restarts.js";
+import { programs } from "./clients.js";
 import {
   areSame,
   dayMs,
   endOf,
+  fileAt,
   isOfClient,
   keptMark,
   leavesOn,
@@ -185,3 +187,38 @@ export const fileRenewalOf = ({ leaf, original, validity, lifetime }: Renewal): 
   notAfter: validity.notAfter.toISOString(),
   lifetime,
 });
+
+/** A plain restart also restarts the units that require this one, such as Docker with all its containers. */
+const restartAlone = (unit: string): string => `systemctl restart --job-mode=ignore-requirements ${adviceWord(unit)}`;
+
+/**
+ * What makes the clients load their renewed certificates. A running kube-apiserver needs nothing.
+ * A file that was renewed within a day counts too, since that run may have been killed before it named the restart.
+ * @param leaves those in use on the hosts that were chosen
+ */
+function clientRestarts(leaves: readonly Leaf[], renewed: readonly Leaf[], now: number): ClientRestart[] {
+  return leaves.flatMap((leaf) => {
+    const { host, file } = leaf;
+    const mayBeDone = !renewed.includes(leaf);
+    if (mayBeDone && recentRenewalOf(leaf, now) === undefined) return [];
+    const loaded = host.clients.filter(
+      ({ use, cert, isRunning }) => use === "flannel" && isRunning === true && fileAt(host, cert)?.real === file.real,
+    );
+    return loaded.map(({ use, unit }) => {
+      // A process that somebody has started by hand may be in the control group of another service, such as sshd's.
+      const isOwnUnit = unit !== undefined && host.clients.some((one) => one.unit === unit && one.isRunning !== true);
+      return { host: host.name, program: programs[use], ...(isOwnUnit && { command: restartAlone(unit) }), mayBeDone };
+    });
+  });
+}
+
+/** @returns a sentence for each client that systemd has given up */
+const failedClients = ({ name, clients }: HostSurvey): string[] =>
+  clients.flatMap(({ use, unit, hasFailed }) => {
+    if (hasFailed !== true || unit === undefined) return [];
+    const [client, command] =
+      use === "flannel"
+        ? ["flanneld", restartAlone(unit)]
+        : ["The API server", `systemctl restart ${adviceWord(unit)}`];
+    return [`${client} on ${name} has failed. Once etcd serves, run \`${command}\` there.`];
+  });

@@ -1,20 +1,20 @@
 import { randomUUID } from "node:crypto";
 import { resolve } from "node:path";
 import type { Host } from "../../../adapters/host/host.js";
+import { signAgain } from "../../../adapters/pki/sign-again.js";
 import { holderOf, takeLock } from "../../../engine/apply/lock.js";
+import { withBoundCallbacks } from "../../../world/access.js";
 import { repairsState } from "../../connect/machines/on-machine.js";
+import { obtainConsent } from "../../run/consent.js";
 import { demandKey, findCaKeys, type CaKeys } from "./ca-keys.js";
-import { decideRenewal, fileRenewalOf, memberNameOn, type Decision } from "./decide.js";
+import { checkRenewal } from "./check.js";
+import { decideRenewal, fileRenewalOf, memberNameOn, type Decision, type Renewal } from "./decide.js";
 import { leavesOn } from "./leaves.js";
 import { listingOf } from "./listing.js";
-import { replaceCertificates } from "./replace.js";
-import type { HostCertificate, RenewalPlan, RenewalResult } from "./report.js";
-import { readBytesOn } from "./survey.js";
-import { obtainConsent } from "../../run/consent.js";
-import { checkRenewal } from "./check.js";
-import { withBoundCallbacks } from "../../../world/access.js";
 import { onNamedHosts, type NamedHosts } from "./named-hosts.js";
+import type { FileRenewal, HostCertificate, RenewalPlan, RenewalResult } from "./report.js";
 import { demandNotAborted, type RenewalRun, type RenewOnHostsOptions } from "./run.js";
+import { readBytesOn } from "./survey.js";
 
 /**
  * Sign the due certificates of a cluster that others built again, in their files, and start members that had failed.
@@ -96,5 +96,33 @@ async function replaceUnderLock(run: RenewalRun): Promise<void> {
     });
   } finally {
     await lock.release();
+  }
+}
+
+/**
+ * Signs the certificates of a decision, and puts them in place.
+ * One file after the other. Copies of one certificate stay copies. @throws QuorateError E_HOST_*, E_SSH_*
+ */
+export async function replaceCertificates(
+  renewals: readonly Renewal[],
+  keys: CaKeys,
+  hostNamed: (name: string) => Host,
+  onRenewed: (file: FileRenewal) => void,
+): Promise<void> {
+  const signed = new Map<string, string>();
+  // After a kill, the next run recognizes a copy by the old file that is kept beside its original.
+  const originalsFirst = renewals.toSorted(
+    (a, b) => Number(a.original !== undefined) - Number(b.original !== undefined),
+  );
+  for (const renewal of originalsFirst) {
+    const { leaf, original = leaf, validity, successor } = renewal;
+    const { fingerprint256 } = original.certificate;
+    const known = successor?.toString() ?? signed.get(fingerprint256);
+    const certificate = known ?? (await signAgain(original.certificate, validity, demandKey(keys, original).key));
+    signed.set(fingerprint256, certificate);
+    const file = fileRenewalOf(renewal);
+    const { host, path, kept } = file;
+    await hostNamed(host).act([{ do: "replace-certificate", path, kept, sha256: leaf.file.sha256, certificate }]);
+    onRenewed(file);
   }
 }

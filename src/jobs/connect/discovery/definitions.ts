@@ -1,12 +1,13 @@
 /** What a unit, a manifest or a container on a machine runs at its next start. Pure. */
-import { environmentFilesOf, startedBy } from "../../../adapters/host/places/systemd/unit-file.js";
-import type { Definition } from "../../../engine/observe/settings/reading.js";
+import { isCutOff } from "../../../adapters/host/places/systemd/environment-file.js";
+import { environmentFilesOf, startedBy, type ServiceSection } from "../../../adapters/host/places/systemd/unit-file.js";
+import type { ConfigurationFault } from "../../../engine/observe/configuration-file.js";
 import { definitionOfContainer } from "../../../engine/observe/settings/of-container.js";
+import type { Definition } from "../../../engine/observe/settings/reading.js";
 import { staticPodOf } from "../../../engine/observe/static-pod.js";
 import { withoutSpecifiers } from "../../../engine/observe/unit-command.js";
 import type { ContainerStart, InUnit } from "./containers/in-unit.js";
 import type { Reading, Supervisor } from "./discovered-member.js";
-import { environmentFault } from "./environment-fault.js";
 import { filesOf, sectionOf, type UnitSupervisor } from "./stopped-unit.js";
 import { scriptsOfUnit } from "./unit-scripts.js";
 
@@ -72,3 +73,17 @@ const ofContainerInUnit = (unit: UnitSupervisor, { start, sources }: InUnit, tex
   variables: start.environment,
   sources: [...filesOf(unit), ...environmentFilesOf(sectionOf(unit, texts)), ...sources],
 });
+
+/** An environment file that was not read must not pass for an empty one, which would give etcd's defaults. */
+export function environmentFault(
+  section: ServiceSection,
+  texts: Readonly<Record<string, string>>,
+): ConfigurationFault | undefined {
+  for (const path of environmentFilesOf(section)) {
+    const text = texts[path];
+    const isRequired = section["EnvironmentFile"]?.includes(path) === true;
+    if (text === undefined && isRequired) return { path, what: "cannot be read" };
+    if (text !== undefined && isCutOff(text)) return { path, what: "was not read beyond its first 256 KiB" };
+  }
+  return undefined;
+}

@@ -1,17 +1,19 @@
 /** What a machine shows of a member → its description, with the host's paths. Pure. */
+import { posix } from "node:path";
 import type { ProcessFact } from "../../../adapters/host/host.js";
 import { isProxy } from "../../../cluster-file/runs-etcd.js";
+import type { UnsafeData } from "../../../cluster-file/unsafe-data.js";
+import type { Command, Flag, Flags } from "../../../engine/observe/flags.js";
+import type { DefinedStart } from "../../../engine/observe/settings/defined-start.js";
 import { describeMember, type Description } from "../../../engine/observe/settings/describe.js";
-import { movedText, unsafeDataIn, type Directories } from "../../../engine/observe/settings/directories.js";
+import { movedText, pathsOf, unsafeDataIn, type Directories } from "../../../engine/observe/settings/directories.js";
+import { hostPathOf, mountWith, type Mount } from "../../../engine/observe/settings/mounts.js";
+import { flagsWhere } from "../../../engine/observe/settings/of-command.js";
 import type { LoggedStart, SeenProcess } from "../../../engine/observe/settings/reading.js";
+import { withHostPaths } from "../../../engine/observe/static-pod.js";
 import type { InUnit } from "./containers/in-unit.js";
 import { definitionOn, type MachineDefinition } from "./definitions.js";
 import type { Chosen, Reading, Supervisor } from "./discovered-member.js";
-import { areOnHost, flagsOnHost } from "./host-paths.js";
-import type { UnsafeData } from "../../../cluster-file/unsafe-data.js";
-import type { DefinedStart } from "../../../engine/observe/settings/defined-start.js";
-import { hostPathOf, mountWith } from "../../../engine/observe/settings/mounts.js";
-import type { Command } from "../../../engine/observe/flags.js";
 
 export interface ReadSoFar {
   /** Contents of the host's text files, by path. */
@@ -93,4 +95,32 @@ function unsafeDataOf(
   if (mounts === undefined || directories === undefined) return undefined;
   const end = (inUnit?.container ?? fact)?.isRemovedAtStop === true ? "stop" : "removal";
   return unsafeDataIn(directories, (path) => (mountWith(path, mounts) === undefined ? end : undefined));
+}
+
+type Mounts = readonly Mount[] | undefined;
+
+const areOnHost = (directories: Directories, mounts: Mounts): boolean =>
+  pathsOf(directories).every((path) => hostPathOf(path, mounts) !== undefined);
+
+/**
+ * The paths that etcd sees → those of its host.
+ * Code for machines takes a member's directories from its flags, and only where they are absolute.
+ * @param directories undefined when they are not known, or not on the host
+ */
+function flagsOnHost(flags: Flags, directories: Directories | undefined, mounts: Mounts): Flags {
+  const hostPath = (path: string): string => hostPathOf(path, mounts) ?? path;
+  if (directories === undefined) {
+    const isAbsoluteDirectory = (name: string, { value }: Flag): boolean => name.endsWith("-dir") && value[0] === "/";
+    const others = flagsWhere(flags, (name, flag) => !isAbsoluteDirectory(name, flag));
+    return withHostPaths(others, { hostPath });
+  }
+  const { data, wal = flags["wal-dir"] && posix.join(data, "member/wal") } = directories;
+  const withData = { ...flags, "data-dir": naming(data, flags["data-dir"]) };
+  const withBoth = wal === undefined ? withData : { ...withData, "wal-dir": naming(wal, flags["wal-dir"]) };
+  return withHostPaths(withBoth, { hostPath });
+}
+
+function naming(directory: string, flag: Flag | undefined): Flag {
+  const isSame = flag?.value.startsWith("/") === true && posix.resolve(flag.value) === directory;
+  return isSame ? flag : { value: directory, source: flag?.source ?? "command line" };
 }

@@ -1,7 +1,13 @@
 /** A member that was found on a machine → its place, its addresses and its data. Pure. */
+import { protectedFolders } from "../../../adapters/host/quote.js";
+import { afterMove } from "../../../cluster-file/data-obstacle.js";
 import type { MachineMember } from "../../../cluster-file/machines.js";
 import type { MachinePlace } from "../../../cluster-file/place.js";
 import type { HostSpec } from "../../../cluster-file/spec.js";
+import { stateRoot } from "../../../cluster-file/state-root.js";
+import { lastingClientUrl } from "../../../engine/observe/settings/routes.js";
+import { urlText, usualUrls, writtenPeerUrl } from "../../../engine/observe/settings/urls.js";
+import { settingsOf } from "../../../engine/observe/settings/values.js";
 import {
   dataFolderOf,
   realFolder,
@@ -9,14 +15,9 @@ import {
   walFolderOf,
   type DiscoveredMember,
 } from "../discovery/discovered-member.js";
-import { kubeadmCertificates } from "../discovery/pods.js";
-import { urlText, usualUrls, writtenPeerUrl } from "../../../engine/observe/settings/urls.js";
 import type { FoundMember } from "../discovery/find-member.js";
-import { settingsOf } from "../../../engine/observe/settings/values.js";
-import { faultOfDirectories, faultOfSettings, type LayoutFault } from "./layout-fault.js";
-import { stateRoot } from "../../../cluster-file/state-root.js";
 import { anchorPathOf, leafPathOf, onItsHost } from "../discovery/member-certificates.js";
-import { lastingClientUrl } from "../../../engine/observe/settings/routes.js";
+import { kubeadmCertificates } from "../discovery/pods.js";
 
 /**
  * Why a member has no place. supervisor: quorate cannot stop and start what runs it. managed: quorate has written its
@@ -103,3 +104,47 @@ function ownerOf({ member, observed }: FoundMember, data: string): Pick<MachineM
 }
 
 const root = { user: "root", group: "root" } as const;
+
+interface LayoutFault {
+  /** A clause about the member. */
+  readonly what: string;
+  readonly next: string;
+}
+
+const again = "and run the same command again";
+
+/** What would keep a member from starting again after a repair has stopped it and moved its data. */
+function faultOfSettings({ configurationFault, flags, written, moved }: DiscoveredMember): LayoutFault | undefined {
+  if (configurationFault !== undefined)
+    return { what: `${configurationFault.path} ${configurationFault.what}`, next: `correct that file, ${again}` };
+  if (valueOf(written ?? flags, "force-new-cluster") === "true")
+    return {
+      what: "with force-new-cluster in its settings, each start makes it a cluster of its own",
+      next: `remove that setting, ${again}`,
+    };
+  return moved === undefined ? undefined : { what: moved, next: `${afterMove}, ${again}` };
+}
+
+const isWithin = (path: string, directory: string): boolean => `${path}/`.startsWith(`${directory}/`);
+
+/**
+ * A repair sets aside `member` in the data directory, and all that is in the WAL directory.
+ * @param data and `walDir`: with links resolved
+ */
+function faultOfDirectories(found: DiscoveredMember, data: string, walDir?: string): LayoutFault | undefined {
+  const { flags, sources, binary } = found;
+  const shared = [data, walDir].find((path) => path !== undefined && protectedFolders.has(path));
+  if (shared !== undefined)
+    return { what: `its data is directly in ${shared}`, next: `move it to a directory of its own, ${again}` };
+  if (walDir !== undefined && isWithin(data, walDir))
+    return {
+      what: `its data directory ${data} lies in its WAL directory ${walDir}`,
+      next: `stop it, move the WAL to ${data}/member/wal, remove wal-dir from its settings, ${again}`,
+    };
+  const ofFlags = Object.entries(flags).flatMap(([name, { value }]) => (name.endsWith("-file") ? [value] : []));
+  const ofData = [data, dataFolderOf(flags) ?? data].map((path) => `${path}/member`);
+  const directories = [...ofData, walDir, walFolderOf(flags)].filter((path) => path !== undefined);
+  const needed = [...sources, ...ofFlags, binary ?? ""].find((path) => directories.some((one) => isWithin(path, one)));
+  if (needed === undefined) return undefined;
+  return { what: `it needs ${needed}, which is in the directory of its data`, next: `move that file out, ${again}` };
+}

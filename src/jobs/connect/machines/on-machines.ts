@@ -3,18 +3,19 @@ import { readFile } from "node:fs/promises";
 import type { Host } from "../../../adapters/host/host.js";
 import { byHand, quorate } from "../../../base/errors/advice.js";
 import { QuorateError } from "../../../base/errors/errors.js";
+import { isLoopback } from "../../../cluster-file/address.js";
 import type { Connection } from "../../../cluster-file/connection.js";
 import type { HostsRequest, MachineMember, Machines } from "../../../cluster-file/machines.js";
 import type { HostSpec } from "../../../cluster-file/spec.js";
+import { dialable, urlsIn, urlText } from "../../../engine/observe/settings/urls.js";
 import { nameOf } from "../discovery/discovered-member.js";
-import { readBinaryVersion } from "../discovery/read-host.js";
 import type { FoundMember } from "../discovery/find-member.js";
-import { placementOf, type Obstacle } from "./on-machine.js";
+import { readBinaryVersion } from "../discovery/read-host.js";
 import { readTrustOn } from "../discovery/read-trust.js";
 import { withMachinesListed } from "./machines-listed.js";
-import { recordsOf } from "./records.js";
-import { withOwnClientUrl } from "./loopback-url.js";
+import { placementOf, type Obstacle } from "./on-machine.js";
 import { withOtherNames } from "./other-names.js";
+import { recordsOf } from "./records.js";
 
 export interface FoundOnMachine {
   readonly host: Host;
@@ -116,4 +117,17 @@ function demandAlike(first: Placed, rest: readonly Placed[]): void {
 function titleOf(members: Machines["members"]): string {
   const names = members.map(({ name }) => name).join(", ");
   return `${members[0].title} (${members.length === 1 ? "member" : "members"} ${names})`;
+}
+
+/**
+ * A loopback URL belongs to its host. Members are told apart by their client URLs, so each gets its host's name.
+ * @param all the members that were found, with this one
+ */
+function withOwnClientUrl(member: MachineMember, all: readonly MachineMember[]): MachineMember {
+  const { machine } = member.place;
+  const [url] = urlsIn(member.clientUrl);
+  const isShared = all.some((other) => other !== member && other.clientUrl === member.clientUrl);
+  if (url === undefined || !isShared || !isLoopback(url.host) || machine.kind === "local") return member;
+  const { host } = dialable(urlsIn(member.peerUrl))[0] ?? machine;
+  return { ...member, clientUrl: urlText({ ...url, host }), loopback: url.host };
 }

@@ -1,15 +1,18 @@
 /** The containers of one cluster → a connection. */
+import { Secret } from "../../../adapters/pki/secret.js";
 import { clusterFolder } from "../../../base/files/user-state-folder.js";
-import type { Connection } from "../../../cluster-file/connection.js";
+import type { Port } from "../../../base/tls/side.js";
 import { qualifiedHelperImage, usualHelperImage } from "../../../cluster-file/busybox-image.js";
+import type { Connection } from "../../../cluster-file/connection.js";
+import type { UserLogin } from "../../../cluster-file/login.js";
 import { isRepairable } from "../../../cluster-file/workload-spec.js";
-import type { Workload, WorkloadRequest } from "../../../cluster-file/workload.js";
+import type { FoundTrust, Workload, WorkloadRequest } from "../../../cluster-file/workload.js";
+import { readTrustBy } from "../discovery/read-trust.js";
+import { withOtherNames } from "../machines/other-names.js";
 import { containerName, type ContainerCluster } from "./clusters.js";
 import { membersOf } from "./members.js";
-import { readTrust, readUser } from "./read-login.js";
 import type { ContainerStart } from "./read-start.js";
 import { projectOf, recordsKeyOf } from "./records-key.js";
-import { withOtherNames } from "../machines/other-names.js";
 
 /** @throws QuorateError E_CONTAINER */
 export async function connectionOf(
@@ -90,4 +93,29 @@ export function selectionOf({ name, starts }: ContainerCluster): string[] {
 function flagsOf({ context, kubeconfig, helperImage }: WorkloadRequest): string[] {
   const flags = { "--context": context, "--kubeconfig": kubeconfig, "--helper-image": helperImage };
   return Object.entries(flags).flatMap(([flag, value]) => (value === undefined ? [] : [flag, value]));
+}
+
+interface TlsStart extends Pick<ContainerStart, "settings" | "environment" | "description"> {
+  readonly found: Pick<ContainerStart["found"], "readFile">;
+}
+
+/**
+ * The certificates and the password with which a member's own container would ask etcd. They stay in memory.
+ * @returns undefined for a listener without TLS
+ */
+export function readTrust(start: TlsStart, port: Port): Promise<FoundTrust | undefined> {
+  const { settings, environment, description, found } = start;
+  const { ETCDCTL_CACERT: ca, ETCDCTL_CERT: cert, ETCDCTL_KEY: key } = environment;
+  const tls = { settings, workingDirectory: description?.workingDirectory, forClients: { ca, cert, key } };
+  return readTrustBy((path) => found.readFile(path), tls, port);
+}
+
+/** From the variables of Bitnami's image, or else from etcdctl's. */
+async function readUser({ environment, found }: ContainerStart): Promise<UserLogin | undefined> {
+  const { ETCD_ROOT_PASSWORD, ETCD_ROOT_PASSWORD_FILE: file, ETCDCTL_USER = "", ETCDCTL_PASSWORD } = environment;
+  const ofRoot = ETCD_ROOT_PASSWORD || (file && (await found.readFile(file))?.replace(/\n+$/, ""));
+  if (ofRoot) return { name: "root", password: new Secret(ofRoot) };
+  const [, name, attached] = /^([^:]+)(?::(.*))?$/s.exec(ETCDCTL_USER) ?? [];
+  const password = ETCDCTL_PASSWORD || attached;
+  return name !== undefined && password ? { name, password: new Secret(password) } : undefined;
 }

@@ -1,17 +1,17 @@
 /** Containers and their settings → members, with their ports and the places of their data. Pure. */
+import { readableCertificates } from "../../../adapters/pki/leaf-certificate.js";
 import { QuorateError } from "../../../base/errors/errors.js";
+import { versionOfImage } from "../../../base/versions/image.js";
 import { tidy } from "../../../cluster-file/spec.js";
 import type { WorkloadMember } from "../../../cluster-file/workload.js";
+import { defaultPeerUrl } from "../../../engine/members/bootstrapped.js";
+import type { Flags } from "../../../engine/observe/flags.js";
+import { listenersOf } from "../../../engine/observe/settings/container-listeners.js";
+import { movedText, pathsOf, unsafeDataIn } from "../../../engine/observe/settings/directories.js";
+import { mountWith } from "../../../engine/observe/settings/mounts.js";
+import { repeatedFlagsOf } from "../../../engine/observe/settings/values.js";
 import { containerName } from "./clusters.js";
 import type { ContainerStart } from "./read-start.js";
-import { versionOfImage } from "../../../base/versions/image.js";
-import { repeatedFlagsOf } from "../../../engine/observe/settings/values.js";
-import type { Flags } from "../../../engine/observe/flags.js";
-import { movedText, pathsOf, unsafeDataIn } from "../../../engine/observe/settings/directories.js";
-import { certifiedName } from "./certified-name.js";
-import { defaultPeerUrl } from "../../../engine/members/bootstrapped.js";
-import { listenersOf } from "../../../engine/observe/settings/container-listeners.js";
-import { mountWith } from "../../../engine/observe/settings/mounts.js";
 
 /** @throws QuorateError E_CONTAINER when two members cannot be told apart */
 export function membersOf(starts: readonly ContainerStart[]): WorkloadMember[] {
@@ -74,4 +74,16 @@ function dataOf({ found, description }: ContainerStart): Pick<WorkloadMember, "s
   const volumes = [ofData, ...others.filter((one) => one !== undefined)] as const;
   const storage = { data: directories.data, walDir: directories.wal, volumes };
   return { storage, obstacle: nextDirectories && { kind: "moved", what: movedText(directories, nextDirectories) } };
+}
+
+/**
+ * The name under which a member that advertises none is verified.
+ * @returns the qualified form of the host name that the certificate has, unless it has the name itself or no such form
+ */
+function certifiedName(hostname: string, pem: string | undefined): string {
+  const [certificate] = readableCertificates(pem);
+  if (certificate === undefined || certificate.checkHost(hostname) !== undefined) return hostname;
+  const names = [...(certificate.subjectAltName ?? "").matchAll(/(?:^|, )DNS:([\w*.-]+)/g)];
+  const qualified = names.map(([, name = ""]) => name.replace(/^\*/, hostname));
+  return qualified.find((name) => name.startsWith(`${hostname}.`)) ?? hostname;
 }

@@ -3,16 +3,21 @@ import type { Host } from "../../../adapters/host/host.js";
 import { QuorateError } from "../../../base/errors/errors.js";
 import type { Clock } from "../../../base/time/clock.js";
 import { within } from "../../../base/time/within.js";
+import { memberOnMachine, serviceOf } from "../../../cluster-file/machines-spec.js";
 import type { ClusterEvidence, SourceReport } from "../../../engine/diagnosis/evidence/cluster-evidence.js";
+import { unfinishedIn } from "../../../engine/diagnosis/evidence/compared.js";
 import type { Peer } from "../../../engine/observe/peer-routes.js";
+import { questionAbout } from "../../../engine/observe/question.js";
+import { recoveryPath } from "../../../engine/observe/recovery-record.js";
+import { restoreRecordPath } from "../../../engine/observe/restore-record.js";
 import type { DiscoveredMember } from "../../connect/discovery/discovered-member.js";
-import type { Target } from "../../connect/discovery/target.js";
-import { examineHost, unreachedHost, type ExaminedHost, type HostOptions } from "./examine-host.js";
 import { findMember, type FoundMember } from "../../connect/discovery/find-member.js";
-import { certificatesOfFound, subjectOfFound } from "./found-subject.js";
 import { peersAmong } from "../../connect/discovery/peers.js";
-import { readUnfinished } from "./unfinished.js";
+import type { Target } from "../../connect/discovery/target.js";
+import { placementOf } from "../../connect/machines/on-machine.js";
 import { whyOf } from "../../connect/machines/why.js";
+import { examineHost, unreachedHost, type ExaminedHost, type HostOptions } from "./examine-host.js";
+import { certificatesOfFound, subjectOfFound } from "./found-subject.js";
 
 export interface TargetHost {
   readonly target: Target;
@@ -93,4 +98,26 @@ function resultOf({ error, host, target }: Failure, peers: readonly Peer[]): Exa
   return member === undefined || searchErrors.includes(error.code)
     ? { kind: "host", of: host.name, state: "failed", why }
     : unreachedHost(member.name, why);
+}
+
+/**
+ * A restore or a recovery that has not ended, by the records on the hosts of members that were found.
+ * Only members that can be repaired have such records.
+ */
+async function readUnfinished(
+  searches: readonly { readonly host: Host; readonly found: FoundMember }[],
+  now: number,
+): Promise<ClusterEvidence["unfinished"]> {
+  const reading = searches.map(async ({ host, found }) => {
+    const placement = placementOf(found, { kind: "local" });
+    if (!found.observed.root || placement.kind !== "placed") return [];
+    const member = memberOnMachine(placement.member);
+    const texts = [restoreRecordPath(member), recoveryPath(member)];
+    const observed = await host.observe({ ...questionAbout(member, serviceOf(placement.member)), texts });
+    return [{ member, observed }];
+  });
+  const read = (await Promise.all(reading)).flat();
+  const hosts = Object.fromEntries(read.map(({ member, observed }) => [member.name, observed]));
+  const members = read.map(({ member }) => member);
+  return unfinishedIn(members, { at: now, hosts, etcd: {}, trust: {} });
 }

@@ -3,8 +3,7 @@ import type { DiskTimes, Host, HostAction, RoundTrips } from "../../../adapters/
 import { QuorateError } from "../../../base/errors/errors.js";
 import type { Peer } from "../../../engine/observe/peer-routes.js";
 import { whyOf } from "../../connect/machines/why.js";
-import type { DiskMeasurement, MeasureFailure, RoundTripMeasurement } from "./measurement.js";
-import { percentilesOf } from "./percentiles.js";
+import type { DiskMeasurement, MeasureFailure, Percentiles, RoundTripMeasurement } from "./measurement.js";
 
 /** The mean size of a write to the log of a Kubernetes cluster, which the usual test with fio takes too. */
 export const writeBytes = 2_300;
@@ -67,4 +66,13 @@ async function tried(host: Host, action: HostAction): Promise<string | undefined
     if (error instanceof QuorateError) return whyOf(error, host.name);
     throw error;
   }
+}
+
+/** To a microsecond. @returns undefined when there are no samples */
+export function percentilesOf(tookMs: readonly number[]): Percentiles | undefined {
+  if (tookMs.length === 0) return undefined;
+  const sorted = tookMs.toSorted((one, other) => one - other);
+  const at = (percent: number): number =>
+    Math.round((sorted[Math.ceil((sorted.length * percent) / 100) - 1] ?? 0) * 1_000) / 1_000;
+  return { samples: sorted.length, p50Ms: at(50), p90Ms: at(90), p99Ms: at(99), maxMs: at(100) };
 }

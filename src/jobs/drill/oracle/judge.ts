@@ -1,14 +1,11 @@
 /** Checks a history by replaying the state revision by revision. Pure. */
 import { count } from "../../../base/errors/count.js";
-import type { History } from "../history.js";
+import type { History, Stored, WatchRecord } from "../history.js";
 import { defaultLimits, type IntervalFigures, type Limits, type Verdict } from "../verdict.js";
-import { checkDurability } from "./durability.js";
 import { Findings } from "./findings.js";
-import { logOf } from "./log.js";
+import { heldAt, logOf, type Entry, type Log } from "./log.js";
 import { checkOrder } from "./order.js";
-import { checkReads } from "./replay.js";
 import { compare, gapsOf, intervalFigures, stallIn } from "./stall.js";
-import { checkWatches } from "./watches.js";
 
 /** @param given limits that differ from the defaults */
 export function judge(history: History, given: Partial<Limits> = {}): Verdict {
@@ -72,4 +69,95 @@ function checkLoad(history: History, intervals: readonly IntervalFigures[], limi
         "little-load",
         `${name}: ${count(writes, "write")} while it lasted; ${limits.perInterval} are needed`,
       );
+}
+
+/**
+ * Checks that each read returned the value that the store had at the answer's revision.
+ * @param wrong answers whose revision is wrong, which are skipped
+ */
+function checkReads(history: History, log: Log, wrong: ReadonlySet<unknown>, findings: Findings): void {
+  for (const read of history.reads) {
+    const { client, key, value, revision, seen } = read;
+    if (revision === undefined || seen === undefined || wrong.has(read)) continue;
+    const what = `${client}'s read of ${key} at revision ${seen} has ${value ?? "nothing"} of revision ${revision}`;
+    const held = heldAt(log, key, seen);
+    if (revision > seen) findings.add("disorder", what);
+    else if (revision < (held?.revision ?? 0))
+      findings.add("stale-read", `${what}; it was ${held?.value} of revision ${held?.revision}`);
+  }
+}
+
+/** Checks that every watcher saw every write under its prefix, once and in order. */
+function checkWatches(history: History, log: Log, findings: Findings): void {
+  for (const watch of history.watches) {
+    if (watch.failure !== undefined) findings.add("watch-failed", `${watch.prefix}: ${watch.failure}`);
+    const seen = checkSequence(watch, findings);
+    for (const [key, entries] of log.keys)
+      if (key.startsWith(watch.prefix))
+        for (const { value, revision } of entries)
+          if (revision >= watch.from && !seen.has(identity(key, revision)))
+            findings.add("watch-lost", `${watch.prefix}: never saw ${value} in ${key} at revision ${revision}`);
+  }
+}
+
+const identity = (key: string, revision: number): string => `${revision} ${key}`;
+
+/** @returns revision and key of each event */
+function checkSequence({ prefix, from, events }: WatchRecord, findings: Findings): Set<string> {
+  const seen = new Set<string>();
+  let last = from;
+  for (const { key, revision } of events) {
+    const name = identity(key, revision);
+    if (!key.startsWith(prefix)) findings.add("foreign-value", `${prefix}: saw ${key}, which is not below it`);
+    if (seen.has(name)) findings.add("watch-twice", `${prefix}: saw ${key} at revision ${revision} twice`);
+    else if (revision < last) findings.add("watch-disorder", `${prefix}: saw revision ${revision} after ${last}`);
+    seen.add(name);
+    last = Math.max(last, revision);
+  }
+  return seen;
+}
+
+/**
+ * Checks that every write that was acknowledged or seen is there at the end. A key's version counts all writes to it,
+ * so one read at the end shows whether any of them is missing, not only the last.
+ */
+function checkDurability(history: History, log: Log, findings: Findings): void {
+  const { final } = history;
+  if (final === undefined) {
+    findings.add("unreadable", "the keys could not be read at the end");
+    return;
+  }
+  const stored = new Map(final.map((entry) => [entry.key, entry]));
+  for (const [key, entries] of log.keys) {
+    const found = stored.get(key);
+    if (found === undefined)
+      findings.add("lost-write", `${key} is missing; ${count(entries.length, "write")} to it`, entries.length);
+    else checkKey(found, entries, history, log, findings);
+  }
+}
+
+function checkKey(found: Stored, entries: readonly Entry[], history: History, log: Log, findings: Findings): void {
+  const { key, version } = found;
+  const before = history.initial.find((entry) => entry.key === key)?.version ?? 0;
+  const known = before + entries.length - (before === 0 ? 0 : 1);
+  const last = entries.at(-1);
+  const older = found.revision < (last?.revision ?? 0);
+  const other = found.revision === last?.revision && found.value !== last.value;
+  if (version < known || older || other) {
+    const holds = `${key} holds ${found.value} of revision ${found.revision} after ${count(version, "write")}`;
+    const wanted = `known: ${last?.value} of revision ${last?.revision} after ${known}`;
+    findings.add("lost-write", `${holds}; ${wanted}`, Math.max(1, known - version));
+  }
+  const unknown = log.unseen.filter((write) => write.keys.includes(key)).length;
+  const surplus = version - known;
+  if (surplus > unknown)
+    findings.add(
+      "written-twice",
+      `${key} was written ${count(surplus - unknown, "time")} more often than requested`,
+      surplus - unknown,
+    );
+  else if (surplus > 0)
+    for (const { prefix, from } of history.watches)
+      if (key.startsWith(prefix) && from <= (entries[0]?.revision ?? 0) + 1)
+        findings.add("watch-lost", `${prefix}: saw ${count(surplus, "write")} fewer than ${key} has had`, surplus);
 }

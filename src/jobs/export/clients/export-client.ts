@@ -1,27 +1,31 @@
 /** Writes the settings of a program that uses the cluster, and a client certificate of its own. */
+import { mkdir } from "node:fs/promises";
 import { join, relative } from "node:path";
+import type { AuthorityOptions } from "../../../adapters/pki/ca.js";
+import { issuedClients } from "../../../adapters/pki/issued-clients.js";
 import { hasKeptClient, issuerOf, keptClient } from "../../../adapters/pki/kept-client.js";
 import { digestPassword } from "../../../adapters/pki/password-digest.js";
 import { byHand } from "../../../base/errors/advice.js";
 import { QuorateError } from "../../../base/errors/errors.js";
-import type { AuthorityOptions } from "../../../adapters/pki/ca.js";
-import type { Spec } from "../../../cluster-file/spec.js";
-import { fullAccessRefused, keysGiveAccess } from "../../../engine/observe/full-access.js";
-import type { World } from "../../../world/world.js";
-import { demandClient } from "../../connect/ask-health.js";
-import { withExportErrors } from "../../run/own-files.js";
-import { demandOwnFolder, writeFolder, type FolderFile } from "./client-folder.js";
+import { quorateText } from "../../../base/errors/instructions.js";
+import { replaceFile } from "../../../base/files/durable-file.js";
+import { entryPattern, ignoreInGit } from "../../../base/files/git-ignore.js";
+import { hasNotice } from "../../../base/files/notice.js";
 import type { ClientKind } from "../../../cluster-file/clients/client-kind.js";
-import { checkLogin, type ClientUser } from "./client-login.js";
-import { kindOf, type ClientExport, type ExportedClient } from "./client-request.js";
-import { recordExport } from "./record-export.js";
 import {
   certificateNameOf,
   settingsFileText,
   tlsFilesIn,
   type TlsFiles,
 } from "../../../cluster-file/clients/every-kind.js";
-import { quorateText } from "../../../base/errors/instructions.js";
+import type { Spec } from "../../../cluster-file/spec.js";
+import { fullAccessRefused, keysGiveAccess } from "../../../engine/observe/full-access.js";
+import type { World } from "../../../world/world.js";
+import { demandClient } from "../../connect/ask-health.js";
+import { demandOwn, withExportErrors } from "../../run/own-files.js";
+import { checkLogin, type ClientUser } from "./client-login.js";
+import { kindOf, type ClientExport, type ExportedClient } from "./client-request.js";
+import { recordExport } from "./record-export.js";
 
 type ExportWorld = Pick<World, "authority" | "passwords" | "ledger">;
 type Signing = Pick<AuthorityOptions, "passphrase" | "warn">;
@@ -156,4 +160,40 @@ function warningsOf(spec: Spec, { usesGateway }: ClientKind, isAuthOn: boolean):
       `this client needs the HTTP gateway; remove \`enable-grpc-gateway\`, and run ${quorateText(spec, "up")}`,
     );
   return warnings;
+}
+
+interface FolderFile {
+  readonly name: string;
+  readonly text: string;
+  readonly isSecret: boolean;
+}
+
+/**
+ * The folder that is copied to a client's hosts.
+ * PEM has no place for a notice. So a certificate is quorate's if the records have it, a key if its certificate is, and
+ * the CA's file if the settings beside it are.
+ * @param files absolute paths @param trusted what the CA's file is to contain @throws QuorateError E_EXPORT
+ */
+async function demandOwnFolder(
+  spec: Spec,
+  files: Partial<TlsFiles> & { readonly settings: string },
+  trusted: string | undefined,
+): Promise<void> {
+  const hasSettings = await demandOwn(files.settings, hasNotice);
+  if (files.ca !== undefined) await demandOwn(files.ca, (text) => hasSettings || text === trusted);
+  if (files.cert === undefined || files.key === undefined) return;
+  const issued = await issuedClients(spec);
+  const hasCert = await demandOwn(files.cert, (text) => issued.some(({ cert }) => cert === text));
+  await demandOwn(files.key, () => hasCert);
+}
+
+/** A new folder is private. The files are kept out of version control. @returns absolute paths */
+export async function writeFolder(folder: string, files: readonly FolderFile[]): Promise<string[]> {
+  await mkdir(folder, { recursive: true, mode: 0o700 });
+  await ignoreInGit(
+    folder,
+    files.map(({ name }) => entryPattern(name)),
+  );
+  for (const { name, text, isSecret } of files) await replaceFile(join(folder, name), text, isSecret ? 0o600 : 0o644);
+  return files.map(({ name }) => join(folder, name));
 }

@@ -1,8 +1,9 @@
 /** Tries on the members' places what the steps of a repair or a drill will do there, before the first member stops. */
 import type { HostAction } from "../../../adapters/host/host.js";
+import { QuorateError } from "../../../base/errors/errors.js";
 import { everyone, type MemberSpec } from "../../../cluster-file/spec.js";
 import { wasFound } from "../../../cluster-file/target.js";
-import { reachableHost } from "../../../engine/observe/observation.js";
+import { reachableHost, servingIn } from "../../../engine/observe/observation.js";
 import { restoreFolders } from "../../../engine/observe/restore-folders.js";
 import { trialOf } from "../../../engine/steps/fault.js";
 import { kindOf, type Step } from "../../../engine/steps/kinds.js";
@@ -10,12 +11,11 @@ import type { OwnData } from "../../../engine/steps/own-data.js";
 import { platformKeeps } from "../../../platforms/of-cluster.js";
 import type { World } from "../../../world/world.js";
 import type { Planned } from "../compare-before-adding.js";
+import type { Survey } from "../survey/survey.js";
 import { runTrials, type Trial, type TrialResults } from "./trial.js";
 import { answerTrials } from "./try-answers.js";
 import { firstStartTrial } from "./try-first-start.js";
-import { peerUrlTrials } from "./try-peer-urls.js";
 import { peerTrials } from "./try-peers.js";
-import { scriptTrials } from "./try-scripts.js";
 import { withLock } from "./with-lock.js";
 
 /**
@@ -111,3 +111,51 @@ const stopTrial = ({ name, unit }: MemberSpec, world: World): Trial => ({
     return undefined;
   },
 });
+
+/**
+ * A repair lists each pod at the peer URL that its settings show. A cluster that works shows whether that is right.
+ * None for a single member, which nobody dials, and none without a leader: the addresses may have changed.
+ */
+export function peerUrlTrials({ spec, observation }: Pick<Survey, "spec" | "observation">): Trial[] {
+  const { members = [] } = spec.workload ?? {};
+  if (members.length < 2 || members.some(({ place }) => place.kind !== "pod")) return [];
+  return servingIn(observation.etcd).flatMap(({ name, status, listing }): Trial[] => {
+    const member = spec.members.find((one) => one.name === name);
+    const listed = listing?.members.find(({ id }) => id === status.memberId);
+    if (member === undefined || listed === undefined || status.leaderId === "0") return [];
+    return [
+      {
+        what: "the peer URL, against the member list",
+        member: name,
+        run: async () => compare(member, listed.peerUrls),
+      },
+    ];
+  });
+}
+
+function compare({ name, peer }: MemberSpec, listed: readonly string[]): undefined {
+  if (listed.includes(peer.url)) return undefined;
+  throw new QuorateError("E_ADOPT_LAYOUT", `the settings of ${name} do not show the peer URL at which it is listed`, {
+    expected: listed.join(", "),
+    found: peer.url,
+    next: "set --initial-advertise-peer-urls to the listed URL; if the others can reach both, add --skip-host-checks",
+  });
+}
+
+/** The owners' start scripts, for the members that a repair starts. */
+function scriptTrials({ surveyed: { spec }, plan }: Planned, world: World): Trial[] {
+  const starts = plan.stages.flatMap(({ steps }) => steps).filter((step) => step.kind === "start-member");
+  return starts.flatMap(({ member, notes = [] }): Trial[] => {
+    const unread = spec.startScripts?.[member]?.unread ?? [];
+    async function write(): Promise<undefined> {
+      await world.host(member).act(notes.map(({ path }): HostAction => ({ do: "try-note", path })));
+      return undefined;
+    }
+    const paths = notes.map(({ path }) => path).join(", ");
+    const reason = async (): Promise<string> => `${unread.join(", ")} was not read`;
+    return [
+      ...(notes.length === 0 ? [] : [{ what: `the permission to write ${paths}`, member, run: write }]),
+      ...(unread.length === 0 ? [] : [{ what: "what the start script does to the member list", member, run: reason }]),
+    ];
+  });
+}

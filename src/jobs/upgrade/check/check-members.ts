@@ -6,9 +6,11 @@ import { inWorkFolder } from "../../../base/files/work-folder.js";
 import { newestKnownLine } from "../../../base/versions/known-versions.js";
 import { isExactVersion, minorsApart, oldestFirst } from "../../../base/versions/versions.js";
 import type { Program } from "../../../data/backup/throw-away.js";
+import { certificateFaults } from "../../../data/upgrade/certificate-rules.js";
 import { copyDatabaseAlone, copyMember, type MemberCopy } from "../../../data/upgrade/copy-member.js";
 import type { TrialOutcome } from "../../../data/upgrade/member-data.js";
-import type { Programs } from "../../../data/upgrade/try-peers.js";
+import type { SeenCertificates } from "../../../data/upgrade/member-tls.js";
+import { tryPeers, type Programs } from "../../../data/upgrade/try-peers.js";
 import { tryVersion } from "../../../data/upgrade/try-version.js";
 import { diagnose } from "../../../engine/diagnosis/diagnose.js";
 import type { ClusterEvidence } from "../../../engine/diagnosis/evidence/cluster-evidence.js";
@@ -19,8 +21,8 @@ import { flagsToTry, unknownFlags } from "../../../engine/upgrade/settings.js";
 import { targetAfter, versionOf } from "../../../engine/upgrade/target.js";
 import { needsPatchFirst } from "../../../engine/upgrade/versions.js";
 import { valuesOf, type AskedCluster } from "./ask-members.js";
-import { checkCertificates } from "./check-certificates.js";
 import { lackOf } from "./places.js";
+import { readTls } from "./read-tls.js";
 import type { Subject } from "./subject.js";
 
 export interface Checking {
@@ -169,4 +171,40 @@ async function trialOf(
     };
   checking.onProgress(`starting etcd ${program.version} on the copy of ${name}`);
   return tryVersion(program, copy, flagsToTry(settings, program.version), checking.signal);
+}
+
+interface Trying {
+  readonly to: string;
+  /** It is called only if there is something to try. @returns undefined without a program of the new version */
+  findPrograms(): Promise<Programs | undefined>;
+  readonly signal: AbortSignal | undefined;
+}
+
+/**
+ * Whether the new version accepts the members' certificates: by rules, and between real peers where that is possible.
+ * @throws the reason of an aborted signal
+ */
+async function checkCertificates(
+  { subjects, listed, clientCertificate }: AskedCluster,
+  trying: Trying,
+): Promise<SeenCertificates> {
+  const sources = subjects.flatMap(({ seen: { name, id }, tls }) =>
+    tls === undefined
+      ? []
+      : { name, tls, peerUrl: listed?.find((entry) => entry.id === id)?.peerUrls.find((url) => URL.canParse(url)) },
+  );
+  const isAlone = sources.length === 1;
+  const members = await Promise.all(
+    sources.map(({ name, peerUrl, tls }) => readTls(name, peerUrl, isAlone ? { ...tls, withKeys: false } : tls)),
+  );
+  const peers = members.filter(({ peerUrl, files }) => peerUrl !== undefined && "peer-cert-file" in files);
+  const canTry = peers.length > 1 && sources.every(({ tls }) => tls.withKeys);
+  const programs = canTry ? await trying.findPrograms() : undefined;
+  return {
+    faults: certificateFaults(members, trying.to, Date.now(), clientCertificate),
+    unread: members
+      .filter(({ unread }) => unread.length > 0)
+      .map(({ name, unread }) => ({ member: name, paths: unread })),
+    peerTrial: programs && (await tryPeers(peers, programs, trying.signal)),
+  };
 }

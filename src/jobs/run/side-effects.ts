@@ -1,4 +1,4 @@
-/** A cluster in pods serves before Kubernetes leads clients to it. */
+/** What a run leaves behind in pods: one that gets no clients yet, or one with another image than its owner wrote. */
 import type { ContainerState } from "../../adapters/host/host.js";
 import { byHand, command } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
@@ -29,4 +29,23 @@ export async function unreadyPods(
   const message = `etcd serves, but clients that connect through a Service must wait up to ${seconds} s more, until the readiness probe of a pod has passed`;
   const { next } = adviceFor(connection, byHand`nothing is wrong; ${wait} returns when they can connect`);
   return [{ code: "E_STOP_EFFECT", member: undefined, severity: "warn", message, next }];
+}
+
+/**
+ * The pods whose image a run has not left as their owner wrote it.
+ * A pod that cannot be read must not fail a run that has ended. The plan's warning stands for it.
+ */
+export async function renamedImages(
+  members: readonly string[],
+  stateOf: (member: string) => Promise<Pick<ContainerState, "renamedImage">>,
+): Promise<Problem[]> {
+  async function problemsOf(member: string): Promise<Problem[]> {
+    const state = await stateOf(member).catch(asFailure);
+    if (state instanceof QuorateError || state.renamedImage === undefined) return [];
+    const { written, digest } = state.renamedImage;
+    const message = `the pod of ${member} has its image as ${digest} in place of ${written}, to skip kubelet's back-off`;
+    const next = "nothing is needed: it is the same image. Its name returns when the pod is replaced, as by a rollout";
+    return [{ code: "E_STOP_EFFECT", member, severity: "warn", message, next }];
+  }
+  return (await Promise.all(members.map(problemsOf))).flat();
 }
