@@ -130,7 +130,7 @@ module.exports = {
     between(
       "through-the-world",
       "the command line and the jobs reach hosts and etcd only through the world",
-      "^src/(cli|jobs(?!/deprecated)|serve/monitor)/",
+      "^src/(cli|jobs|serve/monitor)/",
       "^src/adapters/(host|etcd|release)/",
       { to: shared },
     ),

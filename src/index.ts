@@ -1,145 +1,173 @@
 /**
- * The typed library: open a cluster file, and make one call for each job. See docs/reference/library.md.
+ * The library: open a cluster file, and make one call for each job. docs/reference/library.md lists every value that is
+ * exported here, and says which of their fields a program may rely on.
  *
  * @example
  * const cluster = await open("cluster.yaml");
  * await cluster.up({ onEvent, confirm });
  * await cluster.restore({ backup: "latest", signal });
  * await cluster.close();
- *
- * The other exports are the parts of these calls, and the jobs that need no cluster file yet, such as `init`. Most of
- * them take a spec from `loadSpec` and a world from `openWorld`.
  */
-import type { Spec } from "./cluster-file/spec.js";
-import type { Always } from "./jobs/deprecated/aliases.js";
-import { withWorldAliases, type AliasedWorld } from "./jobs/deprecated/world.js";
-import { openWorld as openTodaysWorld, type OpenOptions } from "./world/open.js";
 
-export { connect, open, type ConnectOptions } from "./jobs/open.js";
+// A cluster, and the jobs that need none.
+export { open, connect, type ConnectOptions } from "./jobs/open.js";
+export type { Cluster } from "./jobs/cluster.js";
 export { openSnapshot, type Snapshot, type SnapshotOptions } from "./jobs/open-snapshot.js";
 export { doctorWithoutCluster as doctor } from "./jobs/doctor/doctor.js";
-export type { Diagnosis as DoctorDiagnosis } from "./engine/diagnosis/diagnosis.js";
-export type { Finding } from "./engine/diagnosis/finding.js";
-export type { ClusterEvidence } from "./engine/diagnosis/evidence/cluster-evidence.js";
-export type { Cluster } from "./jobs/cluster.js";
 export { checkUpgradeOfFiles } from "./jobs/upgrade/check.js";
 export { certificatesOnHosts } from "./jobs/certs/on-hosts/list.js";
 export { renewCertificatesOnHosts } from "./jobs/certs/on-hosts/renew.js";
 export type { CertificateHostsOptions } from "./jobs/certs/on-hosts/named-hosts.js";
 export type { RenewOnHostsOptions } from "./jobs/certs/on-hosts/run.js";
-export type * from "./jobs/certs/on-hosts/report.js";
-export type * from "./jobs/types.js";
+
+// Errors and secrets.
+export { QuorateError, QuorateErrors, type ErrorCode } from "./base/errors/errors.js";
 export { ChangeError } from "./jobs/run/result.js";
+export { explain, type Explanation } from "./jobs/explain/explain.js";
 export { Secret } from "./adapters/pki/secret.js";
 
-/** Open the real world of a spec. Nothing is created or connected yet, except ports that are forwarded through ssh. */
-export const openWorld = async (spec: Spec, options?: OpenOptions): Promise<AliasedWorld<Always>> =>
-  withWorldAliases(await openTodaysWorld(spec, options));
+// What the calls read: keys, Kubernetes' objects and journals.
+export { keyDifferences, type KeyDifference } from "./data/keys/differences.js";
+export { exportKeys } from "./data/keys/export-keys.js";
+export { withExportedKeys } from "./data/keys/read-export.js";
+export type { KeyOrigin, KeySet } from "./data/keys/key-set.js";
+export type { HistoryEntry } from "./data/keys/history-entry.js";
+export { listObjects, type ListedObject } from "./data/kubernetes/list-objects.js";
+export { objectDifferences, type ObjectDifference } from "./data/kubernetes/object-differences.js";
+export { decodeObject, type DecodedObject } from "./data/kubernetes/decode/decode-object.js";
+export { maskSecret } from "./data/kubernetes/secrets.js";
+export type { ObjectChoice } from "./data/kubernetes/selection.js";
+export type { RestoredObject } from "./data/kubernetes/restore/restored-object.js";
+export { parseJournal } from "./engine/apply/journal.js";
+export type { Journals } from "./jobs/run/journals.js";
 
-// These also have the names of earlier releases.
-export { parseSpec, loadSpec } from "./jobs/deprecated/spec.js";
-export { observe, survey } from "./jobs/deprecated/observation.js";
-export { mayPass, plan } from "./jobs/deprecated/plan.js";
-export { apply } from "./jobs/deprecated/apply.js";
-export type * from "./jobs/deprecated/types.js";
-
-export { init, type InitRequest } from "./jobs/init/init.js";
+// The phases of a change.
+export { loadSpec } from "./cluster-file/load.js";
+export type { Spec, MemberSpec } from "./cluster-file/spec.js";
+export { openWorld, openClusterApi, type ClusterApi, type ConnectionApi, type OpenOptions } from "./world/open.js";
+export type { World } from "./world/world.js";
 export { connectionTo, type ConnectionRequest } from "./cluster-file/connection-to.js";
 export type { Connection, Login } from "./cluster-file/connection.js";
-export { openClusterApi, type ClusterApi, type ConnectionApi, type OpenOptions } from "./world/open.js";
-export { settledPlan } from "./jobs/run/settled-plan.js";
-export { planAgain } from "./jobs/run/plan-again.js";
-export { surveyDatabase, type DatabaseSurveyOptions } from "./jobs/run/survey/survey-database.js";
-export { adviceOf as advise } from "./jobs/advise/collect-advice.js";
-export { health, hashCheck } from "./jobs/connect/ask-health.js";
-export { journalsOfHosts, journalsOfOperator, memberLog, type Journals } from "./jobs/run/journals.js";
-export { parseJournal } from "./engine/apply/journal.js";
-export { lockHolders, stealLock, whileLocked, type HeldLock } from "./jobs/run/locking.js";
-export { upgradeTarget, withVersion } from "./jobs/run/survey/upgrade-path.js";
-export { wayBack, type PastRun, type WayBack } from "./jobs/up/way-back.js";
-export { collectCertificates } from "./jobs/certs/collect-certificates.js";
-export type { CertificateRow, Certificates } from "./jobs/certs/certificate-rows.js";
-export { applyDrill, listDrills, planDrill, type DrillOptions } from "./jobs/drill/apply-drill.js";
-export type { DrillReport } from "./adapters/records/drill-report.js";
-export { openBackups } from "./world/open-backups.js";
-export { backupRound, type Round } from "./jobs/backup/backup-round.js";
-export { takeBackup, type Taken, type TakeOptions } from "./jobs/backup/take-backup.js";
-export { verifyBackup, type Verified } from "./jobs/backup/verify-backup.js";
-export { pruneBackups, type Pruned } from "./jobs/backup/prune-backups.js";
-export { changePin } from "./jobs/backup/pin-backup.js";
-export { copyInto } from "./jobs/backup/copy-backups.js";
-export { backupState } from "./jobs/backup/backup-state.js";
-export { readCatalogue } from "./data/backup/catalogue.js";
-export { chooseBackup } from "./data/backup/choose.js";
-export { fetchSnapshot, readContext } from "./data/backup/fetch.js";
-export { installJob, jobState, removeJob, type JobState } from "./adapters/schedule/units.js";
-export type { Job } from "./adapters/schedule/unit-text.js";
-export type { Backup, Catalogue } from "./data/backup/backup.js";
-export type { BackupState } from "./data/backup/state.js";
-export type { Store, StoreOptions } from "./data/backup/store.js";
-export type { Vault } from "./adapters/vault/vault.js";
-export { restoreSurveyor, type RestoreSurveyor } from "./jobs/restore/survey-restore.js";
-export { withWayBack } from "./jobs/restore/survey-undo.js";
-export { backupSource, momentSource, snapshotSource, type RestoreSource } from "./jobs/restore/restore-source.js";
-export type { PreparedRestore } from "./engine/plan/restoration.js";
-export type { RestoreChoices } from "./jobs/restore/prepare-restore.js";
-export { inheritCa } from "./jobs/restore/inherit-records.js";
-export { planRecovery } from "./jobs/deprecated/new-data.js";
-export type { PlannedRecovery } from "./jobs/recover/plan-recovery.js";
-export type { Diagnosis } from "./engine/recovery/diagnosis.js";
-export type { RecoveryOptions } from "./engine/recovery/situation.js";
-export type { Survivor } from "./engine/recovery/survivor.js";
-export { revoke } from "./jobs/certs/revoke.js";
-export { issueClient, type ClientRequest, type IssuedClient } from "./adapters/pki/issue-client.js";
-export { makeNextCa } from "./adapters/pki/next-ca.js";
-export { exportCfsslNames } from "./adapters/pki/export-files.js";
-export { targetsOf } from "./jobs/connect/discovery/target.js";
-export { readOwnTrust } from "./jobs/adopt/own-trust.js";
-export { inspectAnyCluster, inspectCluster } from "./jobs/adopt/inspect-cluster.js";
-export type { InspectionRequest } from "./jobs/deprecated/new-data.js";
-export { adoptionOf } from "./jobs/adopt/adoption.js";
-export type { Adoption } from "./jobs/adopt/report-types.js";
+export { survey, planOf as plan } from "./jobs/run/survey/survey.js";
+export type { PlanOptions, Survey } from "./jobs/run/survey/survey-values.js";
+export type { Plan, Stage, Goal, Problem } from "./engine/plan/plan.js";
+export type { Step } from "./engine/steps/kinds.js";
+export { applyPlan as apply, type ApplyPlanOptions } from "./jobs/run/apply-plan.js";
+export type { Report } from "./engine/apply/apply.js";
+export type { RunEvent, Outcome } from "./engine/apply/events.js";
+
+// The jobs that are no calls of a cluster.
+export { init, type InitRequest } from "./jobs/init/init.js";
 export { adoptMembers, type AdoptRequest } from "./jobs/adopt/adopt-members.js";
 export { exportRecords, type ExportOptions, type Exported } from "./adapters/records/export.js";
 export { importRecords, type ImportOptions, type Imported } from "./adapters/records/import.js";
 export { rebuildRecords, type Rebuilt } from "./jobs/state/rebuild.js";
 export { etcdctlEnvironment } from "./jobs/export/formats/etcdctl-environment.js";
-export { exportGrafana, exportPrometheus } from "./jobs/export/monitoring.js";
-export { openMonitor } from "./serve/monitor/open-monitor.js";
-export type { Monitor, MonitorOptions } from "./serve/monitor/monitor.js";
-export { metricsText } from "./serve/monitor/metrics/text.js";
 export { tutorialEnvironment } from "./jobs/export/formats/tutorial-environment.js";
-export { explain, type Explanation } from "./jobs/explain/explain.js";
-export { QuorateError, QuorateErrors, type ErrorCode } from "./base/errors/errors.js";
-export type { MemberSpec } from "./cluster-file/spec.js";
-export type { Health, MemberHealth } from "./engine/observe/health.js";
-export type { ConnectionHealth, UnseenMember } from "./engine/observe/endpoint-health.js";
-export type { HashComparison } from "./engine/observe/hashes.js";
-export type { Advice } from "./engine/diagnosis/advice/advise.js";
-export { isEmpty, isTransient, refused, type Goal, type Problem } from "./engine/plan/plan.js";
-export type { Outcome } from "./engine/apply/events.js";
-
-export { runArchive, type ArchiveOptions } from "./jobs/archive/run-archive.js";
-export { archiveLag, archiveState, verifyArchive } from "./jobs/archive/archive-state.js";
-export { mergeArchive, type MergedArchive } from "./jobs/archive/archive-merge.js";
-export type { ArchiveEvent, ChainRow, Reached } from "./data/archive/events.js";
-export type { Moment } from "./data/archive/moment.js";
-export { withBackupKeys } from "./data/archive/replayed.js";
-export { snapshotAt } from "./data/archive/snapshot-at.js";
-export type { KeyOrigin, KeySet } from "./data/keys/key-set.js";
-export { keyDifferences, type KeyDifference } from "./data/keys/differences.js";
-export type { HistoryEntry } from "./data/keys/history-entry.js";
-export { listObjects, type ListedObject } from "./data/kubernetes/list-objects.js";
-export { decodeObject, type DecodedObject } from "./data/kubernetes/decode/decode-object.js";
-export { maskSecret } from "./data/kubernetes/secrets.js";
-export { objectDifferences, type ObjectDifference } from "./data/kubernetes/object-differences.js";
-export type { ObjectChoice } from "./data/kubernetes/selection.js";
-export type { RestoredObject } from "./data/kubernetes/restore/restored-object.js";
-export { exportKeys } from "./data/keys/export-keys.js";
-export { withExportedKeys } from "./data/keys/read-export.js";
-export { compareKeys } from "./jobs/keys/compare-keys.js";
-export { clusterKeys } from "./jobs/connect/cluster-keys.js";
-export { applyKeys, surveyKeys, type KeyChoice, type KeySurvey } from "./jobs/keys/write-keys.js";
+export { exportPrometheus, exportGrafana } from "./jobs/export/monitoring.js";
+export { installJob, jobState, removeJob, type JobState } from "./adapters/schedule/units.js";
+export type { Job } from "./adapters/schedule/unit-text.js";
 export { readConfigFile } from "./serve/web/config-file.js";
 export { resolveConfig, type ServeConfig } from "./serve/web/config.js";
+export { openMonitor } from "./serve/monitor/open-monitor.js";
+export type { Monitor, MonitorOptions } from "./serve/monitor/monitor.js";
 export { serve, type Serving } from "./serve/web/serve.js";
+
+// The options and results of the calls.
+export type { CertificateRequest } from "./adapters/pki/write-requests.js";
+export type { DrillReport } from "./adapters/records/drill-report.js";
+export type { Rehearsal } from "./adapters/records/rehearsal.js";
+export type { ClientName } from "./cluster-file/clients/client-kind.js";
+export type { ArchiveEvent, ChainRow, Reached } from "./data/archive/events.js";
+export type { Moment } from "./data/archive/moment.js";
+export type { Replayed } from "./data/archive/snapshot-at.js";
+export type { Backup, Catalogue } from "./data/backup/backup.js";
+export type { Copied, CopiedBackup } from "./data/backup/copied.js";
+export type { BackupState } from "./data/backup/state.js";
+export type { StoreOptions } from "./data/backup/store.js";
+export type { Activity, NamedWrites, ObjectWriter, Writes } from "./data/keys/usage/activity.js";
+export type { Amounts, NamedAmounts, Usage, UsageChoice } from "./data/keys/usage/usage.js";
+export type { Deletion } from "./data/undo/deletion-report.js";
+export type { Advice } from "./engine/diagnosis/advice/advise.js";
+export type { Diagnosis as DoctorDiagnosis } from "./engine/diagnosis/diagnosis.js";
+export type { ClusterEvidence } from "./engine/diagnosis/evidence/cluster-evidence.js";
+export type { Finding } from "./engine/diagnosis/finding.js";
+export type { ConnectionHealth, UnseenMember } from "./engine/observe/endpoint-health.js";
+export type { HashComparison } from "./engine/observe/hashes.js";
+export type { Health, MemberHealth } from "./engine/observe/health.js";
+export type { Diagnosis } from "./engine/recovery/diagnosis.js";
+export type { RecoveryOptions } from "./engine/recovery/situation.js";
+export type { Survivor } from "./engine/recovery/survivor.js";
+export type { UpgradeCheck, UpgradeFinding } from "./engine/upgrade/check.js";
+export type { MergedArchive } from "./jobs/archive/archive-merge.js";
+export type { FollowOptions } from "./jobs/archive/archive.js";
+export type { ArchiveStatus } from "./jobs/archive/status.js";
+export type { VerifyArchiveOptions } from "./jobs/archive/verify.js";
+export type { Round } from "./jobs/backup/backup-round.js";
+export type { BackupOptions } from "./jobs/backup/backup.js";
+export type { Backups } from "./jobs/backup/backups.js";
+export type { ControlPlaneFiles, ControlPlaneFilesOptions } from "./jobs/backup/control-plane.js";
+export type { CopyBackupsOptions } from "./jobs/backup/copy.js";
+export type { Pinned } from "./jobs/backup/pin-backup.js";
+export type { PinOptions, UnpinOptions } from "./jobs/backup/pin.js";
+export type { VerifiedSnapshot } from "./jobs/backup/prove-snapshot.js";
+export type { Pruned } from "./jobs/backup/prune-backups.js";
+export type { PruneOptions } from "./jobs/backup/prune.js";
+export type { Taken } from "./jobs/backup/take-backup.js";
+export type { Verified } from "./jobs/backup/verify-backup.js";
+export type { VerifyOptions, VerifyResult } from "./jobs/backup/verify.js";
+export type { CertificateRow, Certificates } from "./jobs/certs/certificate-rows.js";
+export type { RequestedCertificates, RequestOptions } from "./jobs/certs/csr.js";
+export type { IssuedCertificate, IssueOptions } from "./jobs/certs/issue.js";
+export type { RenewOptions } from "./jobs/certs/renew.js";
+export type { RevokeOptions } from "./jobs/certs/revoke.js";
+export type { RotateCaOptions } from "./jobs/certs/rotate-ca.js";
+export type { ClusterOptions } from "./jobs/connect/context.js";
+export type { CompactOptions } from "./jobs/defrag/compact.js";
+export type { DefragOptions } from "./jobs/defrag/defrag.js";
+export type { RecoverSpaceOptions, RecoverSpaceResult } from "./jobs/defrag/recover-space.js";
+export type { DoctorOptions, DoctorWithoutClusterOptions, Examination } from "./jobs/doctor/doctor.js";
+export type { FixOptions, FixResult } from "./jobs/doctor/fix.js";
+export type { MeasureOptions } from "./jobs/doctor/measure.js";
+export type { Measurement } from "./jobs/doctor/measure/measurement.js";
+export type { DrillOptions } from "./jobs/drill/apply-drill.js";
+export type { DrillAllOptions, DrillAllResult } from "./jobs/drill/drill-all.js";
+export type { DrillResult, RunDrillOptions } from "./jobs/drill/drill.js";
+export type { JobEvent } from "./jobs/events.js";
+export type { ClientExport, ExportChoice, ExportedClient } from "./jobs/export/clients/client-request.js";
+export type { FlannelNetworkOptions } from "./jobs/export/flannel-network.js";
+export type { ActivityOptions } from "./jobs/keys/activity.js";
+export type { DuOptions } from "./jobs/keys/du.js";
+export type { KeyHistoryOptions } from "./jobs/keys/history.js";
+export type { WriteKeysOptions } from "./jobs/keys/import.js";
+export type { ReadKeysOptions } from "./jobs/keys/read-keys.js";
+export type { RestoreNamespaceOptions, RestoreNamespaceResult } from "./jobs/keys/restore-namespace.js";
+export type { RestoreKeysOptions, RestoreKeysResult, RestoreNamedKeysOptions } from "./jobs/keys/restore.js";
+export type { FollowLogOptions, JournalsOptions, LogsOptions } from "./jobs/logs/logs.js";
+export type { MigrateOptions } from "./jobs/migrate/migrate.js";
+export type { MigrateResult, MigrationPlan, MigrationStep } from "./jobs/migrate/report.js";
+export type { RebuildOptions, RebuildResult } from "./jobs/recover/rebuild.js";
+export type { RecoverOptions, RecoverResult } from "./jobs/recover/recover.js";
+export type { RehearseOptions } from "./jobs/rehearse/rehearse.js";
+export type { RestoreChoices } from "./jobs/restore/prepare-restore.js";
+export type { RestoreOptions, RestoreResult } from "./jobs/restore/restore.js";
+export type { RestoreBackupToFolderOptions, RestoreToFolderOptions } from "./jobs/restore/to-dir.js";
+export type { RestoredFolders } from "./jobs/restore/to-dir/restored-folders.js";
+export type { FolderChoice } from "./jobs/restore/to-dir/write-directories.js";
+export type { Question } from "./jobs/run/consent.js";
+export type { JobOptions } from "./jobs/run/job.js";
+export type { HeldLock } from "./jobs/run/locking.js";
+export type { Allowances, ChangeOptions } from "./jobs/run/options.js";
+export type { ChangeResult } from "./jobs/run/result.js";
+export type { HealthOptions, WatchHealthOptions } from "./jobs/status/health.js";
+export type { Status } from "./jobs/status/status.js";
+export type { UnlockOptions } from "./jobs/unlock/unlock.js";
+export type { DestroyOptions } from "./jobs/up/destroy.js";
+export type { Planned } from "./jobs/up/plan.js";
+export type { RestartOptions } from "./jobs/up/restart.js";
+export type { StopOptions } from "./jobs/up/stop.js";
+export type { UndoOptions } from "./jobs/up/undo.js";
+export type { UpOptions } from "./jobs/up/up.js";
+export type { CheckUpgradeOfFilesOptions, CheckUpgradeOptions } from "./jobs/upgrade/check.js";
+export type { UpgradeOptions } from "./jobs/upgrade/upgrade.js";
+export type * from "./jobs/certs/on-hosts/report.js";

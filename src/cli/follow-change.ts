@@ -6,7 +6,6 @@ import type { JobEvent } from "../jobs/events.js";
 import { isEmpty, refused } from "../engine/plan/plan.js";
 import { planLines } from "../render/plan-text.js";
 import { fitted, wrap } from "../render/wrap.js";
-import type { Survey } from "../jobs/run/survey/survey.js";
 import { demandConsent } from "./ask.js";
 import { followJob, type OnEvent } from "./follow-job.js";
 import { viewOf, type View } from "./live-view.js";
@@ -50,19 +49,17 @@ export function followChange(session: Session, context: Context, flags: Followin
 }
 
 function changeView(session: Session): (event: JobEvent) => void {
-  let surveyed: Survey | undefined;
   let view: View | undefined;
   return (event) => {
     if (event.type === "planned") {
       const { plan, survey } = event;
-      surveyed = survey;
       if (!refused(plan) && !isEmpty(plan))
         session.print(...planLines(plan, { ...session.layout, versionSource: survey.versionSource }));
     }
     if (event.type === "planning-again")
       session.note("The cluster changed between planning and applying; this is the new plan.");
     if (event.type === "finishing-drill") session.note(...fitted([event.text], session.layout.width));
-    if (event.type === "phase-started" && event.phase === "apply") view = viewOf(session, surveyed);
+    if (event.type === "phase-started" && event.phase === "apply") view = viewOf(session);
     if (event.type === "run") view?.show(event.event);
     if (event.type === "phase-ended" && event.phase === "apply") view?.end();
     if (event.type === "members-removed") printRemoval(session, event);

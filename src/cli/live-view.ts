@@ -6,7 +6,6 @@ import { afterEvent, notBegun, progressLines, type Progress } from "../render/pr
 import { eventJson } from "../render/run-json.js";
 import { spreadLines } from "../render/table.js";
 import { cut, fitted } from "../render/wrap.js";
-import type { Survey } from "../jobs/run/survey/survey.js";
 import type { Session } from "./session.js";
 
 export interface View {
@@ -22,8 +21,8 @@ const frame = 80;
 /** They would repeat the plan, which has each step and the quorum after each stage. */
 const details: readonly RunEvent["type"][] = ["step-done", "stage-done"];
 
-export function viewOf(session: Session, surveyed?: Survey): View {
-  if (session.json) return following((event) => session.event(eventJson(event, surveyed)));
+export function viewOf(session: Session): View {
+  if (session.json) return following((event) => session.event(eventJson(event)));
   if (session.terminal.interactive && !session.verbose) return liveView(session);
   const line = eventLines(session.verbose);
   return following((event) => {

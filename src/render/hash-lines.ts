@@ -60,8 +60,6 @@ export const hashJson = (
   members: members.map(({ name, url, memberId, version, hash, compactRevision, own, why }) => ({
     member: name,
     url,
-    // Deprecated name of `url`.
-    endpoint: url,
     memberId: memberId ?? null,
     version: version ?? null,
     hash: hash ?? null,

@@ -42,7 +42,7 @@ export function healthJson(cluster: string, health: ConnectionHealth): object {
       url,
       healthy,
       tookMilliseconds,
-      // Deprecated names of the three above.
+      // The fields of `etcdctl endpoint health -w json`.
       endpoint: url,
       health: healthy,
       took: goDuration(tookMilliseconds),

@@ -1,20 +1,11 @@
-/** A plan and the events of a run, as `--json` prints them: what each step does, and its released fields. */
+/** A plan and the events of a run, as `--json` prints them: what each step does. */
 import type { RunEvent } from "../engine/apply/events.js";
-import { factsJson } from "../jobs/deprecated/facts.js";
-import { stepFieldsJson, type StepSurroundings } from "../jobs/deprecated/steps.js";
 import type { Plan } from "../engine/plan/plan.js";
 import { kindOf, type Step } from "../engine/steps/kinds.js";
 
-/** @param surroundings without them, steps lack the URLs of their members */
-export const planJson = ({ before, after, stages, ...plan }: Plan, surroundings?: StepSurroundings): object => ({
+export const planJson = ({ before: _before, after: _after, stages, ...plan }: Plan): object => ({
   ...plan,
-  // A damaged journal may lack the facts.
-  before: before && factsJson(before),
-  stages: stages.map((stage) => ({
-    ...stage,
-    steps: stage.steps.map((step) => ({ ...stepJson(step), ...stepFieldsJson(step, surroundings) })),
-  })),
-  after: after && factsJson(after),
+  stages: stages.map((stage) => ({ ...stage, steps: stage.steps.map(stepJson) })),
 });
 
 /** files: paths on the member's host that it writes or removes, as far as the plan shows them. */
@@ -30,5 +21,5 @@ function stepJson(step: Step): object {
   }
 }
 
-export const eventJson = (event: RunEvent, surroundings?: StepSurroundings): object =>
-  event.type === "run-started" ? { ...event, plan: planJson(event.plan, surroundings) } : event;
+export const eventJson = (event: RunEvent): object =>
+  event.type === "run-started" ? { ...event, plan: planJson(event.plan) } : event;

@@ -4,7 +4,12 @@ import { contentsIn } from "../../src/data/archive/contents.js";
 import type { Content } from "../../src/data/archive/transactions.js";
 import { writeSegment } from "../../src/data/archive/write-segment.js";
 import { Event, KeyValue } from "../../src/adapters/etcd/proto/kv.js";
-import { chooseBackup, QuorateError, readCatalogue, type Backup, type Store, type Vault } from "../../src/index.js";
+import type { Vault } from "../../src/adapters/vault/vault.js";
+import { QuorateError } from "../../src/base/errors/errors.js";
+import type { Backup } from "../../src/data/backup/backup.js";
+import { readCatalogue } from "../../src/data/backup/catalogue.js";
+import { chooseBackup } from "../../src/data/backup/choose.js";
+import type { Store } from "../../src/data/backup/store.js";
 import { putBackup, storeWith } from "../backup/stores.js";
 
 export const range = (first: number, last: number) => Array.from({ length: last - first + 1 }, (_, n) => first + n);

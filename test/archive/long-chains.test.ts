@@ -1,7 +1,9 @@
 /** Retention and the catalogue beside long chains, in S3. */
 import { expect, onTestFinished, test, vi } from "vitest";
 import { chainFolder, stemOf } from "../../src/data/archive/segment-name.js";
-import { backupState, pruneBackups, readCatalogue } from "../../src/index.js";
+import { readCatalogue } from "../../src/data/backup/catalogue.js";
+import { backupState } from "../../src/jobs/backup/backup-state.js";
+import { pruneBackups } from "../../src/jobs/backup/prune-backups.js";
 import { putBackup, storeWith } from "../backup/stores.js";
 import { mockEnvironment, MockS3 } from "../vault/mock-s3.js";
 import { range } from "./chains.js";

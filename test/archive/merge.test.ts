@@ -7,7 +7,9 @@ import { levelVaults } from "../../src/data/archive/copy-chain.js";
 import { mergeChain } from "../../src/data/archive/merge.js";
 import { positionIn } from "../../src/data/archive/position.js";
 import { revisionAt } from "../../src/data/archive/revision-at.js";
-import { mergeArchive, QuorateError, type Vault } from "../../src/index.js";
+import type { Vault } from "../../src/adapters/vault/vault.js";
+import { QuorateError } from "../../src/base/errors/errors.js";
+import { mergeArchive } from "../../src/jobs/archive/archive-merge.js";
 import { storeWith } from "../backup/stores.js";
 import { chainWith, memoryVault, range, valuesIn } from "./chains.js";
 

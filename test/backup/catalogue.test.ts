@@ -5,7 +5,9 @@ import { gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { folderOf, manifestOf, proofOf } from "../../src/data/backup/names.js";
 import { noteStored } from "../../src/data/backup/notes.js";
-import { chooseBackup, fetchSnapshot, readCatalogue } from "../../src/index.js";
+import { readCatalogue } from "../../src/data/backup/catalogue.js";
+import { chooseBackup } from "../../src/data/backup/choose.js";
+import { fetchSnapshot } from "../../src/data/backup/fetch.js";
 import { flipByte } from "./site.js";
 import { putBackup, storeWith } from "./stores.js";
 

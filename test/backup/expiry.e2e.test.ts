@@ -1,7 +1,8 @@
 /** Leases run in the throw-away etcd of a proof, and may end before its first request. */
 import { expect, onTestFinished, test } from "vitest";
 import { compareWithManifest } from "../../src/data/backup/proof.js";
-import { fetchSnapshot, takeBackup } from "../../src/index.js";
+import { fetchSnapshot } from "../../src/data/backup/fetch.js";
+import { takeBackup } from "../../src/jobs/backup/take-backup.js";
 import { onVersion } from "../support/matrix.js";
 import { BackupSite } from "./site.js";
 

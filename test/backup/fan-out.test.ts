@@ -1,7 +1,8 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { expect, test } from "vitest";
 import { fanOut } from "../../src/data/backup/fan-out.js";
-import type { QuorateError, Vault } from "../../src/index.js";
+import type { Vault } from "../../src/adapters/vault/vault.js";
+import { QuorateError } from "../../src/base/errors/errors.js";
 import { folderVault } from "../../src/adapters/vault/folder-vault.js";
 import { guarded } from "../../src/adapters/vault/guarded-vault.js";
 import { storeWith } from "./stores.js";

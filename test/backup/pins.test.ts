@@ -1,7 +1,9 @@
 /** Pins and their labels. */
 import { readdirSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { chooseBackup, pruneBackups, readCatalogue } from "../../src/index.js";
+import { readCatalogue } from "../../src/data/backup/catalogue.js";
+import { chooseBackup } from "../../src/data/backup/choose.js";
+import { pruneBackups } from "../../src/jobs/backup/prune-backups.js";
 import { changePin } from "../../src/jobs/backup/pin-backup.js";
 import { putBackup, storeWith } from "./stores.js";
 

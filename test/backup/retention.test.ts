@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { newName, numberOf } from "../../src/data/backup/names.js";
 import { reasonsToKeep, type RestorePoint } from "../../src/data/backup/retention.js";
 import type { Keep } from "../../src/cluster-file/backup-spec.js";
-import { pruneBackups } from "../../src/index.js";
+import { pruneBackups } from "../../src/jobs/backup/prune-backups.js";
 import { putBackup, storeWith } from "./stores.js";
 
 const kept = (points: readonly RestorePoint[], keep: Keep): RestorePoint[] =>

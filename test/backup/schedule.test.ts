@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { stateOf } from "../../src/data/backup/state.js";
-import { readCatalogue } from "../../src/index.js";
+import { readCatalogue } from "../../src/data/backup/catalogue.js";
 import { putBackup, specWith, storeWith } from "./stores.js";
 
 const at = Date.parse("2026-03-02T10:00:00Z");

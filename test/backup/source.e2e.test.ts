@@ -3,7 +3,12 @@ import { randomBytes } from "node:crypto";
 import { readdirSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
 import { EtcdError, type Member } from "../../src/adapters/etcd/cluster.js";
-import { backupRound, backupState, readContext, takeBackup, verifyBackup, type World } from "../../src/index.js";
+import { readContext } from "../../src/data/backup/fetch.js";
+import { backupRound } from "../../src/jobs/backup/backup-round.js";
+import { backupState } from "../../src/jobs/backup/backup-state.js";
+import { takeBackup } from "../../src/jobs/backup/take-backup.js";
+import { verifyBackup } from "../../src/jobs/backup/verify-backup.js";
+import type { World } from "../../src/world/world.js";
 import { until } from "../support/until.js";
 import { BackupSite } from "./site.js";
 

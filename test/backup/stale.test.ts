@@ -1,7 +1,10 @@
 /** A copy of `--allow-stale` is listed, but stands in for a backup nowhere. */
 import { expect, test } from "vitest";
 import { numberOf } from "../../src/data/backup/names.js";
-import { backupState, chooseBackup, pruneBackups, readCatalogue } from "../../src/index.js";
+import { readCatalogue } from "../../src/data/backup/catalogue.js";
+import { chooseBackup } from "../../src/data/backup/choose.js";
+import { backupState } from "../../src/jobs/backup/backup-state.js";
+import { pruneBackups } from "../../src/jobs/backup/prune-backups.js";
 import { putBackup, storeWith } from "./stores.js";
 
 test("it is chosen only by its name", async () => {

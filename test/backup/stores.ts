@@ -6,7 +6,10 @@ import { onTestFinished } from "vitest";
 import { folderOf, manifestOf, newName, proofOf } from "../../src/data/backup/names.js";
 import { writePart } from "../../src/data/backup/parts.js";
 import { writeSigned } from "../../src/data/backup/signed.js";
-import { openBackups, parseSpec, type Store, type StoreOptions, type Vault } from "../../src/index.js";
+import type { Vault } from "../../src/adapters/vault/vault.js";
+import { parseSpec } from "../../src/cluster-file/load.js";
+import type { Store, StoreOptions } from "../../src/data/backup/store.js";
+import { openBackups } from "../../src/world/open-backups.js";
 
 export function testFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), "quorate-store-"));

@@ -2,7 +2,9 @@
 import { describe, expect, test } from "vitest";
 import { scheduleOf } from "../../src/data/backup/schedule.js";
 import { stateOf } from "../../src/data/backup/state.js";
-import { parseSpec, pruneBackups, readCatalogue } from "../../src/index.js";
+import { parseSpec } from "../../src/cluster-file/load.js";
+import { readCatalogue } from "../../src/data/backup/catalogue.js";
+import { pruneBackups } from "../../src/jobs/backup/prune-backups.js";
 import { dueAt } from "../../src/serve/monitor/schedule/due.js";
 import { putBackup, specWith, storeWith } from "./stores.js";
 

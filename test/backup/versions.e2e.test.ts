@@ -1,7 +1,8 @@
 /** A backup of each line of etcd is proven in every state of its database, and an archive continues it. */
 import { randomBytes } from "node:crypto";
 import { expect, onTestFinished, test } from "vitest";
-import { readContext, takeBackup } from "../../src/index.js";
+import { readContext } from "../../src/data/backup/fetch.js";
+import { takeBackup } from "../../src/jobs/backup/take-backup.js";
 import { everyVersion } from "../support/etcd-binaries.js";
 import { BackupSite } from "./site.js";
 

@@ -1,7 +1,6 @@
 /** Shapes of the output of `--json`, by verb. schema/output.schema.json is generated from them. */
 import { z } from "zod";
 import { drill, leftOutDrill } from "./output-drills.js";
-import { printedStepFields } from "../../src/jobs/deprecated/step-fields.js";
 import { unseen, verdict } from "./output-verdict.js";
 import { examination, healing, measurement } from "./output-doctor.js";
 import { ifRemedies, problem } from "./output-instructions.js";
@@ -39,19 +38,13 @@ const holders = z.array(
 );
 
 const risk = z.enum(["none", "restart", "pause", "membership", "data", "access", "leadership"]);
-const deprecated = <S extends z.ZodType>(shape: S) => shape.meta({ deprecated: true });
-const stepFields = Object.values(printedStepFields).flatMap((names) =>
-  names.map((name) => [name, deprecated(z.unknown().optional())] as const),
-);
 const step = z.strictObject({
   kind: text,
   member: text,
   title: text,
   risk,
   files: texts,
-  ...Object.fromEntries(stepFields),
 });
-const facts = deprecated(z.looseObject({ formed: text, members: z.record(text, z.looseObject({})) }));
 const plan = {
   ...{ cluster: text, goal: text, version: text, clusterId: text, problems: z.array(problem) },
   stages: z.array(z.strictObject({ title: text, quorum: text, steps: z.array(step) })),
@@ -61,8 +54,6 @@ const plan = {
       unknown: texts,
     })
     .optional(),
-  before: facts,
-  after: facts,
 };
 
 const clientHost = z.strictObject({
@@ -138,9 +129,7 @@ export const answers = {
     members: z.array(
       z.strictObject({
         ...{ member: text, url: text, healthy: z.boolean(), tookMilliseconds: z.number(), error: text.optional() },
-        endpoint: deprecated(text),
-        health: deprecated(z.boolean()),
-        took: deprecated(text),
+        ...{ endpoint: text, health: z.boolean(), took: text },
         alarms: z.array(z.strictObject({ memberId: text, kind: text })),
         ...{ learner: z.boolean().nullable(), memberId: maybe, leaderId: maybe, raftTerm: maybe },
       }),
@@ -172,7 +161,6 @@ export const answers = {
         compactRevision: maybe,
         revision: maybe,
         why: text.optional(),
-        endpoint: deprecated(text),
       }),
     ),
   }),

@@ -3,7 +3,8 @@ import { stringify } from "yaml";
 import type { Host, HostAction } from "../../src/adapters/host/host.js";
 import type { ControlPlaneReading } from "../../src/data/backup/control-plane-part.js";
 import type { Source } from "../../src/data/backup/source.js";
-import { parseSpec, type Spec } from "../../src/index.js";
+import { parseSpec } from "../../src/cluster-file/load.js";
+import type { Spec } from "../../src/cluster-file/spec.js";
 import { readControlPlane } from "../../src/jobs/backup/control-plane/read-control-plane.js";
 
 export const pki = "/etc/kubernetes/pki";

@@ -3,7 +3,10 @@ import { statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { op } from "../../src/adapters/etcd/keys/txn.js";
-import { applyKeys, plan, survey, surveyKeys, withBackupKeys } from "../../src/index.js";
+import { withBackupKeys } from "../../src/data/archive/replayed.js";
+import { applyKeys, surveyKeys } from "../../src/jobs/keys/write-keys.js";
+import { survey } from "../../src/jobs/run/survey/survey.js";
+import { plan } from "../../src/index.js";
 import { archivedCluster, rangeAt, type ArchivedCluster } from "../archive/archived-cluster.js";
 import { said } from "../cli/quorate.js";
 

@@ -4,17 +4,15 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import {
-  collectCertificates,
-  issueClient,
-  loadSpec,
-  makeNextCa,
-  openWorld,
-  revoke,
-  whileLocked,
-  type Spec,
-  type World,
-} from "../../src/index.js";
+import { issueClient } from "../../src/adapters/pki/issue-client.js";
+import { makeNextCa } from "../../src/adapters/pki/next-ca.js";
+import { loadSpec } from "../../src/cluster-file/load.js";
+import type { Spec } from "../../src/cluster-file/spec.js";
+import { collectCertificates } from "../../src/jobs/certs/collect-certificates.js";
+import { revoke } from "../../src/jobs/certs/revoke.js";
+import { whileLocked } from "../../src/jobs/run/locking.js";
+import { openWorld } from "../../src/world/open.js";
+import type { World } from "../../src/world/world.js";
 import { freePorts } from "../support/free-ports.js";
 
 let folder: string;

@@ -2,7 +2,8 @@
 import { renameSync, rmSync } from "node:fs";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { connectionTo } from "../../src/cluster-file/connection-to.js";
-import { chooseBackup, readCatalogue } from "../../src/index.js";
+import { readCatalogue } from "../../src/data/backup/catalogue.js";
+import { chooseBackup } from "../../src/data/backup/choose.js";
 import { openConnection } from "../../src/world/open.js";
 import { Desk, endpointOf } from "../backup/desk.js";
 import { realEtcd, type RealEtcd } from "../support/real-etcd.js";

@@ -1,7 +1,11 @@
 /** Retention and the schedule around a break in a cluster's history. */
 import { expect, test } from "vitest";
 import { numberOf } from "../../src/data/backup/names.js";
-import { backupState, chooseBackup, pruneBackups, readCatalogue, type Store } from "../../src/index.js";
+import { readCatalogue } from "../../src/data/backup/catalogue.js";
+import { chooseBackup } from "../../src/data/backup/choose.js";
+import type { Store } from "../../src/data/backup/store.js";
+import { backupState } from "../../src/jobs/backup/backup-state.js";
+import { pruneBackups } from "../../src/jobs/backup/prune-backups.js";
 import { putBackup, storeWith } from "../backup/stores.js";
 
 const numbersIn = async (store: Store): Promise<number[]> =>

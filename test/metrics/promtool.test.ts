@@ -7,7 +7,11 @@ import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { parse } from "yaml";
 import { alertRules } from "../../src/jobs/export/formats/prometheus/rules.js";
-import { exportPrometheus, makeNextCa, metricsText, openClusterApi, parseSpec } from "../../src/index.js";
+import { makeNextCa } from "../../src/adapters/pki/next-ca.js";
+import { parseSpec } from "../../src/cluster-file/load.js";
+import { exportPrometheus } from "../../src/jobs/export/monitoring.js";
+import { metricsText } from "../../src/serve/monitor/metrics/text.js";
+import { openClusterApi } from "../../src/world/open.js";
 import { needProgram } from "../support/programs.js";
 import { fullState, unknownState } from "./states.js";
 

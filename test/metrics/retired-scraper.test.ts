@@ -4,7 +4,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { revoke } from "../../src/adapters/pki/revoke.js";
-import { exportPrometheus, openClusterApi, parseSpec } from "../../src/index.js";
+import { parseSpec } from "../../src/cluster-file/load.js";
+import { exportPrometheus } from "../../src/jobs/export/monitoring.js";
+import { openClusterApi } from "../../src/world/open.js";
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-scraper-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));

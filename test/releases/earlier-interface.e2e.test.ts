@@ -1,9 +1,8 @@
-/** Commands, output, library and units of the earlier releases. */
+/** Commands, output and units of the earlier releases. */
 import { beforeAll } from "vitest";
 import { ofEarlierReleases } from "./each-release.js";
 import { buildReleases } from "./releases.js";
 import { interfaceOf, outputOf } from "./suites/interface.js";
-import { libraryOf } from "./suites/library.js";
 import { recordKindsOf } from "./suites/record-kinds.js";
 import { unitsOf } from "./suites/units.js";
 
@@ -11,6 +10,5 @@ beforeAll(() => buildReleases());
 
 ofEarlierReleases(interfaceOf);
 ofEarlierReleases(outputOf, "dc419e5");
-ofEarlierReleases(libraryOf);
 ofEarlierReleases(unitsOf);
 ofEarlierReleases(recordKindsOf, "1b0bec2");

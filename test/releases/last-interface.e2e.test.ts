@@ -1,12 +1,11 @@
-/** Commands, output, library and units of the last release. */
+/** Commands, output and units of the last release. */
 import { beforeAll } from "vitest";
 import { ofLastRelease } from "./each-release.js";
 import { buildLastRelease } from "./releases.js";
 import { interfaceOf, outputOf } from "./suites/interface.js";
-import { libraryOf } from "./suites/library.js";
 import { recordKindsOf } from "./suites/record-kinds.js";
 import { unitsOf } from "./suites/units.js";
 
 beforeAll(() => buildLastRelease());
 
-ofLastRelease(interfaceOf, outputOf, libraryOf, unitsOf, recordKindsOf);
+ofLastRelease(interfaceOf, outputOf, unitsOf, recordKindsOf);

@@ -50,7 +50,7 @@ function printRun(session: Session, spec: Spec, journals: Journals, runName: str
     throw new QuorateError("E_NO_RUN", `${runName} is a member, not a run`, { found: runName, next: logOrLogs });
   const run = runNamed(runs, runName);
   const events = parseJournal(journals.get(run) ?? "", run);
-  for (const event of events) session.event(eventJson(event, { spec }));
+  for (const event of events) session.event(eventJson(event));
   session.print(...runLines(events, session.layout));
   return exit.done;
 }

@@ -32,7 +32,7 @@ export const verb: Verb = {
       digest,
     } = await plan(contextOf(session, options), { ...options, onEvent: surveyView(session) });
     const { versionSource, observation } = survey;
-    session.answer({ ...planJson(planned, survey), versionSource, digest });
+    session.answer({ ...planJson(planned), versionSource, digest });
     const textOf = (member: string, path: string): string | undefined => textOn(observation.hosts[member], path);
     const shown = { ...session.layout, versionSource, textOf: options.diff === false ? undefined : textOf };
     session[refused(planned) ? "note" : "print"](...planLines(planned, shown));

@@ -107,7 +107,7 @@ async function prepareOnEndpoints(
     site: { spec: survey.spec, world },
     question: { cluster: survey.spec.name, text, plan, needsName: warning !== undefined },
     plan,
-    // Results and events were released with this type. Without a cluster file, their `survey.spec` is the connection.
+    // Without a cluster file, the `survey.spec` is the connection.
     survey: survey as Survey,
     run: (run) =>
       applyListed({ ...job.planning, ...run, plan, survey, world: { ...world, keyWriter: job.keyWriter?.() } }),

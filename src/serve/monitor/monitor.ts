@@ -14,7 +14,6 @@ import type {
   RunRow,
   RunView,
 } from "./state.js";
-import type { NewDataNames } from "../../jobs/deprecated/new-data.js";
 
 export interface Monitor {
   /** Sorted by ID. From memory, like `get` and `history`. */
@@ -71,7 +70,7 @@ export interface MonitorOptions {
   readonly open: (
     spec: Spec,
     options: { readonly observing: boolean; readonly behindFence?: boolean; readonly readsQuota?: boolean },
-  ) => Promise<World & NewDataNames>;
+  ) => Promise<World>;
   /** The same for a cluster that has only endpoints: `openConnection`. Without it, such a cluster is not observed. */
   readonly connect?: ((connection: Connection) => Promise<ConnectedWorld & Pick<World, "close">>) | undefined;
   /** A cluster that no file describes. It is observed instead of `settings.clusters`. */

@@ -1,5 +1,5 @@
 /** Each release creates a real cluster with its records and journals, and today's build takes over. */
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { said } from "../../cli/quorate.js";
@@ -98,28 +98,6 @@ export function clusterOf(release: Release): void {
     expect(ended.stdout).toMatch(restores ? /^planned\n.*^result\n$/ms : /^done\n$/);
     expect(cluster.pids().filter((pid) => pids.includes(pid))).toEqual(restores ? [] : pids);
     await cluster.must("plan");
-  });
-
-  it("answers a program that uses the deprecated names", async () => {
-    // Supplied binaries do not count as cached versions.
-    for (const arch of ["amd64", "arm64"]) mkdirSync(cluster.at(`cache/releases/3.5.1-${arch}`));
-    const ended = await cluster.runProgram(readFileSync(join(import.meta.dirname, "..", "first-program.mjs"), "utf8"));
-    expect(ended.code, said(ended)).toBe(0);
-    const { members } = await cluster.json<{ members: { memberId: string }[] }>("status");
-    expect(JSON.parse(ended.stdout)).toMatchObject({
-      roster: ["etcd-0", "etcd-1", "etcd-2"],
-      peers: members
-        .slice(1)
-        .map(({ memberId }) => memberId)
-        .sort(),
-      cached: ["3.5.1"],
-      bootId: readFileSync("/proc/sys/kernel/random/boot_id", "utf8").trim(),
-      mark: expect.stringContaining('"member":"etcd-0"'),
-      facts: { place: "wanted", reach: "yes", mark: "yes", roomy: "yes", listedAt: expect.stringMatching(/^https:/) },
-      stop: { kind: "stop-member", graceSeconds: 15 },
-      wanted: [expect.stringMatching(/^[0-9a-f]+$/)],
-      mayPass: false,
-    });
   });
 
   it("is backed up and restored by today's build", async () => {

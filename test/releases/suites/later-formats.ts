@@ -7,6 +7,7 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import { openPasswords } from "../../../src/adapters/pki/user-passwords.js";
 import { openLedger } from "../../../src/adapters/records/folder-ledger.js";
 import * as library from "../../../src/index.js";
+import type { takeBackup } from "../../../src/jobs/backup/take-backup.js";
 import { healthLines, said } from "../../cli/quorate.js";
 import { MemoryNode, pki, specOf } from "../../control-plane/node.js";
 import { clientOptions } from "../../workload/child.js";
@@ -85,7 +86,7 @@ export function laterFormatsOf(release: Release): void {
   });
 
   it("a backup gives back its files of the control plane", async () => {
-    const released = await importBuilt<typeof library>(release.folder, "index.js");
+    const released = await importBuilt<typeof library & { takeBackup: typeof takeBackup }>(release.folder, "index.js");
     const spec = await released.loadSpec(cluster.at("cluster.yaml"));
     const withFiles = { ...spec, backup: { ...spec.backup!, controlPlane: true } };
     const world = await released.openWorld(withFiles);

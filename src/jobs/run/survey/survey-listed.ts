@@ -30,7 +30,6 @@ export async function surveyListed(connection: Connection, world: UpkeepWorld): 
   return {
     spec: { ...connection, members: servingVoters(observation) },
     observation,
-    seen: observation,
     version: running.at(-1) ?? "",
     versionSource: "what the cluster runs",
     versions: [],
@@ -40,7 +39,6 @@ export async function surveyListed(connection: Connection, world: UpkeepWorld): 
     saved: [],
     warnings: [],
     pathWarnings: [],
-    told: [],
     blocked: undefined,
   };
 }

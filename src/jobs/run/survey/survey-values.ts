@@ -25,8 +25,6 @@ export interface Survey<C extends Connection = Spec> {
    */
   readonly spec: C;
   readonly observation: Observation;
-  /** @deprecated Use `observation`. */
-  readonly seen: Observation;
   readonly version: string;
   /** Where the version comes from, in words. */
   readonly versionSource: string;
@@ -44,8 +42,6 @@ export interface Survey<C extends Connection = Spec> {
   readonly unpinned?: string | undefined;
   /** Warnings about the upgrade path. */
   readonly pathWarnings: readonly Problem[];
-  /** @deprecated Use `pathWarnings`. */
-  readonly told: readonly Problem[];
   /** Why there is no upgrade path to the version; undefined when there is one. */
   readonly blocked: UpgradePath["blocked"];
   /** Another operator's run that is later than this operator's last. */

@@ -120,12 +120,10 @@ export async function survey(fileSpec: Spec, world: World, goal: Goal = "running
   return {
     spec: withUnexpected(clears ? withVacated(present, factsOf(spec, latest, versions, formed)) : present, latest),
     observation: latest,
-    seen: latest,
     version,
     versionSource: source,
     versions,
     ...upgradePath,
-    told: upgradePath.pathWarnings,
     ...{ formed, from },
     saved: [...new Set(saved)].sort(),
     warnings,
