@@ -6,7 +6,7 @@ import { drillName } from "../cluster-file/drill.js";
 import type { JobEvent } from "../jobs/events.js";
 import { drillLines, leftOutLines } from "../render/drill-text.js";
 import { problemLines } from "../render/error-text.js";
-import { demandWritable, writeOutput } from "../jobs/run/output-file.js";
+import { demandWritable, writeOutput } from "../base/files/output-file.js";
 import type { Session } from "./session.js";
 
 export interface DrillFiles {

@@ -4,7 +4,7 @@ import type { Diagnosis } from "../engine/diagnosis/diagnosis.js";
 import type { ClusterEvidence } from "../engine/diagnosis/evidence/cluster-evidence.js";
 import { drillsHtml, type DrillSeries } from "../render/report/drills.js";
 import { reportHtml, type ReportAssets } from "../render/report/report.js";
-import { writeOutput } from "../jobs/run/output-file.js";
+import { writeOutput } from "../base/files/output-file.js";
 
 /** Only its owner may read the file, since it has log lines and names of keys. */
 export async function writeReport(path: string, evidence: ClusterEvidence, diagnosis: Diagnosis): Promise<void> {

@@ -1,5 +1,5 @@
 /** Writing the session's cluster file. */
-import { createFile, demandNoFile } from "../jobs/run/write-cluster-file.js";
+import { createFile, demandNoFile } from "../cluster-file/write-file.js";
 import type { Session } from "./session.js";
 
 /** @throws QuorateError E_FILE_EXISTS */

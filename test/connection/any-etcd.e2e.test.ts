@@ -9,7 +9,7 @@ import type { Connection } from "../../src/cluster-file/connection.js";
 import { withBackupKeys } from "../../src/data/archive/replayed.js";
 import { fetchSnapshot, readContext } from "../../src/data/backup/fetch.js";
 import type { KeySet } from "../../src/data/keys/key-set.js";
-import { observeApi } from "../../src/jobs/heal/watch/api.js";
+import { observeApi } from "../../src/jobs/watch/api.js";
 import { runArchive } from "../../src/jobs/archive/run-archive.js";
 import { takeBackup } from "../../src/jobs/backup/take-backup.js";
 import { hashCheck, health } from "../../src/jobs/connect/ask-health.js";

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
 import type { ClusterEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
 import { Examiner } from "../../src/serve/monitor/examiner.js";
-import type { ApiState } from "../../src/jobs/heal/watch/api.js";
+import type { ApiState } from "../../src/jobs/watch/api.js";
 
 const stateWith = (silent?: string): ApiState => ({
   health: silent === undefined ? "healthy" : "degraded",

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import type { MetricsReading } from "../../src/engine/diagnosis/evidence/api-evidence.js";
 import { addPoint, historyOf, type Points } from "../../src/serve/monitor/history.js";
-import { speedOf, withReading } from "../../src/serve/monitor/observe/metrics.js";
+import { speedOf, withReading } from "../../src/jobs/watch/metrics.js";
 
 const fsync = "etcd_disk_wal_fsync_duration_seconds_bucket";
 

@@ -11,7 +11,7 @@ import { writeRequests } from "../../src/adapters/pki/write-requests.js";
 import { temporaryName } from "../../src/base/files/durable-file.js";
 import { folderOf } from "../../src/data/backup/names.js";
 import { chainFolder } from "../../src/data/archive/segment-name.js";
-import { writeOutput } from "../../src/jobs/run/output-file.js";
+import { writeOutput } from "../../src/base/files/output-file.js";
 import { writeFolder } from "../../src/jobs/export/clients/export-client.js";
 import { quorate } from "../cli/memory-terminal.js";
 import { databaseOf, withDigest } from "../files/sample-database.js";

@@ -1,6 +1,6 @@
 /** The timeline of the backups in a real browser. */
 import { afterAll, expect, it } from "vitest";
-import type { BackupMark, LocationTimeline } from "../../src/jobs/backup/timeline-types.js";
+import type { BackupMark, LocationTimeline } from "../../src/jobs/watch/timeline-types.js";
 import { needProgram } from "../support/programs.js";
 import { expectText, expectUsable, newPage } from "./browser.js";
 import { launch, signIn } from "./chromium.js";

@@ -1,7 +1,7 @@
 /** `quorate state export [FILE]`. */
 import { resolve } from "node:path";
 import { count } from "../../base/errors/count.js";
-import { exportRecords } from "../../adapters/records/export.js";
+import { exportRecords } from "../../jobs/state/export.js";
 import { secretsOf, type SecretOptions } from "../secrets.js";
 import { exit, type Session } from "../session.js";
 import { specOf } from "../world.js";

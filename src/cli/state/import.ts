@@ -1,6 +1,6 @@
 /** `quorate state import FILE`. */
 import { resolve } from "node:path";
-import { importRecords } from "../../adapters/records/import.js";
+import { importRecords } from "../../jobs/state/import.js";
 import { readIdentityFile, readStateFile } from "../../adapters/records/state-file.js";
 import { quorateText } from "../../base/errors/instructions.js";
 import { invocationOf } from "../connection/access.js";

@@ -10,7 +10,7 @@ import { doctor, doctorWithoutCluster, type DoctorOptions, type Examination } fr
 import { doctorLines, planningLines, sampleLines } from "../../render/doctor-text.js";
 import { idleHealingLines, offerLines, repairJson } from "../../render/repair-text.js";
 import { timelineLines } from "../../render/timeline-text.js";
-import { demandWritable } from "../../jobs/run/output-file.js";
+import { demandWritable } from "../../base/files/output-file.js";
 import { declareConnection, waysToRoot } from "../connection/flags.js";
 import { forRepair } from "../connection/for-repair.js";
 import { isUnderSudo } from "../connection/sudo.js";

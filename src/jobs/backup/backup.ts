@@ -8,7 +8,7 @@ import { signingKeyPath } from "../../data/backup/signing-key.js";
 import type { ConnectedWorld } from "../../world/world.js";
 import type { Context } from "../connect/context.js";
 import { inTransfer, type JobOptions } from "../run/job.js";
-import { backupRound, type Round } from "./backup-round.js";
+import { backupRound, type Round } from "./round.js";
 import { backupState } from "./backup-state.js";
 
 export interface BackupOptions extends JobOptions {

@@ -20,7 +20,7 @@ import { withoutSecrets } from "../../engine/diagnosis/evidence/without-secrets.
 import { bundleText, damagedBundle, readBundle } from "./bundle.js";
 import { examineFiles, type FileSources } from "./examine-files.js";
 import type { ExaminedTargets } from "./hosts/examine-targets.js";
-import { demandWritable, writeOutput } from "../run/output-file.js";
+import { demandWritable, writeOutput } from "../../base/files/output-file.js";
 import type { ClusterOptions, Context } from "../connect/context.js";
 import { lastSearches } from "../connect/machines/searches.js";
 import type { ExaminedOverSsh, SshOptions } from "./examine-ssh.js";

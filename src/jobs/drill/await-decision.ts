@@ -8,7 +8,7 @@ import { wait, type Case, type Decision } from "../heal/decision.js";
 import { decide } from "../heal/policy.js";
 import { isServingVoter, sightOf, withSight, type History, type Sight } from "../heal/sight.js";
 import { noHealingMemory, type HealingMemory } from "../heal/stored.js";
-import { observeApi } from "../heal/watch/api.js";
+import { observeApi } from "../watch/api.js";
 import type { HostSite } from "../../world/upkeep-world.js";
 import type { Context } from "../connect/context.js";
 import { doctor } from "../doctor/doctor.js";

@@ -10,7 +10,7 @@ import type { JobEvent } from "../events.js";
 import type { HealAction, Hold } from "../heal/decision.js";
 import { closedPort } from "../heal/spare-ports.js";
 import type { HealingMemory } from "../heal/stored.js";
-import { surveySpare, withSpare } from "../heal/survey-spare.js";
+import { surveySpare, withSpare } from "../heal/spares.js";
 import { rehearse } from "../rehearse/rehearse.js";
 import type { JobOptions } from "../run/job.js";
 import { awaitDecision } from "./await-decision.js";

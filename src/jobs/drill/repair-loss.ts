@@ -12,7 +12,7 @@ import type { Healed } from "./loss.js";
 import { isByDropIn } from "../../engine/conformance/deviation.js";
 import { faultOfSpare, objectionToPlan } from "../heal/admit.js";
 import { titleOf, type HealAction } from "../heal/decision.js";
-import { observeApi } from "../heal/watch/api.js";
+import { observeApi } from "../watch/api.js";
 import type { HostSite } from "../../world/upkeep-world.js";
 import type { ChangeOptions } from "../run/options.js";
 import type { Decide } from "../run/prepared.js";

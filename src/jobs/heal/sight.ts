@@ -5,8 +5,8 @@
 import type { PeerLink } from "../../adapters/etcd/cluster.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { isHostDown } from "../../engine/plan/hazards/reach.js";
-import type { ApiState, Clues } from "./watch/api.js";
-import type { MemberState } from "./watch/api-state.js";
+import type { ApiState, Clues } from "../watch/api.js";
+import type { MemberState } from "../watch/api-state.js";
 import { diskFaultOn, signOn, type DiskFault, type HostSign } from "./host-signs.js";
 
 /** One observation, without the values that change all the time. */

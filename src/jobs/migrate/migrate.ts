@@ -4,7 +4,7 @@ import { lineOf } from "../../base/versions/versions.js";
 import { containerIn, program } from "../../platforms/bitnami/migration/translate.js";
 import { openUpkeep } from "../../world/open-upkeep.js";
 import type { ConnectedWorld } from "../../world/world.js";
-import { backupRound } from "../backup/backup-round.js";
+import { backupRound } from "../backup/round.js";
 import { watchSigningKey } from "../backup/backup.js";
 import type { Context } from "../connect/context.js";
 import { demandSameName, obtainConsent, type ConsentOptions, type NameOptions } from "../run/consent.js";

@@ -18,7 +18,7 @@ import { platformKeeps } from "../../platforms/of-cluster.js";
 import { openBackups } from "../../world/open-backups.js";
 import type { Context } from "../connect/context.js";
 import type { JobOptions } from "../run/job.js";
-import { createFile } from "../run/write-cluster-file.js";
+import { createFile } from "../../cluster-file/write-file.js";
 import type { BackupChoice } from "./source.js";
 
 /** A cluster file that exists is kept, so the operator can name new hosts in it. */

@@ -26,7 +26,7 @@ import type { World } from "../../world/world.js";
 import { obtainConsent, type NameOptions } from "./consent.js";
 import type { Context } from "../connect/context.js";
 import { inPhase, inSurvey, progressOf } from "./job.js";
-import { replaceClusterFile } from "./write-cluster-file.js";
+import { replaceClusterFile } from "../../cluster-file/write-file.js";
 import type { ChangeOptions, TrialOptions } from "./options.js";
 import { preparedOf, unapplied, type Applicable, type Prepared } from "./prepared.js";
 import { hasEnded, type ChangeResult } from "./result.js";

@@ -4,7 +4,7 @@ import type { Spec } from "../../cluster-file/spec.js";
 import { textWithUsers } from "../../cluster-file/text/added-users.js";
 import type { UserAddition } from "../../cluster-file/user-addition.js";
 import type { Context } from "../connect/context.js";
-import { replaceClusterFile } from "./write-cluster-file.js";
+import { replaceClusterFile } from "../../cluster-file/write-file.js";
 
 /** @returns the text of the file with these users; undefined when quorate cannot edit its section `auth` */
 export function fileWithUsers(context: Context, spec: Spec, additions: readonly UserAddition[]): string | undefined {

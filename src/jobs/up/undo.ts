@@ -4,7 +4,7 @@ import { adviceFor, demandNotKept } from "../../platforms/of-cluster.js";
 import { earlierFile, wayBack } from "./way-back.js";
 import { obtainConsent } from "../run/consent.js";
 import type { Context } from "../connect/context.js";
-import { replaceClusterFile } from "../run/write-cluster-file.js";
+import { replaceClusterFile } from "../../cluster-file/write-file.js";
 import { applyQuestion, changeAndCheck } from "../run/change.js";
 import { planningOf, type Allowances, type ChangeOptions } from "../run/options.js";
 import { hasEnded, type ChangeResult } from "../run/result.js";

@@ -8,8 +8,8 @@ import type { ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-ev
 import { withMaskedKeys } from "../../engine/diagnosis/evidence/mask-keys.js";
 import { withoutSecrets } from "../../engine/diagnosis/evidence/without-secrets.js";
 import { repairFor, type NoRepair, type Repair } from "../../engine/diagnosis/repair.js";
-import type { ApiState } from "../../jobs/heal/watch/api.js";
-import { diagnosisOf } from "../../jobs/heal/watch/diagnosis.js";
+import type { ApiState } from "../../jobs/watch/api.js";
+import { diagnosisOf } from "../../jobs/watch/evidence.js";
 import { messageOf } from "./problems.js";
 import type { Diagnosis, Examination } from "./state.js";
 

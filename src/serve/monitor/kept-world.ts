@@ -2,7 +2,7 @@
 import type { Connection } from "../../cluster-file/connection.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { withoutAccess } from "../../world/access.js";
-import type { OpenCluster } from "./open-cluster.js";
+import type { OpenCluster } from "../../jobs/watch/open-cluster.js";
 
 interface Opened {
   readonly connection: Connection;

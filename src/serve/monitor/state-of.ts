@@ -8,7 +8,7 @@ import { fileWords } from "./cluster-files.js";
 import { driftOf } from "./drift.js";
 import { figuresOf } from "./figures.js";
 import { incidentViews } from "./heal/incidents.js";
-import { withSpeed } from "./observe/metrics.js";
+import { withSpeed } from "../../jobs/watch/metrics.js";
 import { withoutLogins } from "./problems.js";
 import { unavailableIn } from "./runs/unavailable.js";
 import { schedulesOf } from "./schedule/due.js";

@@ -8,14 +8,14 @@ import type { Diagnosis } from "../../engine/diagnosis/diagnosis.js";
 import type { Finding } from "../../engine/diagnosis/finding.js";
 import type { DiskState } from "../../engine/observe/member-disk.js";
 import type { DrillCharts } from "../../render/chart-data.js";
-import type { BackupMark, LocationTimeline } from "../../jobs/backup/timeline-types.js";
-import type { ApiState } from "../../jobs/heal/watch/api-state.js";
+import type { BackupMark, LocationTimeline } from "../../jobs/watch/timeline-types.js";
+import type { ApiState } from "../../jobs/watch/api-state.js";
 import type { HealingState, Incident } from "./incident-state.js";
 import type { RehearsalsState } from "./rehearsal-state.js";
 import type { PlanView, ProblemView, RunRow, Unavailable } from "./views.js";
 import type { ClientHost } from "../../engine/plan/clients/client-host.js";
 
-export type * from "../../jobs/heal/watch/api-state.js";
+export type * from "../../jobs/watch/api-state.js";
 export type * from "./incident-state.js";
 export type * from "./rehearsal-state.js";
 export type * from "./views.js";

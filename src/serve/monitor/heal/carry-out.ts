@@ -11,7 +11,7 @@ import type { Decide, Prepared } from "../../../jobs/run/prepared.js";
 import type { Question } from "../../../jobs/run/consent.js";
 import type { Context } from "../../../jobs/connect/context.js";
 import type { JobEvent } from "../../../jobs/events.js";
-import { withSpare } from "../../../jobs/heal/survey-spare.js";
+import { withSpare } from "../../../jobs/heal/spares.js";
 import { messageOf } from "../problems.js";
 import { provenBackup } from "../runs/backup-tasks.js";
 import { fixCommand } from "../runs/fix-task.js";

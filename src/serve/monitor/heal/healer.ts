@@ -3,7 +3,7 @@ import { pauseOf } from "../../../adapters/records/healing.js";
 import { noHealing, type HealSpec } from "../../../cluster-file/heal.js";
 import { milliseconds } from "../../../base/time/monotonic.js";
 import { deadlineOf } from "../../../engine/observe/health.js";
-import type { ApiState } from "../../../jobs/heal/watch/api.js";
+import type { ApiState } from "../../../jobs/watch/api.js";
 import type { HealingPause, HealingState, RunRow } from "../state.js";
 import type { Watched } from "../watched.js";
 import { backUpFirst, carryOut } from "./carry-out.js";

@@ -1,7 +1,7 @@
 /** The list of incidents, newest first: when one begins and ends, its cause, and its entries. */
 import { tasksAfter, type Replacement } from "../../../cluster-file/replacements.js";
 import { isOutage as isOutageFinding } from "../../../engine/diagnosis/rank.js";
-import type { ApiState } from "../../../jobs/heal/watch/api.js";
+import type { ApiState } from "../../../jobs/watch/api.js";
 import { isOutage } from "../outage.js";
 import type { Diagnosis, Incident, IncidentCause, IncidentEntry } from "../state.js";
 import { seeDoctor } from "../../../jobs/heal/decision.js";

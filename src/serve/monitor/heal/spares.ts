@@ -2,7 +2,7 @@
 import { digestOf } from "../../../base/files/digest.js";
 import type { HealSpec } from "../../../cluster-file/heal.js";
 import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
-import { surveySpare, withSpare } from "../../../jobs/heal/survey-spare.js";
+import { surveySpare, withSpare } from "../../../jobs/heal/spares.js";
 import type { World } from "../../../world/world.js";
 import { messageOf } from "../problems.js";
 import type { SpareState } from "../state.js";

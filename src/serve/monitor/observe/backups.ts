@@ -12,7 +12,7 @@ import { specBehind, type Connection } from "../../../cluster-file/connection.js
 import { siteOfCluster } from "../../../platforms/of-cluster.js";
 import { backupState } from "../../../jobs/backup/backup-state.js";
 import { reasonsByBackup } from "../../../jobs/backup/prune-backups.js";
-import { timelinesOf, withLatestSpans } from "../../../jobs/backup/timeline.js";
+import { timelinesOf, withLatestSpans } from "../../../jobs/watch/timeline.js";
 import type { BackupWorld } from "../../../world/world.js";
 import type { AdviceState, BackupRow, BackupsState } from "../state.js";
 import { signsOf, vaultSigns, type BackupSigns } from "./backup-signs.js";

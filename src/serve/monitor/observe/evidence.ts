@@ -2,10 +2,10 @@
 import type { ClusterEvidence } from "../../../engine/diagnosis/evidence/cluster-evidence.js";
 import { examineCluster, examineConnection } from "../../../jobs/doctor/examine-cluster.js";
 import type { ExamineOptions } from "../../../jobs/doctor/examine-members.js";
-import type { OpenCluster } from "../open-cluster.js";
+import type { OpenCluster } from "../../../jobs/watch/open-cluster.js";
 import type { Diagnosis } from "../state.js";
-import { diagnosisOf } from "../../../jobs/heal/watch/diagnosis.js";
-import { lastTwo, type MetricsState } from "./metrics.js";
+import { diagnosisOf } from "../../../jobs/watch/evidence.js";
+import { lastTwo, type MetricsState } from "../../../jobs/watch/metrics.js";
 
 /** @param since readings from before this time are left out */
 export function diagnoseObserved(evidence: ClusterEvidence, read: MetricsState | undefined, since: number): Diagnosis {

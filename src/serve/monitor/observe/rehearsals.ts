@@ -2,7 +2,7 @@
 import type { Rehearsal, RehearsalProblem } from "../../../adapters/records/rehearsal.js";
 import { adviseOnRehearsals, canRehearse } from "../../../engine/diagnosis/advice/rehearsals.js";
 import { lastRehearsals } from "../../../jobs/run/last-rehearsals.js";
-import type { OpenCluster } from "../open-cluster.js";
+import type { OpenCluster } from "../../../jobs/watch/open-cluster.js";
 import { withoutLogins } from "../problems.js";
 import type { AdviceState, ProblemView, RehearsalState, RehearsalsState } from "../state.js";
 

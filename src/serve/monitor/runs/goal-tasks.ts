@@ -12,7 +12,7 @@ import type { Context } from "../../../jobs/connect/context.js";
 import { defrag } from "../../../jobs/defrag/defrag.js";
 import { drill as runDrill, type DrillResult } from "../../../jobs/drill/drill.js";
 import type { Survey } from "../../../jobs/run/survey/survey.js";
-import { contextIn } from "../open-cluster.js";
+import { contextIn } from "../../../jobs/watch/open-cluster.js";
 import { planView } from "./plan-view.js";
 import { endOf, type PlannedTask, type Task } from "./task.js";
 import type { ClientChoices } from "../../../engine/plan/clients/scene.js";

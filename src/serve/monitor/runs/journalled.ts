@@ -6,7 +6,7 @@ import { holderOf } from "../../../engine/apply/lock.js";
 import { failureOf } from "../../../engine/apply/step-events.js";
 import { QuorateError, QuorateErrors } from "../../../base/errors/errors.js";
 import { stateOwnerOf } from "../../../engine/plan/desired.js";
-import type { OpenCluster } from "../open-cluster.js";
+import type { OpenCluster } from "../../../jobs/watch/open-cluster.js";
 import { endOf, type Ended, type RunContext } from "./task.js";
 
 /**

@@ -14,7 +14,7 @@ import type { BackupChoice } from "../../../jobs/restore/source.js";
 import { outcomeText } from "../../../render/last-rehearsals-text.js";
 import { titleOf } from "../../../render/rehearsal-text.js";
 import { lockHolders } from "../../../jobs/run/locking.js";
-import type { OpenCluster } from "../open-cluster.js";
+import type { OpenCluster } from "../../../jobs/watch/open-cluster.js";
 import type { StepView } from "../state.js";
 import type { Watched } from "../watched.js";
 import { journalled } from "./journalled.js";

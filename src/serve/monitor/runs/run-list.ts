@@ -7,7 +7,7 @@ import { processRuns } from "../../../base/files/process-runs.js";
 import { runsIndex } from "../../../engine/observe/question.js";
 import { lockHolders } from "../../../jobs/run/locking.js";
 import { readJournals } from "../../../jobs/run/journals.js";
-import type { OpenCluster } from "../open-cluster.js";
+import type { OpenCluster } from "../../../jobs/watch/open-cluster.js";
 import type { RunRow, RunView } from "../state.js";
 import { ifReadable, runRow, runView } from "./run-view.js";
 

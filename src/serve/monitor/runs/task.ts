@@ -4,7 +4,7 @@ import type { Listener } from "../../../engine/apply/events.js";
 import type { Connection } from "../../../cluster-file/connection.js";
 import { invariant, QuorateError } from "../../../base/errors/errors.js";
 import { withAccess } from "../../../world/access.js";
-import { openCluster, type OpenCluster } from "../open-cluster.js";
+import { openCluster, type OpenCluster } from "../../../jobs/watch/open-cluster.js";
 import type { JobResult, Prepared } from "../state.js";
 import type { Watched } from "../watched.js";
 

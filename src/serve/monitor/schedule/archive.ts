@@ -4,7 +4,7 @@ import type { Connection } from "../../../cluster-file/connection.js";
 import type { ArchiveEvent } from "../../../data/archive/events.js";
 import { scheduleOf } from "../../../data/backup/schedule.js";
 import { archive } from "../../../jobs/archive/archive.js";
-import { contextIn, openCluster } from "../open-cluster.js";
+import { contextIn, openCluster } from "../../../jobs/watch/open-cluster.js";
 import { messageOf } from "../problems.js";
 import { journalled } from "../runs/journalled.js";
 import type { ArchiveState } from "../state.js";

@@ -1,10 +1,10 @@
 /** The files that doctor and drills write. They name hosts and keys, so only their owner may read them. */
 import { access, constants, lstat } from "node:fs/promises";
 import { dirname } from "node:path";
-import { QuorateError } from "../../base/errors/errors.js";
-import { readStart, whyUnreadable } from "../../base/files/bounded-file.js";
-import { replaceFile } from "../../base/files/durable-file.js";
-import { ignoreFileInGit } from "../../base/files/git-ignore.js";
+import { QuorateError } from "../errors/errors.js";
+import { readStart, whyUnreadable } from "./bounded-file.js";
+import { replaceFile } from "./durable-file.js";
+import { ignoreFileInGit } from "./git-ignore.js";
 
 const beginnings = {
   bundle: /^\{"format":\d+,"kind":"bundle of doctor"/,

@@ -1,21 +1,21 @@
 /** The frequent observation: status, member list, a read and a proposal of each member. It needs no host. */
-import type { Connection } from "../../../cluster-file/connection.js";
-import type { ClusterEvidence } from "../../../engine/diagnosis/evidence/cluster-evidence.js";
-import { withMaskedKeys } from "../../../engine/diagnosis/evidence/mask-keys.js";
-import { evidenceOf, type Answers } from "../../../engine/diagnosis/evidence/of-observation.js";
-import { withoutSecrets } from "../../../engine/diagnosis/evidence/without-secrets.js";
-import type { SeenMembers } from "../../../engine/observe/identify-members.js";
-import { freshest, readListing } from "../../../engine/observe/member-list.js";
-import { apiServerOf, servingUrl, type Observation } from "../../../engine/observe/observation.js";
-import { observeEndpoints, withPublished } from "../../../engine/observe/observe.js";
-import { raisedAlarms } from "../../../engine/diagnosis/verdict/alarms.js";
-import { judgeCluster } from "../../../engine/diagnosis/verdict/judge-cluster.js";
-import { observeAnswers } from "../../../engine/diagnosis/verdict/observe-answers.js";
-import type { ConnectionWorld } from "../../../world/world.js";
+import type { Connection } from "../../cluster-file/connection.js";
+import type { ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
+import { withMaskedKeys } from "../../engine/diagnosis/evidence/mask-keys.js";
+import { evidenceOf, type Answers } from "../../engine/diagnosis/evidence/of-observation.js";
+import { withoutSecrets } from "../../engine/diagnosis/evidence/without-secrets.js";
+import type { SeenMembers } from "../../engine/observe/identify-members.js";
+import { freshest, readListing } from "../../engine/observe/member-list.js";
+import { apiServerOf, servingUrl, type Observation } from "../../engine/observe/observation.js";
+import { observeEndpoints, withPublished } from "../../engine/observe/observe.js";
+import { raisedAlarms } from "../../engine/diagnosis/verdict/alarms.js";
+import { judgeCluster } from "../../engine/diagnosis/verdict/judge-cluster.js";
+import { observeAnswers } from "../../engine/diagnosis/verdict/observe-answers.js";
+import type { ConnectionWorld } from "../../world/world.js";
 import type { ApiState, MemberState } from "./api-state.js";
-import { diagnosisOf } from "./diagnosis.js";
+import { diagnosisOf } from "./evidence.js";
 import { memberState } from "./member.js";
-import { standingStop } from "../../../engine/observe/stop-record.js";
+import { standingStop } from "../../engine/observe/stop-record.js";
 
 export type { ApiState };
 

@@ -6,12 +6,12 @@ import type { Ledger } from "../../adapters/records/ledger.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { specBehind, type Connection } from "../../cluster-file/connection.js";
 import type { Spec } from "../../cluster-file/spec.js";
-import type { Context } from "../../jobs/connect/context.js";
-import { withMembersFound } from "../../jobs/connect/workload/of-file.js";
-import { connectionContext, worldContext } from "../../jobs/connect/world-context.js";
+import type { Context } from "../connect/context.js";
+import { withMembersFound } from "../connect/workload/of-file.js";
+import { connectionContext, worldContext } from "../connect/world-context.js";
 import { connectedWorld } from "../../world/connected.js";
 import type { ConnectedWorld, World } from "../../world/world.js";
-import type { MonitorOptions } from "./monitor.js";
+import type { MonitorOptions } from "../../serve/monitor/monitor.js";
 
 export interface OpenCluster {
   /** With the members that were found, where a file names pods or containers. */

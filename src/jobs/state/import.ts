@@ -7,8 +7,8 @@ import { ifThere } from "../../base/files/if-there.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { parseSpec, readNamed } from "../../cluster-file/load.js";
 import { decodeText } from "../../cluster-file/text/document.js";
-import { parseBundle, type RecordsBundle } from "./bundle.js";
-import { unseal, type Key } from "./seal.js";
+import { parseBundle, type RecordsBundle } from "../../adapters/records/bundle.js";
+import { unseal, type Key } from "../../adapters/records/seal.js";
 
 export interface ImportOptions {
   readonly content: Uint8Array;

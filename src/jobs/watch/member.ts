@@ -1,12 +1,12 @@
 /** The answers of one member as its state. */
-import { EtcdError } from "../../../adapters/etcd/cluster.js";
-import { quotaOf } from "../../../engine/observe/database.js";
-import { highest, lagOf, servingIn, type ServingEndpoint } from "../../../engine/observe/observation.js";
-import { nameOfId } from "../../../engine/diagnosis/verdict/alarms.js";
-import type { Answers } from "../../../engine/diagnosis/evidence/of-observation.js";
-import type { MemberVerdict } from "../../../engine/observe/verdict.js";
-import { judgeVersion } from "../../../base/versions/policy.js";
-import { isExactVersion, isPrerelease } from "../../../base/versions/versions.js";
+import { EtcdError } from "../../adapters/etcd/cluster.js";
+import { quotaOf } from "../../engine/observe/database.js";
+import { highest, lagOf, servingIn, type ServingEndpoint } from "../../engine/observe/observation.js";
+import { nameOfId } from "../../engine/diagnosis/verdict/alarms.js";
+import type { Answers } from "../../engine/diagnosis/evidence/of-observation.js";
+import type { MemberVerdict } from "../../engine/observe/verdict.js";
+import { judgeVersion } from "../../base/versions/policy.js";
+import { isExactVersion, isPrerelease } from "../../base/versions/versions.js";
 import type { MemberState } from "./api-state.js";
 
 export function memberState(

@@ -6,11 +6,11 @@ import {
   seriesOf,
   valueIn,
   type Labels,
-} from "../../../engine/diagnosis/judges/metrics.js";
-import type { MetricsEvidence, MetricsReading } from "../../../engine/diagnosis/evidence/api-evidence.js";
-import { readMetrics } from "../../../jobs/doctor/sample.js";
-import type { ConnectionWorld } from "../../../world/world.js";
-import type { MemberState, Speed } from "../state.js";
+} from "../../engine/diagnosis/judges/metrics.js";
+import type { MetricsEvidence, MetricsReading } from "../../engine/diagnosis/evidence/api-evidence.js";
+import { readMetrics } from "../doctor/sample.js";
+import type { ConnectionWorld } from "../../world/world.js";
+import type { MemberState, Speed } from "../../serve/monitor/state.js";
 
 export interface MetricsState {
   /** By name. A member whose last reading failed has no entry. */

@@ -9,11 +9,11 @@ import { QuorateError } from "../../base/errors/errors.js";
 import { backupOf, defaultVault } from "../../cluster-file/backup-spec.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { platformKeeps } from "../../platforms/of-cluster.js";
-import { pkiFolder } from "../pki/files.js";
-import { removeStrayKeys } from "../pki/stray-keys.js";
-import { bundleText, type RecordsEntry } from "./bundle.js";
-import { isCaKey, withoutCaKeys } from "./ca-keys.js";
-import { seal, type Lock } from "./seal.js";
+import { pkiFolder } from "../../adapters/pki/files.js";
+import { removeStrayKeys } from "../../adapters/pki/stray-keys.js";
+import { bundleText, type RecordsEntry } from "../../adapters/records/bundle.js";
+import { isCaKey, withoutCaKeys } from "../../adapters/records/ca-keys.js";
+import { seal, type Lock } from "../../adapters/records/seal.js";
 
 export interface ExportOptions {
   readonly lock: Lock;
