@@ -40,6 +40,62 @@ const floors = [
   "cli",
 ];
 
+/**
+ * The topics of `src/jobs`, each with its first files. A topic imports only from those before it, and from `connect` and
+ * `run`, which use no job. `cli` and `serve` start work only through a first file.
+ */
+const topics = {
+  explain: ["explain"],
+  init: ["init"],
+  state: ["export", "import", "rebuild"],
+  unlock: ["unlock"],
+  logs: ["log", "logs"],
+  adopt: ["adopt"],
+  backup: ["backup", "backups", "control-plane", "copy", "pin", "prune", "schedule", "verify", "verify-snapshot"],
+  archive: ["archive", "merge", "status", "verify"],
+  keys: ["activity", "du", "history", "import", "read-file", "read-keys", "restore", "restore-namespace", "revision-source"],
+  status: ["hash-check", "health", "status"],
+  up: ["destroy", "plan", "restart", "stop", "undo", "up"],
+  defrag: ["compact", "defrag", "recover-space"],
+  restore: ["restore", "to-dir", "undo"],
+  recover: ["rebuild", "recover"],
+  certs: ["certs", "csr", "export", "issue", "on-hosts/list", "on-hosts/renew", "renew", "revoke", "rotate-ca"],
+  export: ["client", "environment", "flannel-network", "monitoring"],
+  rehearse: ["rehearse"],
+  doctor: ["doctor", "fix", "measure", "run-repair"],
+  upgrade: ["check", "upgrade"],
+  migrate: ["migrate"],
+  advise: ["advise"],
+  watch: ["api", "backups", "evidence", "hosts", "metrics", "open-cluster", "records"],
+  heal: ["end-stops", "heal", "spares"],
+  drill: ["drill", "drill-all", "drills"],
+};
+
+/** The ways to name a cluster, which give a job its context. */
+const ofConnect = [
+  "file-context",
+  "world-context",
+  "here/(here|kept-file|presets)",
+  "machines/(on-hosts|repair-spec)",
+  "workload/(find-workload|of-file)",
+];
+
+const firstFiles = Object.entries({ connect: ofConnect, ...topics })
+  .map(([topic, files]) => `^src/jobs/${topic}/(${files.join("|")})\\.ts$`)
+  .join("|");
+
+/** Modules of jobs that start no work: they only check or decide on values. `cli` and `serve` may import them. */
+const deciding = [
+  "certs/(certificate-rows|expiry-limits)",
+  "connect/snapshot/source-choice",
+  "drill/report",
+  "export/formats/.*",
+  "heal/(admit|decision|for-members|for-unfinished|host-signs|policy|sight|stored)",
+  "run/(check-options|result)",
+]
+  .map((files) => `^src/jobs/${files}\\.ts$`)
+  .join("|");
+
 /** Types and pure modules that rooms may share with each other. */
 const contracts = "^src/adapters/(host/(host|node)|etcd/cluster|pki/(authority|passwords)|release/release)\\.ts$";
 const pure =
@@ -88,7 +144,7 @@ module.exports = {
     between(
       "adapters-in-one-place",
       "only the composition roots import real hosts, clusters, authorities and releases",
-      "^src/(engine/(members|observe|copies|triage|diagnosis|plan|steps|apply)|render|jobs/export/formats)",
+      "^src/(engine/(members|observe|copies|triage|diagnosis|plan|steps|apply)|render|jobs/(export/formats|run/(apply-plan|survey/(survey|upgrade-path))\\.ts$|connect/ask-health|adopt/adopt-members))",
       "^src/adapters/(host|etcd|pki|release)/",
       {
         to: shared,
@@ -121,12 +177,41 @@ module.exports = {
         to: `${shared}|^src/adapters/pki/(pem|judge|validity|key-file|leaf-certificate|secret)\\.ts$`,
       },
     ),
-    between(
-      "members-are-read-once",
-      "what is done with members that were found does not reach into how doctor or adoption uses them",
-      "^src/jobs/connect/",
-      "^src/jobs/(adopt|doctor)/",
+    ...["connect|run", ...Object.keys(topics)].slice(0, -1).map((topic, index) =>
+      between(
+        "jobs-in-order",
+        "a topic of jobs imports only from those before it",
+        `^src/jobs/(${topic})/`,
+        `^src/jobs/(${Object.keys(topics).slice(index).join("|")})/`,
+      ),
     ),
+    between(
+      "jobs-in-order",
+      "a new topic of jobs needs its place in the order",
+      `^src/jobs/(?!(connect|run|${Object.keys(topics).join("|")})/)[^/]+/`,
+      "^src/",
+    ),
+    {
+      name: "through-the-first-file",
+      comment: "the command line and serve start work only through a job's first file",
+      severity: "error",
+      from: { path: "^src/(cli|serve|render)/" },
+      to: { path: "^src/jobs/", pathNot: `${firstFiles}|${deciding}`, dependencyTypesNot: ["type-only"] },
+    },
+    {
+      name: "deciding-starts-no-work",
+      comment: "what the command line and serve import beside the first files only checks or decides",
+      severity: "error",
+      from: { path: deciding },
+      to: { path: "^src/(jobs|world|data|engine/(apply|recovery))/", pathNot: deciding, dependencyTypesNot: ["type-only"] },
+    },
+    {
+      name: "no-circles-among-jobs",
+      comment: "the files of jobs have no circle, not through types or late imports either",
+      severity: "error",
+      from: { path: "^src/jobs/" },
+      to: { circular: true },
+    },
     between(
       "through-the-world",
       "the command line and the jobs reach hosts and etcd only through the world",

@@ -1,12 +1,11 @@
 /** `quorate export kubeadm`, `kube-apiserver`, `flannel` and `patroni`. */
 import { basename, join, posix } from "node:path";
 import { exportClient, forgetExport } from "../jobs/export/client.js";
-import { writeFlannelNetwork } from "../jobs/export/flannel-network.js";
+import { flannelNetwork, writeFlannelNetwork } from "../jobs/export/flannel-network.js";
 import type { Context } from "../jobs/connect/context.js";
 import { hanging } from "../render/wrap.js";
 import type { ClientName } from "../cluster-file/clients/client-kind.js";
 import type { ClientExport, ExportedClient } from "../jobs/export/clients/client-request.js";
-import { flannelNetwork } from "../jobs/export/clients/flannel-network.js";
 import { followChange } from "./follow-change.js";
 import { printDone } from "./print-result.js";
 import type { SecretOptions } from "./secrets.js";

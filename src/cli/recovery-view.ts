@@ -2,7 +2,7 @@
 import { quorateText } from "../base/errors/instructions.js";
 import { hasSuccessor } from "../cluster-file/replaced-member.js";
 import type { JobEvent } from "../jobs/events.js";
-import type { RecoverResult } from "../jobs/recover/recover.js";
+import type { RecoverResult } from "../jobs/recover/options.js";
 import { diagnosisJson, setAsideJson } from "../render/diagnosis-json.js";
 import { diagnosisLines } from "../render/diagnosis-text.js";
 import { setAsideLines } from "../render/set-aside-text.js";

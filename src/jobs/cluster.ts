@@ -11,11 +11,11 @@ import type { Advice } from "../engine/diagnosis/advice/advise.js";
 import type { ConnectionHealth } from "../engine/observe/endpoint-health.js";
 import type { HashComparison } from "../engine/observe/hashes.js";
 import type { UpgradeCheck } from "../engine/upgrade/check.js";
-import type { MergedArchive } from "./archive/archive-merge.js";
-import type { FollowOptions } from "./archive/archive.js";
+import type { MergedArchive } from "./archive/merge.js";
+import type { ArchiveOptions } from "./archive/archive.js";
 import type { ArchiveStatus } from "./archive/status.js";
 import type { VerifyArchiveOptions } from "./archive/verify.js";
-import type { Round } from "./backup/backup-round.js";
+import type { Round } from "./backup/round.js";
 import type { BackupOptions } from "./backup/backup.js";
 import type { Backups } from "./backup/backups.js";
 import type { ControlPlaneFiles, ControlPlaneFilesOptions } from "./backup/control-plane.js";
@@ -34,7 +34,8 @@ import type { RotateCaOptions } from "./certs/rotate-ca.js";
 import type { CompactOptions } from "./defrag/compact.js";
 import type { DefragOptions } from "./defrag/defrag.js";
 import type { RecoverSpaceOptions, RecoverSpaceResult } from "./defrag/recover-space.js";
-import type { DoctorOptions, Examination } from "./doctor/doctor.js";
+import type { DoctorOptions } from "./doctor/options.js";
+import type { Examination } from "./doctor/examination.js";
 import type { FixOptions, FixResult } from "./doctor/fix.js";
 import type { MeasureOptions } from "./doctor/measure.js";
 import type { Measurement } from "./doctor/measure/measurement.js";
@@ -49,13 +50,14 @@ import type { WriteKeysOptions } from "./keys/import.js";
 import type { ReadKeysOptions } from "./keys/read-keys.js";
 import type { RestoreNamespaceOptions, RestoreNamespaceResult } from "./keys/restore-namespace.js";
 import type { RestoreKeysOptions, RestoreKeysResult, RestoreNamedKeysOptions } from "./keys/restore.js";
-import type { FollowLogOptions, JournalsOptions, LogsOptions } from "./logs/logs.js";
+import type { FollowLogOptions, LogsOptions } from "./logs/logs.js";
+import type { JournalsOptions } from "./logs/log.js";
 import type { MigrateOptions } from "./migrate/migrate.js";
 import type { MigrateResult } from "./migrate/report.js";
 import type { RebuildOptions, RebuildResult } from "./recover/rebuild.js";
-import type { RecoverOptions, RecoverResult } from "./recover/recover.js";
+import type { RecoverOptions, RecoverResult } from "./recover/options.js";
 import type { RehearseOptions } from "./rehearse/rehearse.js";
-import type { RestoreOptions, RestoreResult } from "./restore/restore.js";
+import type { RestoreOptions, RestoreResult } from "./restore/options.js";
 import type { RestoreBackupToFolderOptions } from "./restore/to-dir.js";
 import type { RestoredFolders } from "./restore/to-dir/restored-folders.js";
 import type { JobOptions } from "./run/job.js";
@@ -142,7 +144,7 @@ export interface Cluster {
   /** Write the CAs and other files of kubeadm's control plane from a backup to a folder, in clear. */
   controlPlaneFiles(options: ControlPlaneFilesOptions): Promise<ControlPlaneFiles>;
   /** Store every change, until the signal is aborted or, with `once`, the archive has caught up. */
-  archive(options?: FollowOptions): Promise<void>;
+  archive(options?: ArchiveOptions): Promise<void>;
   /** The revisions that can be restored, and the lag of the archive. */
   archiveStatus(): Promise<ArchiveStatus>;
   /** Replay the archive up to a moment, and check the result in a throw-away etcd. */

@@ -22,7 +22,7 @@ import type { History } from "./drill/history.js";
 import type { MigrationPlan, MigrationStep } from "./migrate/report.js";
 import type { PlannedRecovery } from "./recover/plan-recovery.js";
 import type { ChangeResult } from "./run/result.js";
-import type { Examination } from "./doctor/doctor.js";
+import type { Examination } from "./doctor/examination.js";
 import type { Instructions } from "../base/errors/remedy.js";
 
 /**

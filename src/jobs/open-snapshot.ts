@@ -9,7 +9,7 @@ import { fileContext } from "./connect/file-context.js";
 import { readKeys } from "./keys/read-keys.js";
 import { du } from "./keys/du.js";
 import { restoreToFolder } from "./restore/to-dir.js";
-import type { ReadingChoice } from "./connect/snapshot/snapshot-file.js";
+import type { ReadingChoice } from "./connect/snapshot/source-choice.js";
 import { verifySnapshot } from "./backup/verify-snapshot.js";
 
 export interface SnapshotOptions

@@ -8,7 +8,7 @@ import type { Moment } from "../../src/data/archive/moment.js";
 import { withBackupKeys } from "../../src/data/archive/replayed.js";
 import { readSpecFile } from "../../src/cluster-file/load.js";
 import type { KeyValue, Kv } from "../../src/adapters/etcd/keys/api.js";
-import { runArchive } from "../../src/jobs/archive/run-archive.js";
+import { runArchive } from "../../src/jobs/archive/archive.js";
 import { openWorld } from "../../src/world/open.js";
 import { DatabaseCluster } from "../maintenance/database-cluster.js";
 import { until } from "../support/until.js";
@@ -54,7 +54,7 @@ export async function archivedCluster(
     ...{ operator, spec, world, store, kv, lease, revision, keysAt },
     async once(): Promise<ArchiveEvent[]> {
       const events: ArchiveEvent[] = [];
-      await runArchive(spec, world, { once: true, listen: (event) => events.push(event) });
+      await runArchive(spec, world, { once: true, onEvent: (event) => events.push(event) });
       return events;
     },
     /** Runs a writer during `work`, and until it has caught up after that. */
@@ -63,7 +63,7 @@ export async function archivedCluster(
       const running = runArchive(spec, world, {
         intervalMs: 100,
         signal: stop.signal,
-        listen: (one) => events.push(one),
+        onEvent: (one) => events.push(one),
       });
       const caughtUp = async (): Promise<void> => {
         const newest = await revision();

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import type { ArchiveEvent } from "../../src/data/archive/events.js";
-import { runArchive } from "../../src/jobs/archive/run-archive.js";
+import { runArchive } from "../../src/jobs/archive/archive.js";
 import { until } from "../support/until.js";
 import { archivedCluster, rangeAt, type ArchivedCluster } from "./archived-cluster.js";
 
@@ -14,8 +14,8 @@ afterAll(() => cluster?.leave());
 it("a writer merges its chain in every vault, beside a reader", async () => {
   const events: ArchiveEvent[] = [];
   const stop = new AbortController();
-  const listen = (event: ArchiveEvent) => events.push(event);
-  const running = runArchive(cluster.spec, cluster.world, { intervalMs: 10, signal: stop.signal, listen });
+  const onEvent = (event: ArchiveEvent) => events.push(event);
+  const running = runArchive(cluster.spec, cluster.world, { intervalMs: 10, signal: stop.signal, onEvent });
   try {
     for (let turn = 0; turn < 150; turn += 1) {
       const { header } = await cluster.kv.put(`key${turn % 7}`, `${turn}`);

@@ -9,7 +9,7 @@ import { positionIn } from "../../src/data/archive/position.js";
 import { revisionAt } from "../../src/data/archive/revision-at.js";
 import type { Vault } from "../../src/adapters/vault/vault.js";
 import { QuorateError } from "../../src/base/errors/errors.js";
-import { mergeArchive } from "../../src/jobs/archive/archive-merge.js";
+import { mergeChains } from "../../src/jobs/archive/merge.js";
 import { storeWith } from "../backup/stores.js";
 import { chainWith, memoryVault, range, valuesIn } from "./chains.js";
 
@@ -39,7 +39,7 @@ test("a machine without an identity merges encrypted segments of several writers
   await write(8, 17, { each: 2 });
   await write(15, 32, { epoch: 2, delayMs: 900 });
   const { world } = await storeWith({ encrypt }, {}, folder);
-  expect(await mergeArchive(world)).toMatchObject({ chains: [{ read: 11, written: 1, removed: 22 }], problems: [] });
+  expect(await mergeChains(world)).toMatchObject({ chains: [{ read: 11, written: 1, removed: 22 }], problems: [] });
   await expect(valuesIn(await world.backups(), backup)).rejects.toMatchObject({ code: "E_BACKUP_KEY" });
   writeFileSync(join(folder, "identity"), identity, { mode: 0o600 });
   const { store } = await storeWith({ encrypt }, { identities: [join(folder, "identity")] }, folder);
@@ -48,7 +48,7 @@ test("a machine without an identity merges encrypted segments of several writers
   expect(chain.segments.length).toBe(13);
   expect(await revisionAt(store, chain, 16_000)).toMatchObject({ revision: 16n });
   expect(await revisionAt(store, chain, 19_000)).toMatchObject({ revision: 18n });
-  expect(await mergeArchive(world)).toEqual({ chains: [], problems: [] });
+  expect(await mergeChains(world)).toEqual({ chains: [], problems: [] });
 });
 
 test("a merge that is killed at any change loses nothing, and the next one ends in the same place", async () => {
@@ -144,7 +144,7 @@ test("a merge signs no segment that was changed, even where unsigned ones are ac
   const [header = ""] = names("-000000000012-").filter((name) => name.endsWith(".jsonl"));
   vault.objects.set(header, Buffer.from(`${vault.objects.get(header)}`.replace("1970", "1971")));
   const lenient = { ...store, keys: { ...store.keys, allowUnsigned: true } };
-  const { chains, problems } = await mergeArchive({ backups: async () => lenient });
+  const { chains, problems } = await mergeChains({ backups: async () => lenient });
   expect([chains, problems]).toMatchObject([[{ written: 2, removed: 18 }], [{ code: "E_ARCHIVE_BROKEN" }]]);
   await expect(values()).rejects.toThrow("was changed after it was signed");
   expect(await valuesIn(lenient, backup)).toEqual(range(8, 29));

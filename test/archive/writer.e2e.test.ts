@@ -4,7 +4,7 @@ import { setTimeout } from "node:timers/promises";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import type { ArchiveEvent } from "../../src/data/archive/events.js";
 import { op } from "../../src/adapters/etcd/keys/txn.js";
-import { runArchive } from "../../src/jobs/archive/run-archive.js";
+import { runArchive } from "../../src/jobs/archive/archive.js";
 import { backupState } from "../../src/jobs/backup/backup-state.js";
 import { takeBackup } from "../../src/jobs/backup/take-backup.js";
 import { until } from "../support/until.js";
@@ -132,7 +132,7 @@ it("keeps the time of a revision that it receives again for a newer backup", asy
   const times: number[] = [];
   await runArchive(cluster.spec, cluster.world, {
     once: true,
-    listen: (one) => "last" in one && times.push(Date.now()),
+    onEvent: (one) => "last" in one && times.push(Date.now()),
   });
   expect(times).toHaveLength(2);
   expect(await cluster.keysAt({ time: times[0] })).toMatchObject([{ modRevision }]);

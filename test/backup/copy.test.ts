@@ -8,13 +8,13 @@ import { noteStored, unfilled } from "../../src/data/backup/notes.js";
 import { readCatalogue } from "../../src/data/backup/catalogue.js";
 import { pruneBackups, pruneAhead, reasonsByBackup } from "../../src/jobs/backup/prune-backups.js";
 import { openWorld } from "../../src/world/open.js";
-import { openCluster } from "../../src/serve/monitor/open-cluster.js";
+import { openCluster } from "../../src/jobs/watch/open-cluster.js";
 import { dueCopies } from "../../src/serve/monitor/runs/backup-tasks.js";
-import { copyRound } from "../../src/jobs/backup/backup-round.js";
+import { copyRound } from "../../src/jobs/backup/round.js";
 import { backupState } from "../../src/jobs/backup/backup-state.js";
 import { copyInto, fillLocations } from "../../src/jobs/backup/copy-backups.js";
 import { changePin } from "../../src/jobs/backup/pin-backup.js";
-import { timelinesOf } from "../../src/jobs/backup/timeline.js";
+import { timelinesOf } from "../../src/jobs/watch/timeline.js";
 import { flipByte } from "./site.js";
 import { putBackup, specWith, storeWith } from "./stores.js";
 

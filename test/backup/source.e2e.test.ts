@@ -4,7 +4,7 @@ import { readdirSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
 import { EtcdError, type Member } from "../../src/adapters/etcd/cluster.js";
 import { readContext } from "../../src/data/backup/fetch.js";
-import { backupRound } from "../../src/jobs/backup/backup-round.js";
+import { backupRound } from "../../src/jobs/backup/backup.js";
 import { backupState } from "../../src/jobs/backup/backup-state.js";
 import { takeBackup } from "../../src/jobs/backup/take-backup.js";
 import { verifyBackup } from "../../src/jobs/backup/verify-backup.js";

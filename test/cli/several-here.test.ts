@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { several, type Offer } from "../../src/cli/here/several.js";
+import { several } from "../../src/cli/here/several.js";
+import type { Offer } from "../../src/jobs/connect/here/here.js";
 
 const offer = (pid: number, clusterId?: string, memberId = `m${pid}`): Offer => ({
   title: `the process ${pid}`,

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { inWorld } from "../../src/cli/world.js";
+import { contextOf } from "../../src/cli/world.js";
 import { fakeTerminal } from "./fake-terminal.js";
 
 let folder = "";
@@ -22,7 +22,7 @@ it.each([
   ["not without a terminal", {}, ""],
 ])("the queried source is printed %s", async (_, options, expected) => {
   const terminal = fakeTerminal({ ...options, file });
-  await inWorld(terminal.session, {}, async (_spec, { release }) => {
+  await contextOf(terminal.session).inWorld({}, async (_spec, { release }) => {
     await expect(release.newest("amd64")).rejects.toMatchObject({ code: "E_RELEASE_NOT_FOUND" });
     await release.offers("amd64");
   });

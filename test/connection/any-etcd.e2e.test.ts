@@ -10,7 +10,7 @@ import { withBackupKeys } from "../../src/data/archive/replayed.js";
 import { fetchSnapshot, readContext } from "../../src/data/backup/fetch.js";
 import type { KeySet } from "../../src/data/keys/key-set.js";
 import { observeApi } from "../../src/jobs/watch/api.js";
-import { runArchive } from "../../src/jobs/archive/run-archive.js";
+import { runArchive } from "../../src/jobs/archive/archive.js";
 import { takeBackup } from "../../src/jobs/backup/take-backup.js";
 import { hashCheck, health } from "../../src/jobs/connect/ask-health.js";
 import { clusterKeys } from "../../src/jobs/connect/cluster-keys.js";

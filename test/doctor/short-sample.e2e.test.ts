@@ -1,6 +1,6 @@
 /** doctor's sample on a real cluster: short only while nothing is suspicious. */
 import { afterAll, beforeAll, expect, test } from "vitest";
-import type { Examination } from "../../src/jobs/doctor/doctor.js";
+import type { Examination } from "../../src/jobs/doctor/examination.js";
 import { LocalOperator } from "../cli/quorate.js";
 import { execute } from "../lab/execute.js";
 

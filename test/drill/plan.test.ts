@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { reportOf } from "../../src/jobs/drill/report.js";
 import { parseSpec } from "../../src/cluster-file/load.js";
-import { planDrill, type DrillOptions } from "../../src/jobs/drill/apply-drill.js";
+import { planDrill, type DrillOptions } from "../../src/jobs/drill/plan-drill.js";
 import { withMember } from "../../src/engine/observe/facts.js";
 import { kindOf } from "../../src/engine/steps/kinds.js";
 import { attempt } from "../fake/attempt.js";

@@ -7,7 +7,7 @@ import { writeBoltFile } from "../../src/adapters/etcd/database/bolt-writer.js";
 import type { KeyClient } from "../../src/adapters/etcd/keys/api.js";
 import { inWorkFolder } from "../../src/base/files/work-folder.js";
 import type { ScratchEtcd } from "../../src/data/backup/store.js";
-import type { RestoreChoices } from "../../src/jobs/restore/prepare-restore.js";
+import type { RestoreChoices } from "../../src/jobs/restore/options.js";
 import { restoreSurveyor } from "../../src/jobs/restore/survey-restore.js";
 import type { Survey } from "../../src/jobs/run/survey/survey.js";
 import { withWayBack } from "../../src/jobs/restore/survey-undo.js";

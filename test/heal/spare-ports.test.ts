@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { memberNamed } from "../../src/cluster-file/spec.js";
-import { closedPort } from "../../src/jobs/heal/spare-ports.js";
+import { closedPort } from "../../src/jobs/heal/spares.js";
 import { attempt } from "../fake/attempt.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import { sampleSpec } from "../fake/sample-spec.js";

@@ -1,6 +1,6 @@
 /** doctor's short sample of a healthy cluster whose hosts are named with --ssh. */
 import { afterAll, expect, test } from "vitest";
-import type { Examination } from "../../src/jobs/doctor/doctor.js";
+import type { Examination } from "../../src/jobs/doctor/examination.js";
 import { SetUpCluster } from "./set-ups/cluster.js";
 import { kubespray } from "./set-ups/on-hosts.js";
 import { Shell } from "./set-ups/shell.js";

@@ -7,7 +7,7 @@ import { up } from "../../src/jobs/up/up.js";
 import type { Context } from "../../src/jobs/connect/context.js";
 import type { JobEvent } from "../../src/jobs/events.js";
 import { status } from "../../src/jobs/status/status.js";
-import { recover, recoverChosen } from "../../src/jobs/recover/recover.js";
+import { recover } from "../../src/jobs/recover/recover.js";
 import { worldContext } from "../../src/jobs/connect/world-context.js";
 import { FakeWorld, type FakeSession } from "../fake/fake-world.js";
 import { sampleSpec } from "../fake/sample-spec.js";
@@ -64,5 +64,5 @@ it.each([
 });
 
 function endingEarly(...[caller, options = {}]: Parameters<typeof recover>): ReturnType<typeof recover> {
-  return recoverChosen(caller, options, { endsBefore: () => true });
+  return recover(caller, options, () => true);
 }

@@ -1,6 +1,5 @@
 /** `quorate backup schedule`. The timer only asks whether something is due, so missed and failed runs are caught up. */
-import { periodic } from "../../data/backup/schedule.js";
-import { demandSchedule } from "../../jobs/backup/round.js";
+import { demandSchedule, periodic } from "../../data/backup/schedule.js";
 import { runJobVerb, type JobOptions } from "../install-job.js";
 import type { Session } from "../session.js";
 import { keyArguments, type VaultOptions } from "../vault-options.js";

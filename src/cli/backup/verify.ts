@@ -2,7 +2,7 @@
 import { count } from "../../base/errors/count.js";
 import { isStale } from "../../data/backup/backup.js";
 import { verify } from "../../jobs/backup/verify.js";
-import { demandOneSource } from "../../jobs/connect/snapshot/snapshot-file.js";
+import { demandOneSource } from "../../jobs/connect/snapshot/source-choice.js";
 import { provenLines, vaultProblemLines } from "../../render/backup-text.js";
 import { followJob } from "../follow-job.js";
 import type { SourceOptions } from "../keys/source.js";

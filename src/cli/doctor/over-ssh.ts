@@ -1,7 +1,9 @@
 /** `doctor --ssh` without another name for the cluster: the hosts name it, as they do for a repair. */
 import { QuorateError } from "../../base/errors/errors.js";
 import { asFailure } from "../../data/backup/failure.js";
-import { doctor, type DoctorOptions, type Examination } from "../../jobs/doctor/doctor.js";
+import { doctor } from "../../jobs/doctor/doctor.js";
+import type { DoctorOptions } from "../../jobs/doctor/options.js";
+import type { Examination } from "../../jobs/doctor/examination.js";
 import { changedSession } from "../connection/access.js";
 import type { Session } from "../session.js";
 import { contextOf } from "../world.js";

@@ -1,15 +1,7 @@
 /** The error for a machine with several etcd, which offers them cluster by cluster. */
 import { adviceWord } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
-
-export interface Offer {
-  readonly title: string;
-  readonly words: readonly string[];
-  readonly url?: string | undefined;
-  /** From the member's data, where that can be read. */
-  readonly clusterId?: string | undefined;
-  readonly memberId?: string | undefined;
-}
+import type { Offer } from "../../jobs/connect/here/here.js";
 
 /** Clusters that began with the same settings have the same ID, and then their members have the same IDs too. */
 function byCluster(offers: readonly Offer[]): Offer[][] {

@@ -1,7 +1,7 @@
 /** The command line of `quorate restore` as one job, with only the options of that job. Pure. */
 import { QuorateError } from "../../base/errors/errors.js";
-import type { DeletionChoice } from "../../jobs/keys/restore-source.js";
-import type { SourceChoice } from "../../jobs/restore/source.js";
+import type { DeletionChoice } from "../../jobs/keys/before-deletion.js";
+import type { SourceChoice } from "../../jobs/connect/snapshot/source-choice.js";
 import type { NameOptions } from "../typed-name.js";
 import type { AccessFlags, JobFlags, RestoreFlags } from "./flags.js";
 import { ofCluster, whichJob } from "./which-job.js";

@@ -10,7 +10,7 @@ import { onInterrupt } from "../interrupt.js";
 import { secretsOf } from "../secrets.js";
 import { exit, type Session } from "../session.js";
 import { storeOptionsOf } from "../vault-options.js";
-import { demandFitTrust } from "../world.js";
+import { demandFitTrust } from "../../jobs/connect/file-context.js";
 import type { Configured, ServeOptions } from "./options.js";
 import { openBrowser, reachLines } from "./reach.js";
 

@@ -1,35 +1,33 @@
 /** `quorate state rebuild`. */
 import { count } from "../../base/errors/count.js";
 import { quorateText } from "../../base/errors/instructions.js";
-import { platformKeeps } from "../../platforms/of-cluster.js";
-import { whileLocked } from "../../jobs/run/locking.js";
-import { rebuildRecords } from "../../jobs/state/rebuild.js";
+import { rebuild, type Rebuilt } from "../../jobs/state/rebuild.js";
 import { demandConsent } from "../ask.js";
 import { invocationOf } from "../connection/access.js";
 import type { SecretOptions } from "../secrets.js";
 import { exit, type Session } from "../session.js";
-import { inWorld } from "../world.js";
+import { contextOf } from "../world.js";
 
 interface RebuildOptions extends SecretOptions {
   readonly yes?: boolean;
 }
 
 export async function run(session: Session, _: readonly string[], options: RebuildOptions): Promise<number> {
-  return inWorld(session, options, async (spec, world) => {
-    if (spec.tls !== undefined && !platformKeeps(spec, "certificates") && options.yes !== true) {
-      session.print(...keyNotice);
-      await demandConsent(session, `Rebuild the records of ${spec.name} from its hosts?`);
-    }
-    const rebuilt = await whileLocked(spec, world, session.command, () => rebuildRecords(spec, world));
-    session.answer(rebuilt);
-    session.print(
-      `Rebuilt the records of ${spec.name} from ${rebuilt.read.join(", ")}: cluster ${rebuilt.clusterId}, ${count(rebuilt.runs.length, "run")}.`,
-    );
-    session.note(...rebuilt.unread.map(({ member, why }) => `! ${member} could not be read: ${why}`));
-    if (rebuilt.clientOf !== undefined) session.note(...caNotice(session, rebuilt.clientOf));
-    session.print(`Run ${quorateText(invocationOf(session), "plan")} to compare with the hosts.`);
-    return rebuilt.unread.length === 0 ? exit.done : exit.degraded;
-  });
+  async function consentToKey(cluster: string): Promise<void> {
+    session.print(...keyNotice);
+    await demandConsent(session, `Rebuild the records of ${cluster} from its hosts?`);
+  }
+  const context = contextOf(session, options);
+  const rebuilt = await rebuild(context, options.yes === true ? {} : { consentToKey });
+  const spec = await context.readSpec();
+  session.answer(rebuilt);
+  session.print(
+    `Rebuilt the records of ${spec.name} from ${rebuilt.read.join(", ")}: cluster ${rebuilt.clusterId}, ${count(rebuilt.runs.length, "run")}.`,
+  );
+  session.note(...rebuilt.unread.map(({ member, why }) => `! ${member} could not be read: ${why}`));
+  if (rebuilt.clientOf !== undefined) session.note(...caNotice(session, rebuilt.clientOf));
+  session.print(`Run ${quorateText(invocationOf(session), "plan")} to compare with the hosts.`);
+  return rebuilt.unread.length === 0 ? exit.done : exit.degraded;
 }
 
 const keyNotice = [

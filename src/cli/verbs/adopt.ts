@@ -2,17 +2,26 @@
 import { resolve } from "node:path";
 import { QuorateError } from "../../base/errors/errors.js";
 import { quorateText } from "../../base/errors/instructions.js";
+import { describeCluster, takeOver, type AdoptOptions } from "../../jobs/adopt/adopt.js";
+import type { AnyAdoption } from "../../jobs/adopt/report-types.js";
+import { demandFitTrust } from "../../jobs/connect/file-context.js";
 import { adoptionJson, adoptionLines } from "../../render/adoption-text.js";
 import { problemLines } from "../../render/error-text.js";
-import { targetsOf } from "../../jobs/connect/discovery/target.js";
-import { inspectAdoption, takeOver, type AdoptOptions, type Subject } from "../adoption.js";
-import { invocationOf } from "../connection/access.js";
-import { declareLogin } from "../login.js";
-import { declareSecrets } from "../secrets.js";
+import { planLines } from "../../render/plan-text.js";
+import { openWorld } from "../../world/open.js";
+import { demandConsent } from "../ask.js";
+import { invocationOf, withAccessFlags } from "../connection/access.js";
+import { onInterrupt } from "../interrupt.js";
+import { viewOf } from "../live-view.js";
+import { declareLogin, loginOf, type LoginOptions } from "../login.js";
+import { declareSecrets, secretsOf, type SecretOptions, type Secrets } from "../secrets.js";
 import { exit, type Session } from "../session.js";
 import { collect, examples, notes, rarely, underHeading, type Verb } from "../verb.js";
-import { demandFitTrust } from "../world.js";
-import { createClusterFile, demandNoClusterFile } from "../write-cluster-file.js";
+
+interface Options
+  extends Omit<AdoptOptions, "hosts" | "ssh" | "reading" | "open" | "warn">, SecretOptions, LoginOptions {
+  readonly yes?: boolean;
+}
 
 export const verb: Verb = {
   readsNoClusterFile: true,
@@ -53,11 +62,12 @@ export const verb: Verb = {
     );
   },
 
-  async run(session, args, options: AdoptOptions) {
-    const subject = args.length > 0 ? { targets: targetsOf(args) } : await subjectHere(session, options);
-    if (options.look !== true) demandNoClusterFile(session);
-    const inspected = await inspectAdoption(session, subject, options);
-    const { adoption, secrets } = inspected;
+  async run(session, hosts, options: Options) {
+    if (hosts.length === 0 && session.terminal.findsHere !== true)
+      throw new QuorateError("E_USAGE", "no host is named, and QUORATE_FIND=off rules out this machine");
+    const secrets = secretsOf(session, options);
+    const job = jobOptionsOf(session, hosts, options, secrets);
+    const adoption = await describeCluster(job);
     const { spec, text, problems } = adoption;
     session.event({ type: "found", ...adoptionJson(adoption) });
     session.print(...adoptionLines(adoption, session.layout));
@@ -68,9 +78,8 @@ export const verb: Verb = {
     await demandFitTrust(spec, secrets);
     if (options.look === true) return exit.done;
     const question = `Write ${session.file} and take ${spec.name} over as it is?`;
-    const code = await takeOver(session, options, inspected, question);
+    const code = await followTakeOver(session, adoption, job, () => demandConsent(session, question, options));
     if (code !== exit.done) return code;
-    createClusterFile(session, text);
     session.event({ type: "adopted", cluster: spec.name, file: resolve(session.terminal.cwd, session.file) });
     session.print(
       "",
@@ -84,24 +93,41 @@ export const verb: Verb = {
   },
 };
 
-/** @throws QuorateError E_USAGE, E_ADOPT_NONE, E_ADOPT_SEVERAL, E_NOT_ROOT */
-async function subjectHere({ terminal }: Session, { unit }: AdoptOptions): Promise<Subject> {
-  if (terminal.findsHere !== true)
-    throw new QuorateError("E_USAGE", "no host is named, and QUORATE_FIND=off rules out this machine");
-  const { memberHere, membersHere } = await import("../../jobs/connect/here/search.js");
-  const found = unit === undefined ? await membersHere() : [await memberHere(unit)];
-  const [here, another] = found;
-  if (here === undefined)
-    throw new QuorateError("E_ADOPT_NONE", "no host is named, and no etcd was found on this machine", {
-      next: "name the members' hosts, or the unit with --unit",
-    });
-  if (another !== undefined)
-    throw new QuorateError("E_ADOPT_SEVERAL", `${found.length} etcd were found on this machine`, {
-      found: found.map(({ id }) => id).join(", "),
-    });
-  if (!here.observed.root)
-    throw new QuorateError("E_NOT_ROOT", "only root can read how etcd was started", {
-      next: "run the same command with sudo",
-    });
-  return { here };
+/** A flag wins over a variable. */
+function jobOptionsOf(session: Session, hosts: readonly string[], options: Options, secrets: Secrets): AdoptOptions {
+  const { cwd, env } = session.terminal;
+  const warn = (line: string): void => session.warn(`! ${line}`);
+  return {
+    ...options,
+    hosts,
+    cacert: options.cacert ?? (env["ETCDCTL_CACERT"] || undefined),
+    cert: options.cert ?? (env["ETCDCTL_CERT"] || undefined),
+    key: options.key ?? (env["ETCDCTL_KEY"] || undefined),
+    ssh: loginOf(session, options),
+    reading: { file: session.file, cwd, env },
+    warn,
+    open: async (spec) => openWorld(await withAccessFlags(session, spec), { ...secrets, warn }),
+  };
+}
+
+async function followTakeOver(
+  session: Session,
+  adoption: AnyAdoption,
+  { reading, open }: AdoptOptions,
+  consent: () => Promise<void>,
+): Promise<number> {
+  const view = viewOf(session);
+  const interrupt = onInterrupt(session);
+  try {
+    const following = { command: session.command, listen: view.show, signal: interrupt.signal, consent };
+    const { plan, report } = await takeOver(adoption, { ...following, reading, open });
+    view.end();
+    if (report === undefined)
+      session.warn(...planLines(plan, { ...session.layout, versionSource: "what the cluster runs" }));
+    if (report?.outcome === "done") return exit.done;
+    return report?.outcome === "interrupted" ? exit.interrupted : exit.trouble;
+  } finally {
+    view.end();
+    interrupt.release();
+  }
 }

@@ -1,7 +1,7 @@
 /** `quorate drills`: the reports of past drills, from the operator's records. */
 import { drills } from "../../jobs/drill/drills.js";
 import { drillLines, drillsTable } from "../../render/drill-text.js";
-import { runNamed } from "../../jobs/run/journals.js";
+import { runNamed } from "../../jobs/logs/log.js";
 import { declareWorkload } from "../connection/flags.js";
 import { forRepair } from "../connection/for-repair.js";
 import { declareHtml, DrillView, type DrillFiles } from "../drill-view.js";

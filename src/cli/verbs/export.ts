@@ -2,7 +2,7 @@
 import type { Command } from "commander";
 import type { ClientName } from "../../cluster-file/clients/client-kind.js";
 import { declareConnection } from "../connection/flags.js";
-import { exportEtcdctl, exportTutorial } from "../export-environment.js";
+import { printEtcdctl, printEnv } from "../export-environment.js";
 import { declareMonitoring, exportMonitoring } from "../export-monitoring.js";
 import { declareSnapshot } from "../keys/snapshot-options.js";
 import { declareMoment } from "../moment-options.js";
@@ -18,7 +18,7 @@ const etcdctl: Subcommand = {
   declare(command) {
     examples(command, [['eval "$(quorate export etcdctl)" && etcdctl member list', "use etcd's own tool"]]);
   },
-  run: exportEtcdctl,
+  run: printEtcdctl,
 };
 
 const env: Subcommand = {
@@ -30,7 +30,7 @@ const env: Subcommand = {
       ["quorate export env --member etcd-host0", "as it stands on that member's host"],
     ]);
   },
-  run: (session, _, options) => exportTutorial(session, options),
+  run: (session, _, options) => printEnv(session, options),
 };
 
 const prometheus: Subcommand = {

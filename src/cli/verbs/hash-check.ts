@@ -1,6 +1,6 @@
 /** `quorate hash-check`: compare the members' data. */
 import { specBehind } from "../../cluster-file/connection.js";
-import { hashCheck } from "../../jobs/status/health.js";
+import { hashCheck } from "../../jobs/status/hash-check.js";
 import { hashJson, hashLines } from "../../render/hash-lines.js";
 import { declareConnection, type ConnectionFlags } from "../connection/flags.js";
 import { exit } from "../session.js";

@@ -2,10 +2,10 @@
 import { QuorateError } from "../../base/errors/errors.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { parseJournal } from "../../engine/apply/journal.js";
-import { journals as readJournals } from "../../jobs/logs/logs.js";
+import { journals as readJournals, runNamed } from "../../jobs/logs/log.js";
+import type { Journals } from "../../jobs/run/journals.js";
 import { runLines, runsTable, summarizeRun } from "../../render/log-text.js";
 import { eventJson } from "../../render/run-json.js";
-import { runNamed, type Journals } from "../../jobs/run/journals.js";
 import { logOrLogs } from "../parser/hints.js";
 import { declareSecrets, type SecretOptions } from "../secrets.js";
 import { exit, type Session } from "../session.js";

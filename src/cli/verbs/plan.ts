@@ -1,9 +1,9 @@
 /** `quorate plan`: what `up` would do. */
+import { textOn } from "../../engine/observe/observation.js";
 import { isEmpty, isOverride, refused } from "../../engine/plan/plan.js";
 import { plan } from "../../jobs/up/plan.js";
 import { planLines } from "../../render/plan-text.js";
 import { planJson } from "../../render/run-json.js";
-import { textOn } from "../../jobs/run/survey/observe-hosts.js";
 import { declarePlanning, type PlanningFlags } from "../planning-flags.js";
 import { exit } from "../session.js";
 import { surveyView } from "../survey-view.js";

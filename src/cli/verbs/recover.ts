@@ -1,14 +1,13 @@
 /** `quorate recover`: find out what is broken, and repair one case after the other. */
-import { QuorateError } from "../../base/errors/errors.js";
 import type { RecoveryOptions } from "../../engine/recovery/situation.js";
 import type { JobEvent } from "../../jobs/events.js";
-import { recover, type RecoverResult } from "../../jobs/recover/recover.js";
-import { isRemovalDue } from "../../jobs/recover/remove-gone.js";
+import type { RecoverResult } from "../../jobs/recover/options.js";
+import { recover } from "../../jobs/recover/recover.js";
 import { planLines } from "../../render/plan-text.js";
 import { planJson } from "../../render/run-json.js";
 import { declareConnection } from "../connection/flags.js";
-import { followChange } from "../follow-change.js";
 import { forRepair } from "../connection/for-repair.js";
+import { followChange } from "../follow-change.js";
 import { codeOf, printResult } from "../print-result.js";
 import { printDiagnosis, printSurvivor } from "../recovery-view.js";
 import { declareTrials, printRehearsal, type RehearseFlags } from "../rehearse.js";
@@ -55,10 +54,6 @@ export const verb: Verb = {
 async function recoverCluster(session: Session, options: Options): Promise<number> {
   const context = contextOf(session, options);
   if (options.name !== undefined) demandName(session, await context.readConnection(), { ...options, yes: true });
-  if (options.rehearse === true && (await isRemovalDue(context, options.gone ?? [])))
-    throw new QuorateError("E_USAGE", "the removal of a member has no rehearsal", {
-      next: "give --dry-run in place of --rehearse",
-    });
   if (options.rehearse === true) return printRehearsal(session, context, { ...options, repair: "recover" });
   const onEvent = (event: JobEvent): void => printDiagnosis(session, event);
   const result = await recover(context, { ...options, ...followChange(session, context, { ...options, onEvent }) });

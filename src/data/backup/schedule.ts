@@ -1,8 +1,11 @@
 /** When backups are due, by `every` or by `at`. All follows from the last backup, so a missed time is made up for once. */
+import { QuorateError } from "../../base/errors/errors.js";
 import type { BackupSpec } from "../../cluster-file/backup-spec.js";
 import { cronOf } from "../../cluster-file/backup-times.js";
-import { timeInZone } from "../../cluster-file/time-zone.js";
+import type { Connection } from "../../cluster-file/connection.js";
+import { howToWriteFile } from "../../cluster-file/file-advice.js";
 import { goDuration } from "../../cluster-file/quantities.js";
+import { timeInZone } from "../../cluster-file/time-zone.js";
 
 /** Times are milliseconds since the epoch. Each function takes the time of the last backup. */
 export interface Schedule {
@@ -72,4 +75,19 @@ export function scheduleOf(settings: BackupSpec | undefined): Schedule | undefin
   const schedule = schedules.get(settings) ?? atTimes(settings.at, settings.zone);
   schedules.set(settings, schedule);
   return schedule;
+}
+
+/** @throws QuorateError E_USAGE when no file has a schedule */
+export function demandSchedule(connection: Connection): Schedule {
+  const { backup, file } = connection;
+  const schedule = scheduleOf(backup);
+  if (schedule !== undefined) return schedule;
+  if (file === undefined)
+    throw new QuorateError("E_USAGE", "without a file, nothing says how often a backup is due", {
+      next: `to back up now, leave out --if-due. A schedule needs a file: ${howToWriteFile(connection)}, add \`backup: { every: 1h, to: [LOCATION] }\` to it, and use that file in place of these flags`,
+    });
+  throw new QuorateError("E_USAGE", "the cluster file does not say how often a backup is due", {
+    where: file,
+    next: "add `backup: { every: 1h }` to it",
+  });
 }

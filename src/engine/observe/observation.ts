@@ -150,3 +150,7 @@ export interface ListedObservation extends Observation {
     readonly unmatched: Readonly<Record<string, EndpointObservation>>;
   };
 }
+
+/** The text of a file that was asked for; undefined when the file is absent or the host is unreachable. */
+export const textOn = (host: HostObservation | undefined, path: string): string | undefined =>
+  host?.reach === "reachable" ? host.texts[path] : undefined;

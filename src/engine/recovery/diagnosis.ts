@@ -1,17 +1,18 @@
 /** Which case of trouble a cluster is in, and what planning needs to know about it. */
+import type { LogPlace } from "../../adapters/etcd/wal/raft-log.js";
 import type { ErrorCode } from "../../base/errors/errors.js";
 import type { Instructions } from "../../base/errors/remedy.js";
-import type { RecoveryRecord } from "../observe/recovery-record.js";
-import type { RestoreFolder } from "../observe/restore-folders.js";
+import type { Coordination } from "../../data/coordination/coordination.js";
 import type { Mending } from "../../data/salvage/mending.js";
 import type { SalvageOrder } from "../../data/salvage/order.js";
-import type { Coordination } from "../../data/coordination/coordination.js";
 import type { Continuation } from "../copies/continuation.js";
+import { losesWrites } from "../copies/judge-copies.js";
 import type { SetAside } from "../copies/set-aside.js";
+import type { RecoveryRecord } from "../observe/recovery-record.js";
+import type { RestoreFolder } from "../observe/restore-folders.js";
 import type { Wreck } from "../triage/wreck.js";
 import { configOf, versionOf, type Situation } from "./situation.js";
 import type { Survivor } from "./survivor.js";
-import type { LogPlace } from "../../adapters/etcd/wal/raft-log.js";
 
 export interface Diagnosed {
   readonly diagnosis: Diagnosis;
@@ -120,3 +121,8 @@ export const stoppedMembers = (situation: Situation, members: readonly string[])
     members.map((name) => [name, { config: configOf(situation, name), version: versionOf(situation, name) }]),
   ),
 });
+
+export function mayLoseWrites({ case: kind, setAside, withdrawn }: Diagnosis): boolean {
+  const givesUpSurvivor = (withdrawn?.removes.length ?? 0) > 0;
+  return kind === "quorum-lost" || kind === "old-members" || losesWrites(setAside) || givesUpSurvivor;
+}

@@ -21,14 +21,14 @@ import { keysGiveAccess } from "../../engine/observe/full-access.js";
 import { healthDeadline } from "../../engine/observe/health.js";
 import type { SeenMembers } from "../../engine/observe/identify-members.js";
 import { reporterOf } from "../../engine/observe/member-metrics.js";
-import { servingUrl, type Observation } from "../../engine/observe/observation.js";
+import { servingUrl, textOn, type Observation } from "../../engine/observe/observation.js";
 import { observeMembers } from "../../engine/observe/observe-members.js";
 import { observeEndpoints, observeTrust, withPublished } from "../../engine/observe/observe.js";
 import { platformKeeps } from "../../platforms/of-cluster.js";
 import type { BackupWorld, ConnectionWorld, World } from "../../world/world.js";
 import { backupSummary } from "../backup/backup-summary.js";
 import { connectionCertificates, expiriesOf, type ConnectionCertificates } from "../connect/connection-certificates.js";
-import { observeHosts, textOn, type Hosts } from "../run/survey/observe-hosts.js";
+import { observeHosts, type Hosts } from "../run/survey/observe-hosts.js";
 import { advisedCluster, processOf } from "./advised-cluster.js";
 import { restoreNeeds } from "./restore-needs.js";
 

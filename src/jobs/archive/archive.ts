@@ -1,11 +1,216 @@
+/** Archives every change between backups. It only reads from the cluster, so it needs neither a plan nor the lock. */
+import { EtcdError, type Member, type MemberStatus } from "../../adapters/etcd/cluster.js";
+import { QuorateError, QuorateErrors } from "../../base/errors/errors.js";
+import { compareVersions } from "../../base/versions/versions.js";
+import type { Connection } from "../../cluster-file/connection.js";
+import { catchUp, farBehind } from "../../data/archive/catch-up.js";
+import { firstChain, readChain } from "../../data/archive/chain.js";
+import { levelVaults } from "../../data/archive/copy-chain.js";
 import type { ArchiveEvent } from "../../data/archive/events.js";
-import { runArchive, type ArchiveOptions } from "./run-archive.js";
+import { follow, type Writer } from "../../data/archive/follow.js";
+import { Lag } from "../../data/archive/lag.js";
+import { segmentsPerStep } from "../../data/archive/merge-groups.js";
+import { Merger } from "../../data/archive/merger.js";
+import {
+  canBeContinued,
+  demandSameHistory,
+  HistoryLost,
+  positionIn,
+  type Position,
+} from "../../data/archive/position.js";
+import type { Backup } from "../../data/backup/backup.js";
+import { readCatalogue } from "../../data/backup/catalogue.js";
+import { controlPlaneFailure } from "../../data/backup/control-plane-part.js";
+import { errorOf } from "../../data/backup/failure.js";
+import { highestFirst } from "../../data/backup/names.js";
+import { demandKnownCluster, demandSameCluster } from "../../data/backup/owner.js";
+import { backupState } from "../backup/backup-state.js";
+import { inBackupTurn } from "../backup/backup-turn.js";
+import { takeBackup } from "../backup/take-backup.js";
+import { demandClient } from "../connect/ask-health.js";
+import { currentMember } from "../connect/cluster-keys.js";
 import type { Context } from "../connect/context.js";
+import { explainAccess } from "../connect/explain-access.js";
 
-export interface FollowOptions extends Omit<ArchiveOptions, "listen"> {
+export interface ArchiveOptions {
+  /** Aborting stores what was received, and returns. */
+  readonly signal?: AbortSignal | undefined;
   readonly onEvent?: ((event: ArchiveEvent) => void) | undefined;
+  /** Return when the archive has caught up, and throw instead of trying again. */
+  readonly once?: boolean | undefined;
+  /** Longest time for which a change waits for its segment; 5 s by default. */
+  readonly intervalMs?: number | undefined;
 }
 
+type Needs = Parameters<typeof takeBackup>[1];
+
+/** Intervals between two checks for a newer backup, and for vaults that are back. */
+const intervalsPerReview = 12;
+/** Milliseconds before another attempt. They are doubled each time, and a snapshot is repeated much less often. */
+const [firstPauseMs, longestPauseMs, snapshotPauseMs] = [250, 15_000, 300_000];
+/** New backups in a row after which a writer stops racing against compaction for a while. */
+const mostSnapshots = 3;
+const reviewsPerMerge = segmentsPerStep / intervalsPerReview;
+/** With `once`, a long chain is merged over several runs, since the next run waits for this one. */
+const mostSegmentsOnce = 1_000;
+
 /** Store every change of the cluster, until the signal is aborted or, with `once`, the archive has caught up. */
-export const archive = (context: Context, { onEvent, ...options }: FollowOptions = {}): Promise<void> =>
-  context.inConnection((connection, world) => runArchive(connection, world, { ...options, listen: onEvent }));
+export const archive = (context: Context, options: ArchiveOptions = {}): Promise<void> =>
+  context.inConnection((connection, world) => runArchive(connection, world, options));
+
+/**
+ * Runs until the signal aborts. Failures of members and vaults are reported as events.
+ * @throws QuorateError E_BACKUP_KEY at the start; without a cluster file E_CHANGED for another cluster, and E_USAGE
+ * for etcd before 3.4; with `once` also E_NO_QUORUM, E_ARCHIVE_WATCH, E_VAULT, and like `takeBackup`
+ */
+export async function runArchive(connection: Connection, world: Needs, options: ArchiveOptions = {}): Promise<void> {
+  const { signal, once = false, intervalMs = 5_000, onEvent: emit = () => undefined } = options;
+  await demandClient(connection, world);
+  const [store, { clock }] = [await world.backups(), world];
+  demandKnownCluster(store);
+  await store.keys.signer();
+  const warn: Writer["warn"] = ({ code, message, details }) =>
+    emit({ type: "archive-problem", code, message, where: details.where });
+  const writer = {
+    store,
+    clock,
+    intervalMs,
+    signal,
+    emit,
+    warn,
+    lag: new Lag(),
+    member: () => currentMember(connection, world),
+  };
+  const merger = new Merger(writer);
+  try {
+    await keepFollowing(connection, world, { ...writer, merger, once });
+    if (once) await merger.finish();
+  } finally {
+    await merger.stop();
+  }
+}
+
+interface RunningWriter extends Writer {
+  readonly merger: Merger;
+  readonly once: boolean;
+}
+
+async function keepFollowing(connection: Connection, world: Needs, writer: RunningWriter): Promise<void> {
+  const { store, clock, signal, emit, warn, intervalMs, merger, once } = writer;
+  const mostSegments = once ? mostSegmentsOnce : undefined;
+  const lost = new Map<string, string>();
+  let reviews = 0;
+  let [pauseMs, snapshots] = [firstPauseMs, 0];
+  let position: Position | undefined;
+  const isStopped = (): boolean => signal?.aborted === true;
+  async function newBackup(member: Member): Promise<Position> {
+    // The schedule may have taken one while this writer waited for its turn.
+    const stored = await storedPosition(writer, lost);
+    if (stored !== undefined) {
+      position = stored;
+      await demandSameHistory(member, stored);
+      return stored;
+    }
+    const why = [...lost.values()].at(-1) ?? "there is no backup to continue";
+    if ((snapshots += 1) > mostSnapshots) {
+      [pauseMs, snapshots] = [snapshotPauseMs, mostSnapshots - 1];
+      throw new QuorateError("E_ARCHIVE_WATCH", `${mostSnapshots} new backups did not help: ${why}`);
+    }
+    emit({ type: "archive-snapshot", why });
+    const scheduled = (await backupState(world, { recent: true })).due === "backup";
+    const { backup, failed, verified } = await takeBackup(connection, world, { signal, scheduled, acceptBreak: false });
+    for (const problem of [...failed, ...(verified?.problems ?? [])]) warn(errorOf(problem));
+    const { controlPlaneMissing } = backup.manifest;
+    if (controlPlaneMissing !== undefined) warn(controlPlaneFailure(backup.name, controlPlaneMissing));
+    return positionIn(store, await readChain(backup));
+  }
+  while (!isStopped())
+    try {
+      const member = await writer.member();
+      if (store.connected !== undefined) demandArchivable(store, await member.status(10_000));
+      position = await storedPosition(writer, lost);
+      if (position === undefined) position = await inBackupTurn(store, signal, () => newBackup(member));
+      else await demandSameHistory(member, position);
+      const { revision: newest } = await member.status(10_000);
+      writer.lag.measure(position, newest, clock.now());
+      for (let announced = ""; !isStopped();) {
+        const { backup, revision, epoch } = position;
+        if (backup.name !== announced)
+          emit({ type: "archive-following", backup: backup.name, revision: `${revision}`, epoch });
+        announced = backup.name;
+        const behind = (await member.status(10_000)).revision - position.revision;
+        if (behind > farBehind) await catchUp(writer, member, position, behind);
+        await follow(writer, member, position, once ? newest : clock.elapsed() + intervalsPerReview * intervalMs);
+        if (isStopped()) return;
+        position = await reviewed(writer, member, position);
+        if (position.backup.name !== backup.name) merger.start(backup, { isComplete: true, mostSegments });
+        else if (once || (reviews % reviewsPerMerge === 0 && !merger.isBusy))
+          merger.start(position.backup, { isComplete: false, mostSegments });
+        reviews += 1;
+        [pauseMs, snapshots] = [firstPauseMs, 0];
+        if (once && position.backup.name === announced) return;
+      }
+    } catch (error) {
+      if (error instanceof HistoryLost) {
+        lost.set(position?.backup.name ?? "", error.message);
+        continue;
+      }
+      const failure = error instanceof EtcdError ? new QuorateError("E_ARCHIVE_WATCH", error.message) : error;
+      if (failure instanceof QuorateError && failure.code === "E_INTERRUPTED") return;
+      if (failure instanceof QuorateError && ["E_CHANGED", "E_USAGE"].includes(failure.code)) throw failure;
+      if (once || !(failure instanceof QuorateError || failure instanceof QuorateErrors)) throw failure;
+      const explained = await explainAccess(failure, connection, world);
+      for (const one of explained instanceof QuorateErrors ? explained.problems : [explained]) warn(one);
+      await clock.sleep(pauseMs, signal);
+      pauseMs = Math.min(2 * pauseMs, longestPauseMs);
+    }
+}
+
+/** Older versions cannot split a large transaction over several messages of a watch. */
+function demandArchivable(store: Writer["store"], { clusterId, version }: MemberStatus): void {
+  demandSameCluster(store, clusterId);
+  if (compareVersions(version, "3.4.0") >= 0) return;
+  throw new QuorateError("E_USAGE", `the archive needs etcd 3.4 or later, and the cluster runs ${version}`, {
+    next: "take backups instead: run the same command with `backup` in place of `archive`",
+  });
+}
+
+/** @throws QuorateError E_VAULT when no vault answers */
+async function backupsOf({ store, warn }: Writer, recent = false): Promise<Backup[]> {
+  const { backups, unreachable } = await readCatalogue(store, { recent });
+  if (unreachable[0] !== undefined && unreachable.length === store.vaults.length) throw errorOf(unreachable[0]);
+  for (const problem of unreachable) warn(errorOf(problem));
+  return backups.filter(canBeContinued);
+}
+
+/** Of a backup that is no longer listed, only the number is known. */
+function newerThan(backups: readonly Backup[], name: string): Backup[] {
+  const place = backups.findIndex((one) => one.name === name);
+  return place >= 0 ? backups.slice(0, place) : backups.filter((one) => highestFirst(one.name, name) < 0);
+}
+
+/** The newest chain comes before a newer backup, so that the revisions between the two are archived too. */
+async function storedPosition(writer: Writer, lost: ReadonlyMap<string, string>): Promise<Position | undefined> {
+  const listed = await backupsOf(writer);
+  const later = [...lost.keys()].map((name) => new Set(newerThan(listed, name)));
+  const backups = listed.filter((backup) => later.every((some) => some.has(backup)));
+  const chain = (await firstChain(backups)) ?? (backups[0] && (await readChain(backups[0])));
+  return chain && positionIn(writer.store, chain);
+}
+
+/** Moves to a newer backup once that is proven, so that replays stay short and retention can remove the older one. */
+async function reviewed(writer: RunningWriter, member: Member, position: Position): Promise<Position> {
+  const { store } = writer;
+  const isOwn = ({ name }: Backup): boolean => name === position.backup.name;
+  const recent = await backupsOf(writer, true);
+  const listed = recent.some(isOwn) ? recent : await backupsOf(writer);
+  const own = listed.find(isOwn);
+  if (own === undefined) throw new HistoryLost(`backup ${position.backup.name} is damaged or unavailable`);
+  // A merge may remove a segment while it is copied.
+  if (!writer.merger.isBusy) for (const error of (await levelVaults(store, own)).values()) writer.warn(error);
+  const newer = newerThan(listed, own.name).find(({ proof }) => proof !== undefined || !store.settings.verify);
+  const revision = BigInt(newer?.manifest.revision ?? 0);
+  const fits = newer?.manifest.clusterId === own.manifest.clusterId && revision <= position.revision;
+  if (fits && !(await member.isCompacted(revision + 1n, 10_000))) return positionIn(store, await readChain(newer));
+  return { ...position, backup: own };
+}

@@ -1,52 +1,38 @@
+/** `quorate backup`, by hand or from a timer: the backup and its test restore, then copies, then retention. */
 import { existsSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { recordProject } from "../../adapters/records/project-records.js";
 import { isExposed, savedIn, snapshotsFolder } from "../../adapters/records/saved-snapshots.js";
-import { isStale } from "../../data/backup/backup.js";
-import { asFailure } from "../../data/backup/failure.js";
+import type { Vault } from "../../adapters/vault/vault.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import { hasRetention } from "../../cluster-file/backup-spec.js";
+import type { Connection } from "../../cluster-file/connection.js";
+import { isAfterBreak, isStale } from "../../data/backup/backup.js";
+import { asFailure, problemIn } from "../../data/backup/failure.js";
+import type { Transfer } from "../../data/backup/fetch.js";
+import type { Decision } from "../../data/backup/retention.js";
+import { demandSchedule } from "../../data/backup/schedule.js";
 import { signingKeyPath } from "../../data/backup/signing-key.js";
+import { breakProblems } from "../../data/backup/state.js";
 import type { ConnectedWorld } from "../../world/world.js";
 import type { Context } from "../connect/context.js";
 import { inTransfer, type JobOptions } from "../run/job.js";
-import { backupRound, type Round } from "./round.js";
 import { backupState } from "./backup-state.js";
+import { inBackupTurn } from "./backup-turn.js";
+import { doAllButBackup } from "./due.js";
+import { copyRound, fill, type Needs, type Round, type RoundOptions } from "./round.js";
+import { takeBackup } from "./take-backup.js";
 
-export interface BackupOptions extends JobOptions {
-  /** Do only what the schedule asks for now, which may be nothing, a proof, or copies. */
-  readonly ifDue?: boolean | undefined;
-  /** Whether to prove the backup. Default: as the cluster file says. */
-  readonly verify?: boolean | undefined;
-  /** When no member is known to have the cluster's data, copy one anyway. */
-  readonly allowStale?: boolean | undefined;
-  /** Let the backup count, although the cluster's data does not continue the last backup. */
-  readonly acceptBreak?: boolean | undefined;
-  /** Pin the backup under this label, which then names it. */
-  readonly pin?: string | undefined;
-  /** The schedule has asked for this backup, so it is a regular one and no extra one. `ifDue` implies this. */
-  readonly scheduled?: boolean | undefined;
-  /** After the backup, give each location the older ones that its `keep` retains. Default: as `ifDue`. */
-  readonly fill?: boolean | undefined;
-}
+export interface BackupOptions extends JobOptions, Omit<RoundOptions, keyof Transfer | "allowLone" | "onFailure"> {}
 
 /** Store a backup in every vault, prove it, and prune. */
 export const backup = (context: Context, options: BackupOptions = {}): Promise<Round> =>
   context.inConnection(async (connection, world) => {
-    const { ifDue, verify, allowStale, acceptBreak, pin, scheduled, fill } = options;
     const reportKey = await watchSigningKey(world, (path) => options.onEvent?.({ type: "signing-key-created", path }));
     const onFailure = (done: Round): void => void options.onEvent?.({ type: "backup-failed", done });
     try {
       const round = await inTransfer(options, (transfer) =>
-        backupRound(connection, world, {
-          ...transfer,
-          ifDue,
-          verify,
-          allowStale,
-          acceptBreak,
-          pin,
-          scheduled,
-          fill,
-          onFailure,
-        }),
+        backupRound(connection, world, { ...options, ...transfer, onFailure }),
       );
       const project = connection.workload?.project;
       if (project !== undefined && round.taken !== undefined && !isStale(round.taken.backup))
@@ -59,6 +45,55 @@ export const backup = (context: Context, options: BackupOptions = {}): Promise<R
       reportKey();
     }
   });
+
+/**
+ * Retention runs only with a backup, and not with one that does not continue the last.
+ * @throws like `takeBackup`; QuorateError E_USAGE for `ifDue` without a schedule, or with `pin`
+ */
+export async function backupRound(connection: Connection, world: Needs, options: RoundOptions = {}): Promise<Round> {
+  if (options.ifDue !== true) return takeAndTidy(connection, world, { allowLone: true, ...options });
+  if (options.pin !== undefined)
+    throw new QuorateError("E_USAGE", "--if-due may take no backup, so there may be none to pin", {
+      next: "leave out --if-due",
+    });
+  const store = await world.backups();
+  const schedule = demandSchedule(connection);
+  return inBackupTurn(store, options.signal, async () => {
+    const due = await doAllButBackup(world, schedule, options);
+    return "round" in due ? due.round : takeAndTidy(connection, world, due.backup);
+  });
+}
+
+/** Copies come before retention, which may remove from one location what another is to keep. */
+export async function takeAndTidy(connection: Connection, world: Needs, options: RoundOptions): Promise<Round> {
+  const store = await world.backups();
+  const retention = hasRetention(store.settings) ? await import("./prune-backups.js") : undefined;
+  const removedAhead: Decision[] = [];
+  async function makeRoom(vaults: readonly Vault[]): Promise<void> {
+    removedAhead.push(...((await retention?.pruneAhead(store, vaults)) ?? []));
+  }
+  const taken = await takeBackup(connection, world, { ...options, makeRoom }).catch(async (error: unknown) => {
+    // While the cluster is down, its last backup matters most.
+    const copies = options.fill === true && store.vaults.length > 1 && options.signal?.aborted !== true;
+    const done = copies
+      ? await copyRound(world, options).catch((failure: unknown) => ({
+          problems: store.vaults.map((vault) => problemIn(vault, failure)),
+        }))
+      : undefined;
+    options.onFailure?.({ problems: [], ...done, pruned: { decisions: removedAhead, problems: [] } });
+    throw error;
+  });
+  const { verified, failed } = taken;
+  const everywhere = options.fill === true ? store.vaults.map(({ url }) => url) : [];
+  const filled = await fill(store, failed, everywhere, options);
+  const broken = isAfterBreak(taken.backup) ? breakProblems(taken.backup) : [];
+  const after = broken.length === 0 ? await retention?.pruneBackups(world) : undefined;
+  const pruned = after && { ...after, decisions: [...after.decisions, ...removedAhead] };
+  const later =
+    pruned?.problems.filter(({ vault }) => !failed.some((one) => one.vault === vault)) ?? taken.breaks ?? [];
+  const problems = [...broken, ...failed, ...(verified?.problems ?? []), ...(filled?.problems ?? []), ...later];
+  return { taken, verified, ...(filled && { copied: filled.copied }), pruned, problems };
+}
 
 /** @returns calls `report` if the key has been made since. The backup itself reports a cluster that does not answer */
 export async function watchSigningKey(world: ConnectedWorld, report: (path: string) => void): Promise<() => void> {

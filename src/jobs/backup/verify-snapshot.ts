@@ -3,7 +3,7 @@ import { resolve } from "node:path";
 import { proveSnapshot, type VerifiedSnapshot } from "./prove-snapshot.js";
 import { openBackups } from "../../world/open-backups.js";
 import type { Context } from "../connect/context.js";
-import type { ReadingChoice } from "../connect/snapshot/snapshot-file.js";
+import type { ReadingChoice } from "../connect/snapshot/source-choice.js";
 import { withUnpacked } from "../connect/snapshot/unpacked.js";
 
 export interface VerifySnapshotOptions extends Pick<ReadingChoice, "skipHashCheck" | "onEvent"> {

@@ -14,7 +14,8 @@ import { observeEndpoints, withLinks, withPublished } from "../../engine/observe
 import { judgeCluster } from "../../engine/diagnosis/verdict/judge-cluster.js";
 import { observeAnswers } from "../../engine/diagnosis/verdict/observe-answers.js";
 import type { ConnectionWorld, World } from "../../world/world.js";
-import { examineMembers, withDetails, type ExamineOptions } from "./examine-members.js";
+import { examineMembers, type ExamineOptions } from "./examine-members.js";
+import { withDetails } from "./details.js";
 import { collectedOnHosts } from "./host-members.js";
 import { withHostDeadline } from "../connect/machines/deadline.js";
 import { examineHosts } from "./hosts/examine-hosts.js";

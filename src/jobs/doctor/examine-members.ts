@@ -1,27 +1,23 @@
 /** What the members' ports show beyond their status. Every request is bounded, and none changes anything. */
 import { specBehind, type Connection } from "../../cluster-file/connection.js";
-import { latestValue } from "../../engine/diagnosis/judges/metrics.js";
-import type {
-  HttpAnswer,
-  ListedEvidence,
-  StatusEvidence,
-  UsageEvidence,
-} from "../../engine/diagnosis/evidence/api-evidence.js";
+import type { HttpAnswer, ListedEvidence, StatusEvidence } from "../../engine/diagnosis/evidence/api-evidence.js";
 import type {
   ClusterEvidence,
   MemberEvidence,
   SourceReport,
 } from "../../engine/diagnosis/evidence/cluster-evidence.js";
+import { latestValue } from "../../engine/diagnosis/judges/metrics.js";
 import { commandLineFlags, configurationFileOf } from "../../engine/observe/flags.js";
-import type { ConnectionWorld } from "../../world/world.js";
 import { settingsOf } from "../../engine/observe/settings/values.js";
+import { activePeersIn, findUnheard, isTooShort, unheardIn, type Traffic } from "../../engine/observe/unheard-peers.js";
+import type { ConnectionWorld } from "../../world/world.js";
+import type { Details } from "./details.js";
 import { withLoss } from "./lost-members.js";
 import { presentedCertificates } from "./read-certificates.js";
 import { areHashesTrifling, readHashes, type Hashes } from "./read-hashes.js";
 import { readRewrites } from "./read-rewrites.js";
 import { readUsage } from "./read-usage.js";
 import { metricsMs, type Sample, type SampleOptions, type Sampler, type Sampling } from "./sample.js";
-import { activePeersIn, findUnheard, isTooShort, unheardIn, type Traffic } from "../../engine/observe/unheard-peers.js";
 
 export interface ExamineOptions extends SampleOptions {
   /** Also a large database is hashed, however long that takes. */
@@ -29,12 +25,6 @@ export interface ExamineOptions extends SampleOptions {
   /** false leaves out these requests, which read the database. */
   readonly hashes?: boolean | undefined;
   readonly usage?: boolean | undefined;
-}
-
-export interface Details {
-  readonly members: readonly MemberEvidence[];
-  readonly usage?: UsageEvidence | undefined;
-  readonly sources: readonly SourceReport[];
 }
 
 const deadlineMs = 3_000;
@@ -92,24 +82,6 @@ export async function examineMembers(
     usage: usage?.usage,
     sources: [...sources, ...probed.flatMap(certificateReports), ...(hashes?.sources ?? []), ...(usage?.sources ?? [])],
   };
-}
-
-/** @param evidence has the same members, with more known about their status, such as the result of a read */
-export function withDetails(evidence: ClusterEvidence, details: Details): ClusterEvidence {
-  const members = evidence.members.map((member): MemberEvidence => {
-    const detailed = details.members.find(({ name }) => name === member.name);
-    if (detailed === undefined) return member;
-    const { metrics, served, lost, peerPortAnswers } = detailed;
-    const { settings = detailed.settings, configFile = detailed.configFile } = member;
-    const known = { ...member, metrics, served, lost, peerPortAnswers, settings, configFile };
-    if (member.api?.state !== "serving" || detailed.api?.state !== "serving") return known;
-    const { read, connectedTo } = member.api;
-    return {
-      ...known,
-      api: { ...detailed.api, read, connectedTo: detailed.api.connectedTo ?? connectedTo },
-    };
-  });
-  return { ...evidence, members, usage: details.usage, sources: [...evidence.sources, ...details.sources] };
 }
 
 const withStatus = (member: MemberEvidence, more: Partial<StatusEvidence>): MemberEvidence =>

@@ -9,7 +9,9 @@ import { afterRemoval } from "../recover/remove-gone.js";
 import { demandNotAborted } from "../run/change.js";
 import { demandSameName } from "../run/consent.js";
 import { hasEnded, type ChangeResult } from "../run/result.js";
-import { examineForRepair, type DoctorOptions, type Examination } from "./doctor.js";
+import { examineForRepair } from "./doctor.js";
+import type { DoctorOptions } from "./options.js";
+import type { Examination } from "./examination.js";
 import { runRepair, type RepairOptions } from "./run-repair.js";
 
 export interface FixOptions extends Omit<RepairOptions, "copyFrom">, Pick<DoctorOptions, "sampleMs"> {

@@ -2,7 +2,7 @@
 import type { MemberEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
 import { digestLines } from "../../engine/diagnosis/evidence/log/digest/digest-lines.js";
 import type { Collected } from "../../engine/diagnosis/evidence/merge.js";
-import type { ExaminedHost } from "./hosts/examine-host.js";
+import type { ExaminedHost } from "./hosts/host-subject.js";
 
 export const collectedOnHosts = (hosts: readonly ExaminedHost[], now: number): Collected => ({
   members: hosts.map((host) => memberOn(host, now)),

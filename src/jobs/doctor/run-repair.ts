@@ -1,23 +1,24 @@
 /** One repair that a diagnosis calls for, carried out by the job that exists for it. */
 import type { ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
 import type { Repair } from "../../engine/diagnosis/repair.js";
-import { copyBeforeRepair } from "./copy-before-repair.js";
 import { saveInRecords } from "../../world/open-upkeep.js";
 import { renewCertificates } from "../certs/renew.js";
+import type { Context } from "../connect/context.js";
+import { compact } from "../defrag/compact.js";
+import { defrag } from "../defrag/defrag.js";
+import { recoverSpace, wholeHistory } from "../defrag/recover-space.js";
+import { rebuild } from "../recover/rebuild.js";
+import { recover } from "../recover/recover.js";
+import { isAllWell } from "../recover/recovery-case.js";
+import { removeGone } from "../recover/remove-gone.js";
+import type { RestoreOptions } from "../restore/options.js";
+import { restore } from "../restore/restore.js";
+import { obtainConsent, type NameOptions, type Question } from "../run/consent.js";
+import { inTransfer } from "../run/job.js";
 import type { ChangeOptions, DowntimeOptions } from "../run/options.js";
 import type { Decide } from "../run/prepared.js";
 import { hasEnded, type ChangeResult } from "../run/result.js";
-import { obtainConsent, type NameOptions, type Question } from "../run/consent.js";
-import type { Context } from "../connect/context.js";
-import { inTransfer } from "../run/job.js";
-import { restore, type RestoreOptions } from "../restore/restore.js";
-import { compact } from "../defrag/compact.js";
-import { defrag } from "../defrag/defrag.js";
-import { rebuild } from "../recover/rebuild.js";
-import { recoverChosen } from "../recover/recover.js";
-import { recoverSpace, wholeHistory } from "../defrag/recover-space.js";
-import { isAllWell } from "../recover/recovery-case.js";
-import { removeGone } from "../recover/remove-gone.js";
+import { copyBeforeRepair } from "./copy-before-repair.js";
 
 /** `name` is needed only where writes may be lost. */
 export interface RepairOptions
@@ -97,10 +98,9 @@ async function saveCopy(context: Context, { finding }: Repair, options: RepairOp
 
 /** After a start or a rebuild, a further trouble needs a diagnosis of its own. @returns the result of the last change */
 function byRecover(context: Context, repair: Repair, options: RepairOptions): Promise<ChangeResult> {
-  return recoverChosen(context, options, {
-    endsBefore: ({ recovery }) =>
-      recovery.diagnosis.case === "healthy" ? isAllWell(recovery) : !takesEveryCase(repair),
-  });
+  return recover(context, options, (next) =>
+    next.diagnosis.case === "healthy" ? isAllWell(next) : !takesEveryCase(repair),
+  );
 }
 
 /** Data that was denied is read only after its first case, and may be in any state. */

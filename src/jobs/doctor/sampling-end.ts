@@ -3,9 +3,9 @@ import { isCalm } from "../../engine/diagnosis/calm.js";
 import { diagnose } from "../../engine/diagnosis/diagnose.js";
 import type { ClusterEvidence, MemberEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
 import { withCollected } from "../../engine/diagnosis/evidence/merge.js";
-import { withDetails } from "./examine-members.js";
+import { withDetails } from "./details.js";
 import { collectedOnHosts } from "./host-members.js";
-import type { ExaminedHost } from "./hosts/examine-host.js";
+import type { ExaminedHost } from "./hosts/host-subject.js";
 
 const isDown = ({ verdict }: ClusterEvidence): boolean => verdict?.state === "down" || verdict?.unreachable === true;
 

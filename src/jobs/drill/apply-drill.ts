@@ -13,8 +13,6 @@ import type { Healing } from "./loss.js";
 import { unfinishedReport, type Subject } from "./report.js";
 import { endOfDrill, endOfRun } from "./under-load.js";
 
-export { planDrill, type DrillOptions } from "./plan-drill.js";
-
 const reportsKept = 200;
 
 /** The reports of this operator's last 200 drills, newest first. */

@@ -1,6 +1,7 @@
 /** What the policy wants when members have failed. Pure. */
 import { byHand, namesText, quorate } from "../../base/errors/advice.js";
-import { act, leave, seeDoctor, timeText, wait, withinGrace, type Case, type Decision, type Hold } from "./decision.js";
+import { act, leave, seeDoctor, timeText, wait, withinGrace, type Decision, type Hold } from "./decision.js";
+import type { Case } from "./case.js";
 import { holdFor } from "./host-signs.js";
 import { hasFailed, lastedMs, memberIn, type MemberSight, type Sight, type Span } from "./sight.js";
 

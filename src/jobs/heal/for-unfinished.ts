@@ -1,6 +1,7 @@
 /** What the policy wants for a rebuild or a replacement of its own that was cut short, or has failed. Pure. */
 import { byHand, quorate } from "../../base/errors/advice.js";
-import { act, leave, seeDoctor, timeText, wait, type Case, type Decision, type HealAction } from "./decision.js";
+import { act, leave, seeDoctor, timeText, wait, type Decision, type HealAction } from "./decision.js";
+import type { Case } from "./case.js";
 import { hasFailed, lastedMs, type MemberSight, type Sight } from "./sight.js";
 import { repairsIn, subjectOf, type HealingMemory, type StoredAction } from "./stored.js";
 

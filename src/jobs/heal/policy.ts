@@ -1,6 +1,7 @@
 /** The one decision of healing: act, wait, or leave it to a person. Pure. */
 import { byHand, quorate } from "../../base/errors/advice.js";
-import { act, leave, seeDoctor, timeText, wait, type Act, type Case, type Decision, type Hold } from "./decision.js";
+import { act, leave, seeDoctor, timeText, wait, type Act, type Decision, type Hold } from "./decision.js";
+import type { Case } from "./case.js";
 import { forMembers } from "./for-members.js";
 import { forUnfinished } from "./for-unfinished.js";
 import { hasFailed, lastedMs, memberIn, type Sight } from "./sight.js";

@@ -17,10 +17,11 @@ import { undoingKeys } from "../../data/undo/undoing-keys.js";
 import { demandClient } from "../connect/ask-health.js";
 import { clusterKeys } from "../connect/cluster-keys.js";
 import type { Context } from "../connect/context.js";
-import { withSnapshotFile, type ReadingChoice } from "../connect/snapshot/snapshot-file.js";
+import { dataPlaceOf } from "../connect/discovery/discovered-member.js";
+import { withSnapshotFile } from "../connect/snapshot/snapshot-file.js";
+import type { ReadingChoice } from "../connect/snapshot/source-choice.js";
 import { inTransfer, type JobOptions } from "../run/job.js";
 import { lastingOrigin, locateIn } from "./history-origin.js";
-import type { DeletionChoice } from "./restore-source.js";
 import { searchDeletions, type FoundDeletions } from "./search-deletions.js";
 
 /** What is restored. */
@@ -128,8 +129,7 @@ async function withMemberPlaces<T>(
   if (connection.here === undefined)
     throw new QuorateError("E_NEEDS_HOSTS", "that needs a cluster file, or --here on a member's machine");
   const { memberHere, onThisMachine } = await import("../connect/here/search.js");
-  const { subjectOfFound } = await import("../doctor/hosts/found-subject.js");
-  const { place } = subjectOfFound(await memberHere(connection.here), []);
+  const place = dataPlaceOf((await memberHere(connection.here)).member);
   if (place === undefined) throw new QuorateError("E_NEEDS_HOSTS", "the member's data directory was not found");
   return onThisMachine((host) => work([{ host, place: { ...place, host: { kind: "local" } } }]));
 }
@@ -174,4 +174,14 @@ function lossText({ kind, first, keys }: Loss): string {
   const which = keys.size === 1 ? textOf(key) : `${textOf(key)} and ${keys.size - 1} more`;
   const overwritten = keys.size === 1 ? "was overwritten" : "were overwritten";
   return `${which} ${kind === "overwritten" ? overwritten : "ended with a lease"} after revision ${first - 1n}`;
+}
+
+export interface DeletionChoice {
+  /**
+   * Undo a deletion, with the values from just before it: from etcd's history, the archive, the members' WALs and
+   * backups. `backup` or `snapshot` then names one more source.
+   */
+  readonly beforeDeletion?: boolean | undefined;
+  /** The IDs of the deletions to undo, from the event "deletions-found". They imply `beforeDeletion`. */
+  readonly deletions?: readonly string[] | undefined;
 }

@@ -1,8 +1,10 @@
 /** What it takes to give a running cluster the keys of a backup or an export. Only reads. */
 import { createHash } from "node:crypto";
+import { bytesOf } from "../../adapters/etcd/keys/bytes.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { Connection } from "../../cluster-file/connection.js";
-import { bytesOf, type Bytes } from "../../adapters/etcd/keys/bytes.js";
+import { lockOf } from "../../data/coordination/coordination.js";
+import type { SkippedKey } from "../../data/coordination/live-writes.js";
 import { keyDifferences, type KeyDifference } from "../../data/keys/differences.js";
 import {
   hasPrefix,
@@ -12,33 +14,16 @@ import {
   selectionOf,
   type KeySelection,
   type SelectedKeys,
-  type SelectionChoice,
 } from "../../data/keys/key-selection.js";
 import type { KeySet } from "../../data/keys/key-set.js";
 import { keyText } from "../../data/keys/key-text.js";
 import type { KeyWrites } from "../../data/keys/key-writes.js";
 import { livingKeys } from "../../data/keys/living-keys.js";
-import { lockOf } from "../../data/coordination/coordination.js";
-import type { SkippedKey } from "../../data/coordination/live-writes.js";
 import type { Upkeep } from "../../engine/plan/upkeep.js";
 import type { ConnectionWorld } from "../../world/world.js";
 import { currentMember } from "../connect/cluster-keys.js";
+import type { KeyChoice } from "./key-choice.js";
 import { skippedAmong } from "./skip-keys.js";
-
-export interface KeyChoice extends SelectionChoice {
-  /** Write copies, without leases. This replaces `prefix`, or else an export's prefix; it is put before `names`. */
-  readonly toPrefix?: Bytes | undefined;
-  /** Delete keys with the prefix that the source does not have. */
-  readonly deleteExtra?: boolean | undefined;
-  /** Write the keys without leases, so that they do not expire. */
-  readonly dropLeases?: boolean | undefined;
-  /** Write only the keys that the cluster lacks. */
-  readonly missingOnly?: boolean | undefined;
-  /** When a deletion is undone: give a key that was written anew its old value too. `exact` implies it. */
-  readonly overwrite?: boolean | undefined;
-  /** Write and delete the keys of leaders and locks like any others. Patroni may then promote a stale node. */
-  readonly exact?: boolean | undefined;
-}
 
 export interface KeyComparison {
   readonly writes: KeyWrites;

@@ -7,7 +7,7 @@ import type { Context } from "../connect/context.js";
 import { inTransfer, type JobOptions } from "../run/job.js";
 import { readKeys } from "./read-keys.js";
 import { duOfFile } from "./read-file.js";
-import { demandOneSource, type ReadingChoice } from "../connect/snapshot/snapshot-file.js";
+import { demandOneSource, type ReadingChoice } from "../connect/snapshot/source-choice.js";
 
 /** By default the running cluster. */
 export interface DuOptions extends UsageChoice, Omit<ReadingChoice, "revision" | "time" | "living">, JobOptions {}

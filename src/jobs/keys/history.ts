@@ -6,7 +6,8 @@ import { historyOfDatabase } from "../../data/keys/key-history.js";
 import { demandClient } from "../connect/ask-health.js";
 import { historyToPresent } from "./collect-history.js";
 import type { Context } from "../connect/context.js";
-import { demandOneSource, withSnapshotFile, type ReadingChoice } from "../connect/snapshot/snapshot-file.js";
+import { withSnapshotFile } from "../connect/snapshot/snapshot-file.js";
+import { demandOneSource, type ReadingChoice } from "../connect/snapshot/source-choice.js";
 import type { JobOptions } from "../run/job.js";
 
 /**

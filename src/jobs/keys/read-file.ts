@@ -4,7 +4,8 @@ import { storedKeys } from "../../data/keys/stored-keys.js";
 import { usageOfDatabase } from "../../data/keys/usage/measure.js";
 import type { Usage, UsageChoice } from "../../data/keys/usage/usage.js";
 import type { Reader } from "../connect/snapshot/reader.js";
-import { withSnapshotFile, type ReadingChoice } from "../connect/snapshot/snapshot-file.js";
+import { withSnapshotFile } from "../connect/snapshot/snapshot-file.js";
+import type { ReadingChoice } from "../connect/snapshot/source-choice.js";
 
 export const duOfFile = (reader: Reader, path: string, options: ReadingChoice & UsageChoice): Promise<Usage> =>
   withSnapshotFile(reader, path, options, (database) => usageOfDatabase(database, options));

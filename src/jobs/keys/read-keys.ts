@@ -12,7 +12,7 @@ import { clusterKeys, currentMember } from "../connect/cluster-keys.js";
 import type { ConnectedWorld } from "../../world/world.js";
 import type { Context } from "../connect/context.js";
 import { readKeysOfFile } from "./read-file.js";
-import { demandOneSource, type ReadingChoice } from "../connect/snapshot/snapshot-file.js";
+import { demandOneSource, type ReadingChoice } from "../connect/snapshot/source-choice.js";
 
 /** By default the latest backup. */
 export interface ReadKeysOptions extends ReadingChoice {

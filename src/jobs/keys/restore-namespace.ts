@@ -9,9 +9,10 @@ import type { KeyWriter } from "../../world/world.js";
 import { maintain } from "../run/maintain.js";
 import type { ChangeOptions } from "../run/options.js";
 import type { Context } from "../connect/context.js";
-import type { ReadingChoice } from "../connect/snapshot/snapshot-file.js";
+import type { ReadingChoice } from "../connect/snapshot/source-choice.js";
 import type { RestoreKeysResult } from "./restore.js";
-import { readKeysToRestore, type DeletionChoice } from "./restore-source.js";
+import { readKeysToRestore } from "./restore-source.js";
+import type { DeletionChoice } from "./before-deletion.js";
 
 /** By default from the latest proven backup, and without any backup as with `beforeDeletion`. */
 export interface RestoreNamespaceOptions

@@ -10,29 +10,19 @@ import { endedLeaseTtl, type KeySet } from "../../data/keys/key-set.js";
 import { keyText } from "../../data/keys/key-text.js";
 import { storedKeys } from "../../data/keys/stored-keys.js";
 import type { Deletion } from "../../data/undo/deletion-report.js";
-import { keyWithNewerValue } from "../../data/undo/newer-values.js";
 import { isInside } from "../../data/undo/namespace-deletions.js";
+import { keyWithNewerValue } from "../../data/undo/newer-values.js";
 import { withSavedHistory } from "../../data/undo/snapshot-history.js";
 import { demandClient } from "../connect/ask-health.js";
 import { clusterKeys, currentMember } from "../connect/cluster-keys.js";
-import { breakFromKeys } from "./cluster-past.js";
-import { saveClusterHistory } from "./save-history.js";
 import type { Context } from "../connect/context.js";
-import { demandOneSource } from "../connect/snapshot/snapshot-file.js";
+import { demandOneSource } from "../connect/snapshot/source-choice.js";
 import { inTransfer, type JobOptions } from "../run/job.js";
-import { withKeysBeforeDeletion, type Target } from "./before-deletion.js";
+import { withKeysBeforeDeletion, type DeletionChoice, type Target } from "./before-deletion.js";
+import { breakFromKeys } from "./cluster-past.js";
 import { readKeys, type ReadKeysOptions } from "./read-keys.js";
 import { askCluster, breakFromSource, readCheckedKeys, revisionInCluster } from "./revision-source.js";
-
-export interface DeletionChoice {
-  /**
-   * Undo a deletion, with the values from just before it: from etcd's history, the archive, the members' WALs and
-   * backups. `backup` or `snapshot` then names one more source.
-   */
-  readonly beforeDeletion?: boolean | undefined;
-  /** The IDs of the deletions to undo, from the event "deletions-found". They imply `beforeDeletion`. */
-  readonly deletions?: readonly string[] | undefined;
-}
+import { saveClusterHistory } from "./save-history.js";
 
 type Options = ReadKeysOptions & DeletionChoice & JobOptions & { readonly deleteExtra?: boolean | undefined };
 

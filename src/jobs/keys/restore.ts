@@ -11,7 +11,8 @@ import { checkedSelection } from "./compare-keys.js";
 import type { ChangeResult } from "../run/result.js";
 import type { Context } from "../connect/context.js";
 import type { ReadKeysOptions } from "./read-keys.js";
-import { readKeysToRestore, type DeletionChoice } from "./restore-source.js";
+import { readKeysToRestore } from "./restore-source.js";
+import type { DeletionChoice } from "./before-deletion.js";
 import { writeKeys, type WriteKeysOptions } from "./import.js";
 
 /** By default from the latest proven backup, and without any backup as with `beforeDeletion`. */

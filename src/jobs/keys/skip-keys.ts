@@ -10,7 +10,7 @@ import type { KeyDifference } from "../../data/keys/differences.js";
 import { commonPrefix, onlyNamed, type KeySelection } from "../../data/keys/key-selection.js";
 import type { KeySet } from "../../data/keys/key-set.js";
 import { keyText, parseKey } from "../../data/keys/key-text.js";
-import type { KeyChoice } from "./compare-keys.js";
+import type { KeyChoice } from "./key-choice.js";
 
 export interface ComparedSets extends KeySelection {
   readonly member: Member;

@@ -11,7 +11,8 @@ import { commitKeys, unwrittenKeys, type KeyGroup, type KeyWrites } from "../../
 import { noUpkeep, type Upkeep } from "../../engine/plan/upkeep.js";
 import type { KeyWriter, World } from "../../world/world.js";
 import { applyPlan, type ApplyPlanOptions } from "../run/apply-plan.js";
-import { compareKeys, type KeyChoice, type KeyComparison } from "./compare-keys.js";
+import { compareKeys, type KeyComparison } from "./compare-keys.js";
+import type { KeyChoice } from "./key-choice.js";
 import type { Survey } from "../run/survey/survey.js";
 
 export type { KeyChoice };

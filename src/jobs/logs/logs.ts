@@ -1,7 +1,9 @@
 import { setTimeout as pause } from "node:timers/promises";
+import { memberNamed, type Spec } from "../../cluster-file/spec.js";
+import { questionFor } from "../../engine/observe/question.js";
+import type { World } from "../../world/world.js";
 import type { Context } from "../connect/context.js";
 import { demandMembers } from "../run/check-options.js";
-import { journalsOfHosts, journalsOfOperator, memberLog, type Journals } from "../run/journals.js";
 
 export interface LogsOptions {
   /** Its name in the cluster file. */
@@ -12,11 +14,6 @@ export interface FollowLogOptions extends LogsOptions {
   readonly onLines: (lines: NewLines) => void;
   /** Aborting ends the call. */
   readonly signal?: AbortSignal | undefined;
-}
-
-export interface JournalsOptions {
-  /** Read the hosts' records, which hold the runs of every operator. */
-  readonly hosts?: boolean | undefined;
 }
 
 /** The newest lines of a member's log, at most 200. */
@@ -45,10 +42,6 @@ export const followLog = (context: Context, { member, onLines, signal }: FollowL
     }
   });
 
-/** The text of each run's journal, by the name of the run. */
-export const journals = (context: Context, { hosts = false }: JournalsOptions = {}): Promise<Journals> =>
-  context.inWorld({}, (spec, world) => (hosts ? journalsOfHosts(spec, world) : journalsOfOperator(world)));
-
 interface NewLines {
   readonly lines: readonly string[];
   /** The readings do not overlap, as after a restart or a burst, so lines before these may be missing. */
@@ -67,4 +60,15 @@ export function newLines(before: readonly string[], now: readonly string[]): New
       .every((line, at, shared) => isSame(line, at, before.at(at - shared.length)));
   const last = now.findLastIndex((line, at) => line === before.at(-1) && endsAt(at));
   return { lines: now.slice(last + 1), mayFollowGap: last < 0 };
+}
+
+/**
+ * The newest lines of a member's log, from its host: at most 200.
+ * @param name of a member of the cluster file
+ * @throws QuorateError E_SSH_* and others when its host cannot be reached
+ */
+export async function memberLog(spec: Spec, world: Pick<World, "host">, name: string): Promise<readonly string[]> {
+  const host = await world.host(name).observe({ ...questionFor(spec, memberNamed(spec, name), []), log: true });
+  if (host.reach === "unreachable") throw host.error;
+  return host.service.logTail;
 }

@@ -10,7 +10,7 @@ import { restoreFolders } from "../../engine/observe/restore-folders.js";
 import type { Cause } from "../../engine/observe/verdict.js";
 import { votersNeededToAdd } from "../../engine/plan/hazards/reconfig.js";
 import { withDenials } from "../../engine/plan/hazards/recovery.js";
-import { isTransient, refused, type Plan } from "../../engine/plan/plan.js";
+import { refused, type Plan } from "../../engine/plan/plan.js";
 import { diagnose } from "../../engine/recovery/diagnose.js";
 import type { Diagnosed, Diagnosis, Objection } from "../../engine/recovery/diagnosis.js";
 import { versionOf, type RecoveryOptions, type Situation } from "../../engine/recovery/situation.js";
@@ -18,6 +18,7 @@ import { workplaceOf } from "../../engine/recovery/workplace.js";
 import { survivorsData, type CopyData } from "../../engine/steps/copy-data.js";
 import type { World } from "../../world/world.js";
 import { planComparing } from "../run/compare-before-adding.js";
+import { untilSettled, type Patience } from "../run/settled-plan.js";
 import { withNamesResolved } from "../run/survey/resolve-names.js";
 import { surveyDatabase } from "../run/survey/survey-database.js";
 import { survey, type PlanOptions, type Survey } from "../run/survey/survey.js";
@@ -38,9 +39,8 @@ export interface PlanningOptions extends RecoveryOptions, Pick<Situation, "copie
   readonly supposesLoss?: boolean;
 }
 
-/** Members notice a lost leader or a lost peer within seconds; quorate waits up to this many milliseconds. */
-const timeoutMs = 12_000;
-const pauseMs = 1_000;
+/** Members notice a lost leader or a lost peer within seconds. */
+const patience: Patience = { pauseMs: 1_000, mostMs: 12_000 };
 
 /**
  * Changes nothing. A plan solves one case: apply it, and call this again until the case is "healthy".
@@ -49,27 +49,19 @@ const pauseMs = 1_000;
  * @throws QuorateError E_FENCE, E_SNAPSHOT, and E_HOST_* when a host fails while its files are read
  */
 export async function planRecovery(spec: Spec, world: World, options: PlanningOptions = {}): Promise<PlannedRecovery> {
-  const brief = await settledPlan(spec, world, options, world.salvageOnHost !== undefined);
+  /** @param leavesDatabase as in `Situation` */
+  const settled = (leavesDatabase: boolean): Promise<PlannedRecovery> =>
+    untilSettled(
+      world.clock,
+      async () => planOnce(await survey(spec, world, "recovered"), world, options, leavesDatabase),
+      patience,
+    );
+  const brief = await settled(world.salvageOnHost !== undefined);
   if (refused(brief.plan)) return brief;
   const withHostsData = await withDataOnHost(brief, world, options);
   if (withHostsData !== undefined) return withHostsData;
   const isUnchecked = brief.survivors.some((one) => one.isUnchecked);
-  return withFetchedData(isUnchecked ? await settledPlan(spec, world, options, false) : brief, world, options);
-}
-
-/** @param leavesDatabase as in `Situation` */
-async function settledPlan(
-  spec: Spec,
-  world: World,
-  options: PlanningOptions,
-  leavesDatabase: boolean,
-): Promise<PlannedRecovery> {
-  const until = world.clock.elapsed() + timeoutMs;
-  for (let isLast = false; ; isLast = world.clock.elapsed() >= until) {
-    const planned = await planOnce(await survey(spec, world, "recovered"), world, options, leavesDatabase);
-    if (isLast || !isTransient(planned.plan)) return planned;
-    await world.clock.sleep(pauseMs);
-  }
+  return withFetchedData(isUnchecked ? await settled(false) : brief, world, options);
 }
 
 async function planOnce(

@@ -1,17 +1,18 @@
 import { losesWrites } from "../../engine/copies/judge-copies.js";
 import { compareHashes, type HashComparison } from "../../engine/observe/hashes.js";
+import type { HostSite } from "../../world/upkeep-world.js";
+import type { Context } from "../connect/context.js";
+import { carryOut, prepare } from "../run/change.js";
+import { demandSameName, type NameOptions } from "../run/consent.js";
+import { inSurvey } from "../run/job.js";
+import type { ChangeOptions, TrialOptions } from "../run/options.js";
+import { planAgain } from "../run/plan-again.js";
+import type { Prepared } from "../run/prepared.js";
+import type { ChangeResult } from "../run/result.js";
 import { settledPlan } from "../run/settled-plan.js";
 import { surveyDatabase } from "../run/survey/survey-database.js";
 import type { PlanOptions } from "../run/survey/survey.js";
 import { lossOfPlan } from "./loss-of-plan.js";
-import type { HostSite } from "../../world/upkeep-world.js";
-import { carryOut, prepare, withPlanningAgain } from "../run/change.js";
-import type { ChangeOptions, TrialOptions } from "../run/options.js";
-import type { Prepared } from "../run/prepared.js";
-import type { ChangeResult } from "../run/result.js";
-import { demandSameName, type NameOptions } from "../run/consent.js";
-import type { Context } from "../connect/context.js";
-import { inSurvey } from "../run/job.js";
 
 /** `name` is needed only where writes may be lost. */
 export interface RebuildOptions extends ChangeOptions, NameOptions, TrialOptions {
@@ -30,8 +31,9 @@ export interface RebuildResult extends ChangeResult {
 export const rebuild = (context: Context, options: RebuildOptions): Promise<RebuildResult> =>
   context.inWorld({}, async (spec, world) => {
     demandSameName(spec.name, options);
-    const result = await withPlanningAgain(options, async () =>
-      carryOut(context, await prepareRebuild(context, { spec, world }, options), options),
+    const result = await planAgain(
+      async () => carryOut(context, await prepareRebuild(context, { spec, world }, options), options),
+      options,
     );
     if (result.report?.outcome !== "done") return result;
     return { ...result, hashes: await compareHashes(spec, world.cluster, world.clock) };

@@ -9,14 +9,15 @@ import { matchProblems } from "../../engine/plan/hazards/gone.js";
 import type { Plan } from "../../engine/plan/plan.js";
 import type { RemoveMember } from "../../engine/steps/remove-member.js";
 import { withAdviceFor } from "../../platforms/of-cluster.js";
-import { findQuorum, foundAddresses, surveyGone, type GoneRequest } from "./survey-gone.js";
 import { lastSaved, openUpkeep } from "../../world/open-upkeep.js";
+import type { Context } from "../connect/context.js";
+import { demandSameName, type NameOptions } from "../run/consent.js";
 import { changeOnEndpoints, type Maintenance } from "../run/maintain.js";
 import type { ChangeOptions } from "../run/options.js";
 import { hasEnded, type ChangeResult } from "../run/result.js";
 import { withoutMembersAt } from "../run/without-members.js";
-import { demandSameName, type NameOptions } from "../run/consent.js";
-import type { Context } from "../connect/context.js";
+import type { RecoverResult } from "./options.js";
+import { findQuorum, foundAddresses, surveyGone, type GoneRequest } from "./survey-gone.js";
 
 /** `name` is needed to remove a voter. */
 export interface RemoveGoneOptions extends ChangeOptions, NameOptions {
@@ -93,7 +94,14 @@ const jobOf = (request: GoneRequest): Maintenance => ({
   },
 });
 
-export const removalsIn = ({ stages }: Plan): RemoveMember[] =>
+/** For a `recover` that ends with the removal. */
+export function resultOfRemoval(removal: ChangeResult, gone: readonly string[]): RecoverResult {
+  const members = removalsIn(removal.plan).map(({ member }) => member);
+  const summary = `The member list is not to have ${gone.join(", ")}.`;
+  return { ...removal, diagnosis: { case: "member-list", summary, members } };
+}
+
+const removalsIn = ({ stages }: Plan): RemoveMember[] =>
   stages.flatMap(({ steps }) => steps).filter((step) => step.kind === "remove-member");
 
 /** The context without the members that the plan has removed, as far as they have no place in which to join again. */

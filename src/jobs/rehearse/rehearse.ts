@@ -6,13 +6,14 @@ import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
 import type { Problem } from "../../engine/plan/plan.js";
 import type { RecoveryOptions } from "../../engine/recovery/situation.js";
 import { withAdviceFor } from "../../platforms/of-cluster.js";
-import { noTrials, problemOf } from "../run/preflight/trial.js";
-import { startHelpersInTurn } from "../connect/workload/open-in-turn.js";
-import { demandNotAborted } from "../run/change.js";
 import type { Context } from "../connect/context.js";
+import type { SourceChoice } from "../connect/snapshot/source-choice.js";
+import { startHelpersInTurn } from "../connect/workload/open-in-turn.js";
+import { isRemovalDue } from "../recover/remove-gone.js";
+import type { RestoreOptions } from "../restore/options.js";
+import { demandNotAborted } from "../run/change.js";
 import type { JobOptions } from "../run/job.js";
-import type { RestoreOptions } from "../restore/restore.js";
-import type { SourceChoice } from "../restore/source.js";
+import { noTrials, problemOf } from "../run/preflight/trial.js";
 import { rehearseRebuild, rehearseRecovery, rehearseRestore, type Rehearsed } from "./repairs.js";
 
 export type RehearseOptions = JobOptions & RehearsedChoice;
@@ -30,6 +31,10 @@ const noResults: readonly ErrorCode[] = ["E_USAGE", "E_INTERRUPTED", "E_LOCKED",
 /** An obstacle is a result. It is stored, in place of the last one for the same repair. */
 export async function rehearse(context: Context, options: RehearseOptions = {}): Promise<Rehearsal> {
   const connection = await context.readConnection();
+  if (options.repair === "recover" && (await isRemovalDue(context, options.gone ?? [])))
+    throw new QuorateError("E_USAGE", "the removal of a member has no rehearsal", {
+      next: "give --dry-run in place of --rehearse",
+    });
   const rehearsed = await rehearseChosen(withHelpersInTurn(context), options).catch((error: unknown): Rehearsed => {
     // What fails after an abort is no obstacle.
     demandNotAborted(options);

@@ -18,7 +18,7 @@ import { failsAs } from "../../engine/steps/ask-cluster.js";
 import { platformKeeps } from "../../platforms/of-cluster.js";
 import type { World } from "../../world/world.js";
 import { makeMembers } from "./make-members.js";
-import type { RestoreChoices } from "./prepare-restore.js";
+import type { RestoreChoices } from "./options.js";
 import type { FetchedSnapshot } from "./restore-source.js";
 
 interface Fitting extends Pick<DatabaseState, "puts">, Pick<RestoreChoices, "onTrial" | "defersTrial"> {

@@ -19,7 +19,7 @@ import { openBackups } from "../../world/open-backups.js";
 import type { Context } from "../connect/context.js";
 import type { JobOptions } from "../run/job.js";
 import { createFile } from "../../cluster-file/write-file.js";
-import type { BackupChoice } from "./source.js";
+import type { BackupChoice } from "../connect/snapshot/source-choice.js";
 
 /** A cluster file that exists is kept, so the operator can name new hosts in it. */
 export async function inheritRecords(context: Context, options: BackupChoice & JobOptions): Promise<void> {

@@ -10,7 +10,7 @@ import { withNewNodes } from "./control-plane/survey-new-nodes.js";
 import type { Survey } from "../run/survey/survey.js";
 import type { BackupWorld, World } from "../../world/world.js";
 import type { Context } from "../connect/context.js";
-import type { SourceChoice } from "./source.js";
+import type { SourceChoice } from "../connect/snapshot/source-choice.js";
 
 export interface LostNodes {
   /** The world in which nodes can be made. */

@@ -5,7 +5,7 @@ import { ifQuorateError, QuorateError } from "../../base/errors/errors.js";
 import { compareVersions } from "../../base/versions/versions.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { canServeV2, servesV2 } from "../../data/backup/v2-part.js";
-import { leftOutOf, type ExactChoice } from "../../data/coordination/coordination.js";
+import { leftOutOf } from "../../data/coordination/coordination.js";
 import { putsOf, v2KeysWith, v2KeysWithout } from "../../data/coordination/old-data.js";
 import { rootsIn } from "../../data/salvage/stored-users.js";
 import { judgeCopies } from "../../engine/copies/judge-copies.js";
@@ -21,42 +21,9 @@ import type { Survey } from "../run/survey/survey.js";
 import { asUnfit, contentOf, fitSnapshot, oldDataOf } from "./fit-snapshot.js";
 import { keepAuth } from "./keep-auth.js";
 import { keepDefinitions } from "./keep-definitions.js";
-import type { FetchedSnapshot, RestoreSource } from "./restore-source.js";
+import type { RestoreChoices } from "./options.js";
+import type { FetchedSnapshot } from "./restore-source.js";
 import { demandUnambiguous, servedIn } from "./served-history.js";
-
-export interface RestoreChoices extends ExactChoice {
-  readonly source: RestoreSource;
-  /** A private folder on this machine, with room for the snapshot twice, which exists until the restore ends. */
-  readonly folder: string;
-  /** Only finish the last restore. No other one is begun, however long ago that one has ended. */
-  readonly continue?: boolean | undefined;
-  /** Give up an unfinished restore. */
-  readonly anew?: boolean | undefined;
-  /**
-   * Keep clients out until the started members are checked, which needs a second start and a world that was opened with
-   * `behindFence`. By default only a restore that was begun with the fence has it.
-   */
-  readonly fence?: boolean | undefined;
-  /** Leave out the backup's keys of the v2 API. Without this, a cluster that would not serve them is refused. */
-  readonly dropV2?: boolean | undefined;
-  /** Where the data has no authentication and the present users are unknown, give every client full access. */
-  readonly acceptNoAuth?: boolean | undefined;
-  /** Do not try units, certificates and peer connections on the hosts before the old members stop. */
-  readonly skipHostChecks?: boolean | undefined;
-  /** The plan for a restore-tested backup leaves the throw-away start of its new data to the run. */
-  readonly defersTrial?: boolean | undefined;
-  /** @deprecated Use `defersTrial`. With this, that start begins at once, and the caller gets it. */
-  readonly onTrial?: ((trial: Promise<unknown>) => void) | undefined;
-  /**
-   * Nobody reads the question, as with `--yes`; in the library by default without `confirm`. A cluster that serves its
-   * own history then needs a named backup or point in time, if the archive has later writes.
-   */
-  readonly unattended?: boolean | undefined;
-  /** No unfinished restore is continued, and the cluster's data counts as lost. */
-  readonly isRehearsal?: boolean | undefined;
-  /** Added to the revision, in place of the computed amount; 0n keeps the revision and the history. */
-  readonly bumpRevision?: bigint | undefined;
-}
 
 /** Changes nothing on a host. @throws QuorateError E_RESTORE_SOURCE, and the errors of the source */
 export async function prepareRestore(

@@ -1,30 +1,13 @@
 /** The choice of what is restored. */
 import { QuorateError } from "../../base/errors/errors.js";
 import type { Reached } from "../../data/archive/events.js";
-import type { Moment } from "../../data/archive/moment.js";
 import { inputAt } from "../../data/backup/unpack/input.js";
-import { defaultSource } from "./default-source.js";
-import { backupSource, momentSource, snapshotSource, type RestoreSource } from "./restore-source.js";
 import type { BackupWorld } from "../../world/world.js";
 import { inputAccessOf, type Reader } from "../connect/snapshot/reader.js";
+import type { SourceChoice } from "../connect/snapshot/source-choice.js";
 import type { JobOptions } from "../run/job.js";
-
-/** A backup, or with `revision` or `time` a moment in its archive. */
-export interface BackupChoice extends Pick<Moment, "revision" | "time"> {
-  /** A backup's name, number or label, "latest" or "proven". */
-  readonly backup?: string | undefined;
-}
-
-/**
- * By default the restore that is unfinished, or else the latest proven backup. Unless the cluster serves its own
- * history, the default also has all later writes that the backup locations can give.
- */
-export interface SourceChoice extends BackupChoice {
-  /** In place of a backup: the path of a snapshot, a database or a data folder, also in a gz, zip or tar. */
-  readonly snapshot?: string | undefined;
-  /** With `snapshot`: accept a database without etcd's digest. */
-  readonly skipHashCheck?: boolean | undefined;
-}
+import { defaultSource } from "./default-source.js";
+import { backupSource, momentSource, snapshotSource, type RestoreSource } from "./restore-source.js";
 
 /** @throws QuorateError E_USAGE for choices that exclude each other */
 export function sourceOf(world: BackupWorld, reader: Reader, options: SourceChoice & JobOptions): RestoreSource {

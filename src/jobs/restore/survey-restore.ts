@@ -9,7 +9,8 @@ import { restoreFolders } from "../../engine/observe/restore-folders.js";
 import { pointOf, latestRestore, restoreOn, type RestoreRecord } from "../../engine/observe/restore-record.js";
 import type { PreparedRestore } from "../../engine/plan/restoration.js";
 import type { World } from "../../world/world.js";
-import { prepareRestore, type RestoreChoices } from "./prepare-restore.js";
+import { prepareRestore } from "./prepare-restore.js";
+import type { RestoreChoices } from "./options.js";
 import type { Survey } from "../run/survey/survey.js";
 import { freshest } from "../../engine/observe/member-list.js";
 

@@ -6,11 +6,11 @@ import { asFailure } from "../../data/backup/failure.js";
 import { snapshotContent } from "../../data/backup/snapshot-content.js";
 import { recordRestored } from "../../world/cluster-id.js";
 import type { Context } from "../connect/context.js";
-import { demandOneSource } from "../connect/snapshot/snapshot-file.js";
+import { demandOneSource, type SourceChoice } from "../connect/snapshot/source-choice.js";
 import { withUnpacked } from "../connect/snapshot/unpacked.js";
 import { inFileWork, inTransfer, type JobOptions } from "../run/job.js";
 import type { FetchedSnapshot } from "./restore-source.js";
-import { sourceOf, type SourceChoice } from "./source.js";
+import { sourceOf } from "./source.js";
 import type { RestoredFolders } from "./to-dir/restored-folders.js";
 import { planFolders, writeFolders, type BackupFolderChoice, type FolderChoice } from "./to-dir/write-directories.js";
 

@@ -1,35 +1,32 @@
 /** Prepare, decide, ask and apply: what all jobs share that change a cluster. */
-import type { ContainerState } from "../../adapters/host/host.js";
 import { hasCode } from "../../adapters/pki/files.js";
-import type { Connection } from "../../cluster-file/connection.js";
-import { withUsualRemedies } from "./usual-remedies.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { Spec } from "../../cluster-file/spec.js";
+import { replaceClusterFile } from "../../cluster-file/write-file.js";
 import { restOfRepair, withProblemsAfter } from "../../engine/apply/rest-of-repair.js";
 import { problemsLeft } from "../../engine/conformance/problems.js";
 import { proveHealth } from "../../engine/observe/health.js";
 import { goals } from "../../engine/plan/goals/goals.js";
-import { startsMember } from "../../engine/plan/hazards/stop-effects.js";
 import { isEmpty, isRepair, refused, type Plan, type Problem } from "../../engine/plan/plan.js";
-import { applyPlan } from "./apply-plan.js";
-import type { Planned } from "./compare-before-adding.js";
-import { memberStates } from "./member-states.js";
-import { planAgain } from "./plan-again.js";
-import { renamedImages, unreadyPods } from "./side-effects.js";
-import { secureReleases } from "./secure-releases.js";
-import { settledPlan } from "./settled-plan.js";
-import type { PlanOptions, Survey } from "./survey/survey.js";
-import { takeOverLostMember } from "./take-over-drill.js";
-import { tryPlan } from "./preflight/try-plan.js";
 import { hasHosts } from "../../world/upkeep-world.js";
 import type { World } from "../../world/world.js";
-import { obtainConsent, type NameOptions } from "./consent.js";
 import type { Context } from "../connect/context.js";
+import { applyPlan } from "./apply-plan.js";
+import type { Planned } from "./compare-before-adding.js";
+import { obtainConsent, type NameOptions } from "./consent.js";
 import { inPhase, inSurvey, progressOf } from "./job.js";
-import { replaceClusterFile } from "../../cluster-file/write-file.js";
+import { memberStates } from "./member-states.js";
 import type { ChangeOptions, TrialOptions } from "./options.js";
+import { planAgain } from "./plan-again.js";
+import { tryPlan } from "./preflight/try-plan.js";
 import { preparedOf, unapplied, type Applicable, type Prepared } from "./prepared.js";
 import { hasEnded, type ChangeResult } from "./result.js";
+import { secureReleases } from "./secure-releases.js";
+import { settledPlan } from "./settled-plan.js";
+import { sideEffectsOf } from "./side-effects.js";
+import type { PlanOptions, Survey } from "./survey/survey.js";
+import { takeOverLostMember } from "./take-over-drill.js";
+import { withUsualRemedies } from "./usual-remedies.js";
 
 /** One change of one cluster. */
 export interface Change {
@@ -61,15 +58,10 @@ const healthAfterFailureMs = 2_000;
  */
 export function makeChange(context: Context, change: Change, options: Options, first?: Planned): Promise<ChangeResult> {
   const unused = [first];
-  return withPlanningAgain(options, async () =>
-    carryOut(context, await prepare(context, change, options, unused.pop()), options),
+  return planAgain(
+    async () => carryOut(context, await prepare(context, change, options, unused.pop()), options),
+    options,
   );
-}
-
-/** @param once prepares and carries out */
-export function withPlanningAgain(options: Options, once: () => Promise<ChangeResult>): Promise<ChangeResult> {
-  if (options.planAgain === false) return once();
-  return planAgain(once, () => void options.onEvent?.({ type: "planning-again" }));
 }
 
 /**
@@ -188,22 +180,6 @@ async function askAndApply(context: Context, prepared: Applicable, options: Opti
     ...(undone && { undone }),
     ...(sideEffects.length > 0 && { sideEffects }),
   };
-}
-
-async function sideEffectsOf(
-  { stages }: Plan,
-  { spec, world: { containers } }: { readonly spec: Connection; readonly world: World },
-  outcome: ChangeResult["outcome"],
-): Promise<Problem[]> {
-  if (containers === undefined) return [];
-  const started = stages.flatMap(({ steps }) => steps.filter(startsMember).map(({ member }) => member));
-  const stateOf = (member: string): Promise<ContainerState> => containers.of(member).state();
-  const serves = started.length > 0 && (outcome === "done" || outcome === "degraded");
-  const [unready, renamed] = await Promise.all([
-    serves ? unreadyPods(spec, stateOf) : [],
-    renamedImages([...new Set(started)], stateOf),
-  ]);
-  return [...unready, ...renamed];
 }
 
 /** @throws QuorateError E_INTERRUPTED */

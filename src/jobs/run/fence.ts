@@ -1,14 +1,21 @@
+/** Only the survey shows whether a repair continues a run that has fenced its members. */
 import { invariant } from "../../base/errors/errors.js";
-import type { Fenced } from "./prepared.js";
-import type { ChangeResult } from "./result.js";
+import type { HostSite } from "../../world/upkeep-world.js";
+import type { Context, WorldNeeds } from "../connect/context.js";
 
-/** @param job opens its own world; called again, for one behind the fence, if its `prepare` has asked for that */
-export async function behindFenceIfAsked<Result extends ChangeResult>(
-  job: (isAsked: boolean) => Promise<Result | Fenced>,
-): Promise<Result> {
-  const open = await job(false);
-  if ("outcome" in open) return open;
-  const behind = await job(true);
-  invariant("outcome" in behind, "the world reaches behind the fence");
-  return behind;
+/** What `work` returns when it has to reach members behind the fence, and its world cannot. */
+export const needsFence: unique symbol = Symbol("the members are behind the fence");
+
+/** Opens the world for a repair. If `work` asks for it, that is called again in a world behind the fence. */
+export async function inWorldOfRepair<T>(
+  context: Context,
+  needs: WorldNeeds,
+  work: (site: HostSite, isBehindFence: boolean) => Promise<T | typeof needsFence>,
+): Promise<T> {
+  const attempt = (behindFence: boolean): Promise<T | typeof needsFence> =>
+    context.inWorld({ ...needs, behindFence }, (spec, world) => work({ spec, world }, behindFence));
+  const first = await attempt(needs.behindFence === true);
+  const result = first === needsFence ? await attempt(true) : first;
+  invariant(result !== needsFence, "the world reaches behind the fence");
+  return result;
 }

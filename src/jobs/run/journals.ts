@@ -1,13 +1,13 @@
-/** The journals of runs, from the operator's records or from the hosts, and the logs of members. */
+/** The journals of runs, from the operator's records or from the hosts. */
+import type { HostObservation } from "../../adapters/host/host.js";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import type { RunEvent } from "../../engine/apply/events.js";
 import { parseJournal } from "../../engine/apply/journal.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { HostObservation } from "../../adapters/host/host.js";
-import { journalPath, questionFor, runsIndex } from "../../engine/observe/question.js";
-import { memberNamed, type MemberSpec, type Spec } from "../../cluster-file/spec.js";
+import { textOn } from "../../engine/observe/observation.js";
+import { journalPath, runsIndex } from "../../engine/observe/question.js";
 import { goals } from "../../engine/plan/goals/goals.js";
 import type { World } from "../../world/world.js";
-import { demandOneHost, observeHosts, textOn } from "./survey/observe-hosts.js";
+import { demandOneHost, observeHosts } from "./survey/observe-hosts.js";
 
 /** Name of a run → text of its journal: one event per line, as JSON. */
 export type Journals = ReadonlyMap<string, string>;
@@ -16,17 +16,6 @@ export type Journals = ReadonlyMap<string, string>;
 export async function journalsOfOperator({ ledger }: World): Promise<Journals> {
   const names = await ledger.runs();
   return new Map(await Promise.all(names.map(async (name) => [name, await ledger.read(name)] as const)));
-}
-
-/** Find a run by its name or the beginning of it. @throws QuorateError E_NO_RUN unless exactly one run matches */
-export function runNamed(names: readonly string[], runName: string): string {
-  const matching = names.filter((name) => name.startsWith(runName));
-  const [name] = matching;
-  if (name === undefined)
-    throw new QuorateError("E_NO_RUN", `there is no run ${runName}`.trimEnd(), { found: runName });
-  if (matching.length === 1) return name;
-  const expected = `one of ${matching.join(", ")}`;
-  throw new QuorateError("E_NO_RUN", `${matching.length} runs begin with ${runName}`, { found: runName, expected });
 }
 
 /**
@@ -58,17 +47,6 @@ export async function readJournals(
       if (text.length > (found.get(run)?.length ?? 0)) found.set(run, text);
     }
   return new Map([...found].sort(([a], [b]) => (a < b ? -1 : 1)));
-}
-
-/**
- * The newest lines of a member's log, from its host: at most 200.
- * @param name of a member of the cluster file
- * @throws QuorateError E_SSH_* and others when its host cannot be reached
- */
-export async function memberLog(spec: Spec, world: Pick<World, "host">, name: string): Promise<readonly string[]> {
-  const host = await world.host(name).observe({ ...questionFor(spec, memberNamed(spec, name), []), log: true });
-  if (host.reach === "unreachable") throw host.error;
-  return host.service.logTail;
 }
 
 /** Journals are large, so nothing else is read with them. */

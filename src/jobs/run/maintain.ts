@@ -3,20 +3,21 @@ import { specBehind, type Connection } from "../../cluster-file/connection.js";
 import type { Plan } from "../../engine/plan/plan.js";
 import { withProvenVoters } from "../../engine/plan/stalled-voters.js";
 import { withAdviceFor } from "../../platforms/of-cluster.js";
-import { applyPlan } from "./apply-plan.js";
-import { applyListed, planListed, type UpkeepPlanning } from "./plan-listed.js";
-import { untilSettled } from "./settled-plan.js";
-import { surveyListed } from "./survey/survey-listed.js";
-import type { Survey } from "./survey/survey.js";
 import { openUpkeep } from "../../world/open-upkeep.js";
 import type { HostSite, Site, UpkeepWorld } from "../../world/upkeep-world.js";
 import type { KeyWriter } from "../../world/world.js";
 import type { Context } from "../connect/context.js";
 import { readDisks } from "../connect/machines/read-disks.js";
-import { carryOut, makeChange, withPlanningAgain, type Change } from "./change.js";
+import { applyPlan } from "./apply-plan.js";
+import { carryOut, makeChange, type Change } from "./change.js";
 import type { ChangeOptions } from "./options.js";
+import { planAgain } from "./plan-again.js";
+import { applyListed, planListed, type UpkeepPlanning } from "./plan-listed.js";
 import { preparedOf, type Prepared } from "./prepared.js";
 import type { ChangeResult } from "./result.js";
+import { untilSettled } from "./settled-plan.js";
+import { surveyListed } from "./survey/survey-listed.js";
+import type { Survey } from "./survey/survey.js";
 
 export interface Maintenance<More extends object = object> {
   readonly planning: UpkeepPlanning;
@@ -61,7 +62,7 @@ export const changeOnEndpoints = (
   options: ChangeOptions,
   job: Maintenance,
 ): Promise<ChangeResult> =>
-  withPlanningAgain(options, async () => carryOut(context, await prepareOnEndpoints(context, job, site), options));
+  planAgain(async () => carryOut(context, await prepareOnEndpoints(context, job, site), options), options);
 
 function changeOnHosts(job: Maintenance, { spec, world }: HostSite): Change {
   return {

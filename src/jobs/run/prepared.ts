@@ -1,11 +1,11 @@
 /** What `prepare` gives for every job that changes a cluster. Until it is applied, the cluster is as it was. */
 import type { ApplyOptions, Report } from "../../engine/apply/apply.js";
 import { isEmpty, refused, type Plan } from "../../engine/plan/plan.js";
-import type { Survey } from "./survey/survey.js";
-import type { TrialResults } from "./preflight/trial.js";
 import type { Site } from "../../world/upkeep-world.js";
 import type { Question } from "./consent.js";
+import type { TrialResults } from "./preflight/trial.js";
 import type { ChangeResult } from "./result.js";
+import type { Survey } from "./survey/survey.js";
 
 interface Found {
   readonly plan: Plan;
@@ -27,11 +27,6 @@ export interface Applicable extends Found {
 
 /** The plan's problems have the reasons of a refusal. */
 export type Prepared = Applicable | (Found & { readonly kind: "refusal" | "nothing-to-do" });
-
-/** The job cannot be prepared in this world: it continues a run that has fenced members. */
-export interface Fenced {
-  readonly kind: "fenced";
-}
 
 /** Stands between `prepare` and consent. A plan that is left ends its job, with the result of a dry run. */
 export type Decide = (prepared: Prepared) => Promise<"go-on" | "leave">;

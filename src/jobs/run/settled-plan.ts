@@ -10,9 +10,17 @@ import { planComparing, type Planned } from "./compare-before-adding.js";
 import { survey, type PlanOptions, type Survey } from "./survey/survey.js";
 import { withNamesResolved } from "./survey/resolve-names.js";
 
-/** Milliseconds between two surveys while members start or catch up. */
-const pauseMs = 3_000;
-const mostSurveys = 5;
+/** How long a plan is made anew. The first of the two limits ends it. */
+export interface Patience {
+  /** Between two surveys. */
+  readonly pauseMs: number;
+  readonly mostSurveys?: number;
+  /** The survey that begins after this time is the last. */
+  readonly mostMs?: number;
+}
+
+/** Enough for members that start or catch up. */
+const usualPatience: Patience = { pauseMs: 3_000, mostSurveys: 5 };
 
 /** @param closer adds to each survey what only this plan needs */
 export async function settledPlan(
@@ -43,10 +51,13 @@ export function settledPlanFrom(
 export async function untilSettled<T extends { readonly plan: Plan }>(
   clock: Clock,
   once: () => Promise<T>,
+  { pauseMs, mostSurveys = Infinity, mostMs = Infinity }: Patience = usualPatience,
 ): Promise<T> {
+  const until = clock.elapsed() + mostMs;
   for (let surveys = 1; ; surveys += 1) {
+    const isLast = surveys >= mostSurveys || clock.elapsed() >= until;
     const planned = await once();
-    if (surveys >= mostSurveys || !isTransient(planned.plan)) return planned;
+    if (isLast || !isTransient(planned.plan)) return planned;
     await clock.sleep(pauseMs);
   }
 }

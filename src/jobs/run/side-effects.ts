@@ -4,9 +4,12 @@ import { byHand, command } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { Connection } from "../../cluster-file/connection.js";
 import { asFailure } from "../../data/backup/failure.js";
-import type { Problem } from "../../engine/plan/plan.js";
+import { startsMember } from "../../engine/plan/hazards/stop-effects.js";
+import type { Plan, Problem } from "../../engine/plan/plan.js";
 import { adviceFor, siteOfCluster } from "../../platforms/of-cluster.js";
 import { contextOf } from "../../platforms/statefulset/pods.js";
+import type { World } from "../../world/world.js";
+import type { ChangeResult } from "./result.js";
 
 /** One period of a probe with Kubernetes' defaults, which has passed before anybody has read a warning. */
 const usualSeconds = 10;
@@ -48,4 +51,20 @@ export async function renamedImages(
     return [{ code: "E_STOP_EFFECT", member, severity: "warn", message, next }];
   }
   return (await Promise.all(members.map(problemsOf))).flat();
+}
+
+export async function sideEffectsOf(
+  { stages }: Plan,
+  { spec, world: { containers } }: { readonly spec: Connection; readonly world: World },
+  outcome: ChangeResult["outcome"],
+): Promise<Problem[]> {
+  if (containers === undefined) return [];
+  const started = stages.flatMap(({ steps }) => steps.filter(startsMember).map(({ member }) => member));
+  const stateOf = (member: string): Promise<ContainerState> => containers.of(member).state();
+  const serves = started.length > 0 && (outcome === "done" || outcome === "degraded");
+  const [unready, renamed] = await Promise.all([
+    serves ? unreadyPods(spec, stateOf) : [],
+    renamedImages([...new Set(started)], stateOf),
+  ]);
+  return [...unready, ...renamed];
 }

@@ -5,20 +5,22 @@
  */
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
-import { adviceWord, byHand, quorate } from "../../base/errors/advice.js";
-import type { Formed } from "../../adapters/records/ledger.js";
-import { ifThere } from "../../base/files/if-there.js";
-import { QuorateError } from "../../base/errors/errors.js";
 import type { Reachable } from "../../adapters/host/host.js";
-import { readMarker } from "../../engine/observe/member-marker.js";
-import { trustPaths } from "../../engine/observe/question.js";
 import { restoreTrust } from "../../adapters/pki/restore.js";
 import type { SetFiles } from "../../adapters/pki/sets.js";
 import { memberFilesOf } from "../../adapters/pki/trust-files.js";
+import type { Formed } from "../../adapters/records/ledger.js";
+import { adviceWord, byHand, quorate } from "../../base/errors/advice.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import { ifThere } from "../../base/files/if-there.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
+import { readMarker } from "../../engine/observe/member-marker.js";
+import { trustPaths } from "../../engine/observe/question.js";
 import { platformKeeps } from "../../platforms/of-cluster.js";
 import type { World } from "../../world/world.js";
+import type { Context } from "../connect/context.js";
 import { journalsOfHosts } from "../run/journals.js";
+import { whileLocked } from "../run/locking.js";
 import { observeHosts } from "../run/survey/observe-hosts.js";
 
 export interface Rebuilt {
@@ -34,6 +36,18 @@ export interface Rebuilt {
 }
 
 type Found = { readonly member: MemberSpec; readonly clusterId: string };
+
+export interface RebuildRecordsOptions {
+  /** Is asked before a member's key is copied from its host to this machine. It throws unless the operator agrees. */
+  readonly consentToKey?: ((cluster: string) => Promise<void>) | undefined;
+}
+
+/** `quorate state rebuild`. It holds the cluster's lock. */
+export const rebuild = (context: Context, { consentToKey }: RebuildRecordsOptions = {}): Promise<Rebuilt> =>
+  context.inWorld({}, async (spec, world) => {
+    if (spec.tls !== undefined && !platformKeeps(spec, "certificates")) await consentToKey?.(spec.name);
+    return whileLocked(spec, world, context.command, () => rebuildRecords(spec, world));
+  });
 
 /**
  * Read the hosts and write the records. Nothing on a host is changed.

@@ -1,11 +1,10 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { specBehind } from "../../cluster-file/connection.js";
 import type { ConnectionHealth } from "../../engine/observe/endpoint-health.js";
-import type { HashComparison } from "../../engine/observe/hashes.js";
 import { platformOfCluster } from "../../platforms/of-cluster.js";
-import { hashCheck as compareMembers, health as askMembers } from "../connect/ask-health.js";
-import { unfinishedRun } from "./unfinished-run.js";
+import { health as askMembers } from "../connect/ask-health.js";
 import type { Context } from "../connect/context.js";
+import { unfinishedRun } from "./unfinished-run.js";
 
 export interface HealthOptions {
   /** For each request to a member. Default: the connection's command timeout, or 5 s, as etcdctl's. */
@@ -58,6 +57,3 @@ async function withCheck(
     work(() => healthWithNodes(spec, world, deadline)),
   );
 }
-
-/** Compare the hash of every member's keys at one revision. */
-export const hashCheck = (context: Context): Promise<HashComparison> => context.inConnection(compareMembers);

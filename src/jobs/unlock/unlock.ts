@@ -6,7 +6,7 @@ import type { JobOptions } from "../run/job.js";
 export interface UnlockOptions extends ConsentOptions, Pick<JobOptions, "onEvent"> {}
 
 /** Who holds the cluster's lock, by host. */
-export const lockHolders = (context: Context): Promise<HeldLock[]> => context.inWorld({}, readHolders);
+export const lockHolders = (context: Context): Promise<HeldLock[]> => context.inWorld({ observing: true }, readHolders);
 
 /** Abort the run that holds the lock, and release the lock. @returns who held it */
 export const unlock = (context: Context, options: UnlockOptions = {}): Promise<HeldLock[]> =>

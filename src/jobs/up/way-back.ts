@@ -11,7 +11,8 @@ import { parseJournal } from "../../engine/apply/journal.js";
 import type { Plan } from "../../engine/plan/plan.js";
 import { recovers } from "../../engine/steps/note-recovery.js";
 import type { World } from "../../world/world.js";
-import { applied, runNamed } from "../run/journals.js";
+import { applied } from "../run/journals.js";
+import { runNamed } from "../logs/log.js";
 
 export interface PastRun {
   readonly run: string;

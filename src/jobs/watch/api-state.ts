@@ -85,3 +85,13 @@ export interface HostState {
   /** Automatic restarts, as systemd counts them. */
   readonly restarts?: number | undefined;
 }
+
+/** From the difference of two readings of a member's metrics. A duration is the bound of its 99th percentile. */
+export interface Speed {
+  readonly fsyncMs?: number | undefined;
+  readonly commitMs?: number | undefined;
+  /** The round trip to its slowest peer. */
+  readonly peerMs?: number | undefined;
+  /** Per second. */
+  readonly requestRate?: number | undefined;
+}

@@ -10,7 +10,7 @@ import {
 import type { MetricsEvidence, MetricsReading } from "../../engine/diagnosis/evidence/api-evidence.js";
 import { readMetrics } from "../doctor/sample.js";
 import type { ConnectionWorld } from "../../world/world.js";
-import type { MemberState, Speed } from "../../serve/monitor/state.js";
+import type { MemberState, Speed } from "./api-state.js";
 
 export interface MetricsState {
   /** By name. A member whose last reading failed has no entry. */

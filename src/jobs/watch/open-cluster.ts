@@ -1,17 +1,16 @@
 /** The outside things of one cluster, whether it has a cluster file or only endpoints. */
-import { adviceFor } from "../../platforms/of-cluster.js";
-import { byHand, quorate } from "../../base/errors/advice.js";
 import { openLedger } from "../../adapters/records/folder-ledger.js";
 import type { Ledger } from "../../adapters/records/ledger.js";
+import { byHand, quorate } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { specBehind, type Connection } from "../../cluster-file/connection.js";
 import type { Spec } from "../../cluster-file/spec.js";
+import { adviceFor } from "../../platforms/of-cluster.js";
+import { connectedWorld } from "../../world/connected.js";
+import type { ConnectedWorld, World } from "../../world/world.js";
 import type { Context } from "../connect/context.js";
 import { withMembersFound } from "../connect/workload/of-file.js";
 import { connectionContext, worldContext } from "../connect/world-context.js";
-import { connectedWorld } from "../../world/connected.js";
-import type { ConnectedWorld, World } from "../../world/world.js";
-import type { MonitorOptions } from "../../serve/monitor/monitor.js";
 
 export interface OpenCluster {
   /** With the members that were found, where a file names pods or containers. */
@@ -24,8 +23,19 @@ export interface OpenCluster {
   close(): Promise<void>;
 }
 
+export interface Openers {
+  readonly env: Readonly<Record<string, string | undefined>>;
+  /** Opens one world for observing, which stays open, and one for each run. Pass the options on to `openWorld`. */
+  readonly open: (
+    spec: Spec,
+    options: { readonly observing: boolean; readonly behindFence?: boolean; readonly readsQuota?: boolean },
+  ) => Promise<World>;
+  /** The same for a cluster that has only endpoints: `openConnection`. Without it, such a cluster is not observed. */
+  readonly connect?: ((connection: Connection) => Promise<ConnectedWorld & Pick<World, "close">>) | undefined;
+}
+
 export async function openCluster(
-  { open, connect, env }: Pick<MonitorOptions, "open" | "connect" | "env">,
+  { open, connect, env }: Openers,
   given: Connection,
   how: { readonly observing: boolean; readonly readsQuota?: boolean },
 ): Promise<OpenCluster> {

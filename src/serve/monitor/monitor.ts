@@ -1,7 +1,6 @@
 /** The resident part of `quorate serve`, as an interface. `open-monitor.ts` implements it. */
 import type { Connection } from "../../cluster-file/connection.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import type { ConnectedWorld, World } from "../../world/world.js";
+import type { Openers } from "../../jobs/watch/open-cluster.js";
 import type { MonitorSettings } from "./settings.js";
 import type {
   Change,
@@ -58,21 +57,13 @@ export interface Monitor {
   close(): Promise<void>;
 }
 
-export interface MonitorOptions {
+export interface MonitorOptions extends Openers {
   readonly settings: MonitorSettings;
   /** Relative paths of the settings start here. */
   readonly cwd: string;
   /** For variables in cluster files, and for notification commands. */
-  readonly env: Readonly<Record<string, string | undefined>>;
   /** Folder for what must survive a restart. */
   readonly stateDir: string;
-  /** Opens one world for observing, which stays open, and one for each run. Pass the options on to `openWorld`. */
-  readonly open: (
-    spec: Spec,
-    options: { readonly observing: boolean; readonly behindFence?: boolean; readonly readsQuota?: boolean },
-  ) => Promise<World>;
-  /** The same for a cluster that has only endpoints: `openConnection`. Without it, such a cluster is not observed. */
-  readonly connect?: ((connection: Connection) => Promise<ConnectedWorld & Pick<World, "close">>) | undefined;
   /** A cluster that no file describes. It is observed instead of `settings.clusters`. */
   readonly connection?: Connection | undefined;
   /** The flags of `serve` that name keys and password files, for advised commands. */

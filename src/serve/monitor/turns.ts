@@ -5,23 +5,23 @@ import { gatherEvidence } from "../../engine/diagnosis/evidence/gather.js";
 import type { SeenMembers } from "../../engine/observe/identify-members.js";
 import { observeMembers } from "../../engine/observe/observe-members.js";
 import type { Goal } from "../../engine/plan/plan.js";
+import { hashCheck } from "../../jobs/status/hash-check.js";
+import { apiOfMembers, observeApi, type ApiState, type Clues, type Diagnosing } from "../../jobs/watch/api.js";
+import { diagnoseObserved } from "../../jobs/watch/evidence.js";
+import { observeNodes } from "../../jobs/watch/hosts.js";
+import { observeMetrics, withSpeed } from "../../jobs/watch/metrics.js";
+import { contextIn, type OpenCluster } from "../../jobs/watch/open-cluster.js";
 import { platformOfCluster } from "../../platforms/of-cluster.js";
-import { observeHosts } from "../../jobs/run/survey/observe-hosts.js";
-import { hashCheck } from "../../jobs/connect/ask-health.js";
+import { driftLine, hasDrifted } from "./drift.js";
 import { claimDuty, dutyLine } from "./duty.js";
 import { addPoint } from "./history.js";
 import { without } from "./notify/alerts.js";
-import { messageOf } from "./problems.js";
-import { apiOfMembers, observeApi, type ApiState, type Clues, type Diagnosing } from "../../jobs/watch/api.js";
 import { observeVaults } from "./observe/backups.js";
-import { observeHostsState } from "./observe/hosts.js";
-import { diagnoseObserved } from "./observe/evidence.js";
-import { observeMetrics, withSpeed } from "../../jobs/watch/metrics.js";
 import { drillsOf } from "./observe/drills.js";
+import { observeHostsState } from "./observe/hosts.js";
 import { observeRehearsals } from "./observe/rehearsals.js";
 import { compareSeenMembers, observeWithoutHosts } from "./observe/without-hosts.js";
-import type { OpenCluster } from "../../jobs/watch/open-cluster.js";
-import { driftLine, hasDrifted } from "./drift.js";
+import { messageOf } from "./problems.js";
 import type { DrillState, Duty, HashState } from "./state.js";
 import type { Watched } from "./watched.js";
 
@@ -110,9 +110,7 @@ export async function cluesTurn(watched: Watched): Promise<void> {
 
 export async function nodesTurn(watched: Watched): Promise<void> {
   if (watched.spec === undefined || platformOfCluster(watched.spec).hasControlPlane !== true) return;
-  await watched.nodes.take(async () => ({
-    hosts: await watched.shared.limits.surveys(() => watched.observing(observeHosts)),
-  }));
+  await watched.nodes.take(() => watched.shared.limits.surveys(() => watched.observing(observeNodes)));
 }
 
 export async function metricsTurn(watched: Watched): Promise<void> {
@@ -149,7 +147,7 @@ export async function hostsTurn(watched: Watched): Promise<void> {
 export async function hashesTurn(watched: Watched): Promise<void> {
   const compare = async (cluster: OpenCluster): Promise<HashState> => {
     if (cluster.hosts === undefined) return compareSeenMembers(await seeMembers(watched, cluster), cluster.world);
-    const { verdict, revision, odd } = await hashCheck(cluster.hosts.spec, cluster.hosts.world);
+    const { verdict, revision, odd } = await hashCheck(contextIn(cluster, { command: "quorate hash-check (serve)" }));
     return { verdict, revision: revision?.toString(), odd };
   };
   const { verdict } = await watched.hashes.take(() => watched.shared.limits.surveys(() => watched.asking(compare)));

@@ -1,6 +1,7 @@
 /** Plans, runs and history as plain JSON. Types only, with the conventions of state.ts. */
 import type { Diagnosis } from "../../engine/diagnosis/diagnosis.js";
 import type { UsageEvidence } from "../../engine/diagnosis/evidence/api-evidence.js";
+import type { Speed } from "../../jobs/watch/api-state.js";
 import type { IncidentCause } from "./incident-state.js";
 
 export type Action = "apply" | "backup" | "defragment" | "drill" | "rehearse";
@@ -126,16 +127,6 @@ export type MemberHistory = Readonly<Record<Measure, Column> & Partial<Record<Mo
 export type Measure = "latencyMs" | "dbBytes" | "lag";
 
 export type MoreMeasure = keyof Speed | "quotaBytes";
-
-/** From the difference of two readings of a member's metrics. A duration is the bound of its 99th percentile. */
-export interface Speed {
-  readonly fsyncMs?: number | undefined;
-  readonly commitMs?: number | undefined;
-  /** The round trip to its slowest peer. */
-  readonly peerMs?: number | undefined;
-  /** Per second. */
-  readonly requestRate?: number | undefined;
-}
 
 /** What the last examination has read besides the API. It has log lines and names of keys, so only operators get it. */
 export interface Examination {

@@ -25,7 +25,7 @@ import type { Log, MonitorOptions } from "./monitor.js";
 import type { Channel } from "./notify/channels.js";
 import type { ApiState, Clues } from "../../jobs/watch/api.js";
 import type { VaultsState } from "./observe/backups.js";
-import { collectEvidence } from "./observe/evidence.js";
+import { collectEvidence } from "../../jobs/watch/evidence.js";
 import type { HostsState } from "./observe/hosts.js";
 import type { MetricsState } from "../../jobs/watch/metrics.js";
 import type { ObservedRehearsals } from "./observe/rehearsals.js";

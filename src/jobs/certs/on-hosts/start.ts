@@ -2,18 +2,19 @@
 import { byHand, namesText, quorate } from "../../../base/errors/advice.js";
 import { QuorateError } from "../../../base/errors/errors.js";
 import { defaultName } from "../../../cluster-file/connection-to.js";
+import { clock } from "../../../world/real-clock.js";
+import type { Context } from "../../connect/context.js";
+import { fileContext } from "../../connect/file-context.js";
 import { sshWords } from "../../connect/machines/access-over-ssh.js";
+import { connectionOnMachines } from "../../connect/machines/on-machines.js";
+import { prepareCase, withDiagnosedCase } from "../../recover/recovery-case.js";
+import { carryOut } from "../../run/change.js";
+import { demandSuccess } from "../../run/result.js";
 import { memberNameOn } from "./decide.js";
 import { leavesOn } from "./leaves.js";
 import { probeFor } from "./probes.js";
-import type { HostSurvey } from "./survey.js";
-import { clock } from "../../../world/real-clock.js";
-import { demandSuccess } from "../../run/result.js";
-import type { Context } from "../../connect/context.js";
-import { fileContext } from "../../connect/file-context.js";
-import { connectionOnMachines } from "../../connect/machines/on-machines.js";
-import { applyCase, withNextCase } from "../../recover/recovery-case.js";
 import { demandNotAborted, type RenewalRun } from "./run.js";
+import type { HostSurvey } from "./survey.js";
 
 /** Meanwhile the running members elect a leader, and systemd may start others. Either can overtake a plan. */
 const attempts = 3;
@@ -68,14 +69,15 @@ async function contextOn(
 /** @returns why nothing was started */
 function startStopped(context: Context, { options }: RenewalRun): Promise<string | undefined> {
   return context.inWorld({}, (spec, world) => {
-    const cases = { context, spec, world, repaired: [] };
+    const site = { spec, world };
     // As a dry run, it prepares only the data on which a plan depends.
-    return withNextCase({ ...cases, options: { dryRun: true } }, async (next) => {
-      if (next.kind === "fenced") return "a recovery is unfinished";
-      const { diagnosis } = next.recovery;
+    const planning = { dryRun: true };
+    return withDiagnosedCase(site, planning, async (recovery) => {
+      const { diagnosis } = recovery;
+      if (diagnosis.needsFence === true) return "a recovery is unfinished";
       if (diagnosis.case !== "stopped") return diagnosis.objections?.[0]?.message ?? "a start alone is no repair";
-      const { result } = await applyCase({ ...cases, options: { signal: options.signal } }, next);
-      demandSuccess(result);
+      const prepared = await prepareCase(context, site, recovery, planning);
+      demandSuccess(await carryOut(context, prepared, { signal: options.signal }));
       options.onEvent?.({ type: "members-started", members: diagnosis.members });
       return undefined;
     });

@@ -1,12 +1,13 @@
 /** Data about an etcd member that was found on a host and that quorate did not create. */
+import type { Alarm, ListedMember, MemberListing, MemberStatus } from "../../../adapters/etcd/cluster.js";
 import type { ContainerFact, ProcessFact, PublishedPorts, Reachable, UnitFact } from "../../../adapters/host/host.js";
 import { tidy } from "../../../cluster-file/spec.js";
-import type { Alarm, ListedMember, MemberListing, MemberStatus } from "../../../adapters/etcd/cluster.js";
-import type { ConfigurationFault } from "../../../engine/observe/configuration-file.js";
-import type { Flags } from "../../../engine/observe/flags.js";
-import type { Target } from "./target.js";
-import type { UnitScripts } from "./unit-scripts.js";
+import type { OwnersStart } from "../../../cluster-file/start-script.js";
 import type { UnsafeData } from "../../../cluster-file/unsafe-data.js";
+import type { DataPlace } from "../../../data/salvage/folders.js";
+import type { ConfigurationFault } from "../../../engine/observe/configuration-file.js";
+import type { Command, Flags } from "../../../engine/observe/flags.js";
+import type { Target } from "./target.js";
 
 /** What starts etcd on the host. */
 export type Supervisor =
@@ -152,4 +153,22 @@ export const walFolderOf = (flags: Flags): string | undefined => folderIn(flags,
 function folderIn(flags: Flags, name: string): string | undefined {
   const path = valueOf(flags, name);
   return path?.startsWith("/") === true ? tidy(path) : undefined;
+}
+
+export interface UnitScripts {
+  readonly start: OwnersStart;
+  /** These files are to be read, or were read. */
+  readonly paths: readonly string[];
+  /** @deprecated The member's `written` has the flags. This is etcd's command, if a script has it and shows its data. */
+  readonly etcd: Command | undefined;
+}
+
+/** @returns undefined when the data is unknown, or only inside of a container */
+export function dataPlaceOf(member: DiscoveredMember): DataPlace | undefined {
+  const { flags, supervisor, process, folders } = member;
+  const data = dataFolderOf(flags);
+  if (data === undefined || folders[data] === undefined) return undefined;
+  if (supervisor.kind === "container" && supervisor.fact === undefined && process?.contained === true) return undefined;
+  if (supervisor.kind === "static-pod" && member.written === undefined) return undefined;
+  return { name: nameOf(member), host: { kind: "ssh" }, paths: { data, walDir: walFolderOf(flags) } };
 }

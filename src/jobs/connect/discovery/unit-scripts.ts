@@ -1,20 +1,12 @@
 /** The shell scripts that a unit runs before etcd, or in its place. Pure. */
 import { startedBy, type serviceSection } from "../../../adapters/host/places/systemd/unit-file.js";
-import type { OwnersStart } from "../../../cluster-file/start-script.js";
 import type { Command } from "../../../engine/observe/flags.js";
 import { isShell, looksLikeScript, withoutLaunchers } from "../../../engine/observe/shell/programs.js";
 import { scriptsAmong } from "../../../engine/observe/start-script.js";
+import type { UnitScripts } from "./discovered-member.js";
 import { specifierFiles } from "./stopped-unit.js";
 
 type Texts = Readonly<Record<string, string>>;
-
-export interface UnitScripts {
-  readonly start: OwnersStart;
-  /** These files are to be read, or were read. */
-  readonly paths: readonly string[];
-  /** @deprecated The member's `written` has the flags. This is etcd's command, if a script has it and shows its data. */
-  readonly etcd: Command | undefined;
-}
 
 /** @param texts the host's files that were read so far @returns undefined for a unit without a script */
 export function scriptsOfUnit(section: ReturnType<typeof serviceSection>, texts: Texts): UnitScripts | undefined {

@@ -16,7 +16,7 @@ import { peerUrlOf, type OwnAddresses, type PeerUrlChoice } from "./peer-url.js"
 import { readMemberList } from "./read-member-list.js";
 import { backupsForRepair } from "../../../world/open-backups.js";
 import { openClusterApi } from "../../../world/open.js";
-import type { Placed } from "./on-machines.js";
+import type { Placed } from "./on-machine.js";
 import { earlierLists } from "./records.js";
 
 type OnMachines = Connection & { readonly machines: Machines; readonly records: string };

@@ -10,7 +10,8 @@ import { sshWords } from "./access-over-ssh.js";
 import { openBareHost } from "../../../world/open-hosts.js";
 import type { ClusterOptions } from "../context.js";
 import { findWorkload } from "../workload/find-workload.js";
-import { connectionOnMachines, type FoundOnMachine } from "./on-machines.js";
+import { connectionOnMachines } from "./on-machines.js";
+import type { FoundOnMachine } from "./on-machine.js";
 import { lastSearches } from "./searches.js";
 
 export interface HostsOptions extends Pick<ClusterOptions, "sudoPassword" | "warn"> {

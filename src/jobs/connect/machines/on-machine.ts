@@ -1,4 +1,5 @@
 /** A member that was found on a machine → its place, its addresses and its data. Pure. */
+import type { Host } from "../../../adapters/host/host.js";
 import { protectedFolders } from "../../../adapters/host/quote.js";
 import { afterMove } from "../../../cluster-file/data-obstacle.js";
 import type { MachineMember } from "../../../cluster-file/machines.js";
@@ -147,4 +148,14 @@ function faultOfDirectories(found: DiscoveredMember, data: string, walDir?: stri
   const needed = [...sources, ...ofFlags, binary ?? ""].find((path) => directories.some((one) => isWithin(path, one)));
   if (needed === undefined) return undefined;
   return { what: `it needs ${needed}, which is in the directory of its data`, next: `move that file out, ${again}` };
+}
+
+export interface FoundOnMachine {
+  readonly host: Host;
+  readonly machine: HostSpec;
+  readonly found: FoundMember;
+}
+
+export interface Placed extends FoundOnMachine {
+  readonly member: MachineMember;
 }

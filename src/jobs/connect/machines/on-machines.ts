@@ -1,31 +1,18 @@
 /** Members that were found on machines → the connection whose spec repairs them. Changes nothing. */
 import { readFile } from "node:fs/promises";
-import type { Host } from "../../../adapters/host/host.js";
 import { byHand, quorate } from "../../../base/errors/advice.js";
 import { QuorateError } from "../../../base/errors/errors.js";
 import { isLoopback } from "../../../cluster-file/address.js";
 import type { Connection } from "../../../cluster-file/connection.js";
 import type { HostsRequest, MachineMember, Machines } from "../../../cluster-file/machines.js";
-import type { HostSpec } from "../../../cluster-file/spec.js";
 import { dialable, urlsIn, urlText } from "../../../engine/observe/settings/urls.js";
 import { nameOf } from "../discovery/discovered-member.js";
-import type { FoundMember } from "../discovery/find-member.js";
 import { readBinaryVersion } from "../discovery/read-host.js";
 import { readTrustOn } from "../discovery/read-trust.js";
 import { withMachinesListed } from "./machines-listed.js";
-import { placementOf, type Obstacle } from "./on-machine.js";
+import { placementOf, type FoundOnMachine, type Obstacle, type Placed } from "./on-machine.js";
 import { withOtherNames } from "./other-names.js";
 import { recordsOf } from "./records.js";
-
-export interface FoundOnMachine {
-  readonly host: Host;
-  readonly machine: HostSpec;
-  readonly found: FoundMember;
-}
-
-export interface Placed extends FoundOnMachine {
-  readonly member: MachineMember;
-}
 
 interface MachinesOptions {
   readonly request?: HostsRequest;

@@ -5,7 +5,7 @@ import { withoutHostAdvice } from "../../../data/backup/unpack/log-beyond.js";
 import { unpackSnapshot, type UnpackedSnapshot } from "../../../data/backup/unpack/unpack-snapshot.js";
 import { inFileWork } from "../../run/job.js";
 import { inputAccessOf, type Reader } from "./reader.js";
-import type { ReadingChoice } from "./snapshot-file.js";
+import type { ReadingChoice } from "./source-choice.js";
 
 /** Call `work` with a file that etcd's tools accept. @throws QuorateError E_SNAPSHOT_FILE; the errors of `work` */
 export const withUnpacked = <T>(

@@ -1,29 +1,13 @@
 /** Examines the host of one member, wherever that member is known from. Nothing is changed. */
-import type {
-  Host,
-  HostAction,
-  HostLogs,
-  HostSample,
-  LogSource,
-  Reachable,
-  Route,
-} from "../../../adapters/host/host.js";
+import type { Host, HostAction, HostSample } from "../../../adapters/host/host.js";
 import { QuorateError } from "../../../base/errors/errors.js";
-import type { DataPlace } from "../../../data/salvage/folders.js";
 import type { Clock } from "../../../base/time/clock.js";
-import type { MemberEvidence, SourceReport } from "../../../engine/diagnosis/evidence/cluster-evidence.js";
-import type {
-  HostEvidence,
-  LimitEvidence,
-  SupervisorEvidence,
-} from "../../../engine/diagnosis/evidence/host-evidence.js";
-import type { Flags } from "../../../engine/observe/flags.js";
-import type { Peer } from "../../../engine/observe/peer-routes.js";
+import { logFileOf } from "../../../engine/observe/settings/values.js";
+import { whyOf } from "../../connect/machines/why.js";
 import type { SamplingEnd } from "../sampling-end.js";
 import { examinedHostOf } from "./examined-host.js";
 import { readHostData } from "./host-data.js";
-import { whyOf } from "../../connect/machines/why.js";
-import { logFileOf } from "../../../engine/observe/settings/values.js";
+import type { Answers, ExaminedHost, HostSubject } from "./host-subject.js";
 import { startFiles } from "./start-files.js";
 
 export interface HostOptions {
@@ -35,47 +19,6 @@ export interface HostOptions {
   readonly samplingEnd?:
     | Pick<SamplingEnd, "addHost" | "awaitHosts" | "signal" | "wantsShortSample" | "wasCalm">
     | undefined;
-}
-
-/** A member as a first observation of its host has found it. */
-export interface HostSubject {
-  readonly name: string;
-  readonly observed: Reachable;
-  /** undefined: it does not run. */
-  readonly pid: number | undefined;
-  readonly supervisor: Omit<SupervisorEvidence, "log"> | undefined;
-  readonly logSource: LogSource;
-  /** As far as they are known before its process is asked; undefined when they are not. */
-  readonly flags: Flags | undefined;
-  /** Its definition may set more than `flags`. */
-  readonly lacksFlags?: boolean;
-  /** The paths of its unit or manifest, and of drop-ins. */
-  readonly definitions?: readonly string[] | undefined;
-  /** The folders about which the observation asked; undefined when they are unknown. */
-  readonly place: DataPlace | undefined;
-  /** The version that is to start on them. */
-  readonly version?: string | undefined;
-  /** What its supervisor knows of them when it is down. */
-  readonly limits?: LimitEvidence | undefined;
-  readonly peers: readonly Peer[];
-}
-
-export interface ExaminedHost extends Omit<MemberEvidence, "api" | "metrics" | "log"> {
-  readonly host: HostEvidence;
-  /** Oldest first, as journalctl, a container runtime or the file has them. Absent when the log was not read. */
-  readonly logLines?: readonly string[] | undefined;
-  /** About the host, the log and the data. */
-  readonly sources: readonly SourceReport[];
-}
-
-/** What has arrived. A host that hangs or is lost leaves the rest unknown. */
-export interface Answers {
-  logs?: HostLogs;
-  first?: HostSample;
-  second?: HostSample;
-  routes?: readonly Route[];
-  /** Why something is missing. */
-  failure?: string;
 }
 
 const hourMs = 3_600_000;

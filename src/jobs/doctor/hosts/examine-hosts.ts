@@ -14,7 +14,8 @@ import type { World } from "../../../world/world.js";
 import { otherPeers } from "../../connect/discovery/peers.js";
 import { withHostDeadline } from "../../connect/machines/deadline.js";
 import { whyOf } from "../../connect/machines/why.js";
-import { examineHost, unreachedHost, type ExaminedHost, type HostOptions, type HostSubject } from "./examine-host.js";
+import { examineHost, unreachedHost, type HostOptions } from "./examine-host.js";
+import type { ExaminedHost, HostSubject } from "./host-subject.js";
 
 /**
  * All hosts in parallel, with three round trips each, and more for the files of a member that is down. Changes nothing.

@@ -16,7 +16,8 @@ import { peersAmong } from "../../connect/discovery/peers.js";
 import type { Target } from "../../connect/discovery/target.js";
 import { placementOf } from "../../connect/machines/on-machine.js";
 import { whyOf } from "../../connect/machines/why.js";
-import { examineHost, unreachedHost, type ExaminedHost, type HostOptions } from "./examine-host.js";
+import { examineHost, unreachedHost, type HostOptions } from "./examine-host.js";
+import type { ExaminedHost } from "./host-subject.js";
 import { certificatesOfFound, subjectOfFound } from "./found-subject.js";
 
 export interface TargetHost {

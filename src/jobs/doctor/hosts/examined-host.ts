@@ -11,7 +11,7 @@ import type {
 } from "../../../engine/diagnosis/evidence/host-evidence.js";
 import { diskOf, limitsOf, loadOf, processOf, type Samples } from "../../../engine/diagnosis/evidence/host-rates.js";
 import type { Peer } from "../../../engine/observe/peer-routes.js";
-import type { Answers, ExaminedHost, HostSubject } from "./examine-host.js";
+import type { Answers, ExaminedHost, HostSubject } from "./host-subject.js";
 import { logWindow, type LogWindow } from "./log-window.js";
 import { areFromFile, repeatedFlagsOf, settingsOf } from "../../../engine/observe/settings/values.js";
 import { changesOf } from "./start-files.js";

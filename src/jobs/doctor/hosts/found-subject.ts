@@ -1,18 +1,17 @@
 /** What is to be examined of a member that was found on a host. Pure. */
 import type { ContainerFact, Reachable } from "../../../adapters/host/host.js";
-import type { DataPlace } from "../../../data/salvage/folders.js";
 import type { ServedEvidence } from "../../../engine/diagnosis/evidence/api-evidence.js";
-import type { Peer } from "../../../engine/observe/peer-routes.js";
-import { dataFolderOf, nameOf, walFolderOf, type DiscoveredMember } from "../../connect/discovery/discovered-member.js";
-import { anchorsOf, leafOf, roles } from "../../connect/discovery/member-certificates.js";
 import { described } from "../../../engine/diagnosis/evidence/certificates.js";
-import type { HostSubject } from "./examine-host.js";
+import type { Peer } from "../../../engine/observe/peer-routes.js";
+import { dataPlaceOf, nameOf, type DiscoveredMember } from "../../connect/discovery/discovered-member.js";
 import type { FoundMember } from "../../connect/discovery/find-member.js";
 import { logSourceOf } from "../../connect/discovery/log-source.js";
+import { anchorsOf, leafOf, roles } from "../../connect/discovery/member-certificates.js";
+import type { HostSubject } from "./host-subject.js";
 
 export function subjectOfFound({ member, observed }: FoundMember, peers: readonly Peer[]): HostSubject {
   const name = nameOf(member);
-  const place = placeOf(member);
+  const place = dataPlaceOf(member);
   // The main process of a unit with a container is the engine's.
   const isMain = member.supervisor.kind === "unit" && member.container === undefined;
   const pid = member.process?.pid ?? (isMain ? observed.service.pid : undefined);
@@ -31,16 +30,6 @@ export function subjectOfFound({ member, observed }: FoundMember, peers: readonl
     version: member.container && member.nextVersion,
     peers: peers.filter((peer) => peer.name !== name),
   };
-}
-
-/** @returns undefined when the data is unknown, or only inside of a container */
-function placeOf(member: DiscoveredMember): DataPlace | undefined {
-  const { flags, supervisor, process, folders } = member;
-  const data = dataFolderOf(flags);
-  if (data === undefined || folders[data] === undefined) return undefined;
-  if (supervisor.kind === "container" && supervisor.fact === undefined && process?.contained === true) return undefined;
-  if (supervisor.kind === "static-pod" && member.written === undefined) return undefined;
-  return { name: nameOf(member), host: { kind: "ssh" }, paths: { data, walDir: walFolderOf(flags) } };
 }
 
 type Supervision = Pick<HostSubject, "supervisor" | "limits" | "definitions">;

@@ -9,7 +9,7 @@ import type { SourceReport } from "../../../engine/diagnosis/evidence/cluster-ev
 import type { DataEvidence, FilesEvidence } from "../../../engine/diagnosis/evidence/data-evidence.js";
 import { filesEvidence } from "../../../engine/recovery/files-evidence.js";
 import { hostWithDeadline, noGrace } from "../../connect/machines/deadline.js";
-import type { ExaminedHost, HostSubject } from "./examine-host.js";
+import type { ExaminedHost, HostSubject } from "./host-subject.js";
 import { whyOf } from "../../connect/machines/why.js";
 
 type HostData = Pick<ExaminedHost, "id" | "clusterId" | "data" | "sources">;

@@ -2,7 +2,7 @@
 import { posix } from "node:path";
 import type { FileChange } from "../../../adapters/host/host.js";
 import type { ChangesEvidence } from "../../../engine/diagnosis/evidence/host-evidence.js";
-import type { HostSubject } from "./examine-host.js";
+import type { HostSubject } from "./host-subject.js";
 
 type Subject = Pick<HostSubject, "pid" | "place" | "flags" | "definitions">;
 

@@ -12,7 +12,7 @@ import { writeRestoredFolders } from "../../../data/salvage/restored-folder.js";
 import { leftOutOf } from "../../../data/coordination/coordination.js";
 import { coordinationIn, v2KeysWithout } from "../../../data/coordination/old-data.js";
 import { revisionAfter } from "../../../engine/plan/revision-bump.js";
-import type { RestoreChoices } from "../prepare-restore.js";
+import type { RestoreChoices } from "../options.js";
 import type { FetchedSnapshot } from "../restore-source.js";
 import type { RestoredFolders } from "./restored-folders.js";
 

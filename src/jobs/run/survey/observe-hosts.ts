@@ -18,10 +18,6 @@ export const observeHosts = (
     world.host(member.name).observe({ ...questionFor(spec, member, []), ...asked(member) }),
   );
 
-/** The text of a file that was asked for; undefined when the file is absent or the host is unreachable. */
-export const textOn = (host: HostObservation | undefined, path: string): string | undefined =>
-  host?.reach === "reachable" ? host.texts[path] : undefined;
-
 /** @throws QuorateError E_SSH_* and others when no host can be reached */
 export function demandOneHost(hosts: Hosts): void {
   const [first, ...others] = Object.values(hosts);

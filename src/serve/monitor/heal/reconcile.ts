@@ -3,7 +3,7 @@ import { writeReplacements } from "../../../adapters/records/healing.js";
 import type { Replacement } from "../../../cluster-file/replacements.js";
 import type { Spec } from "../../../cluster-file/spec.js";
 import type { Watched } from "../watched.js";
-import type { Case } from "../../../jobs/heal/decision.js";
+import type { Case } from "../../../jobs/heal/case.js";
 import { hasJoined, isUntouched, unfinishedIn } from "../../../jobs/heal/for-unfinished.js";
 import { memberIn, type Sight } from "../../../jobs/heal/sight.js";
 import { dayMs, type HealingMemory, type StoredAction } from "../../../jobs/heal/stored.js";

@@ -2,13 +2,12 @@
 import { digestOf } from "../../../base/files/digest.js";
 import type { HealSpec } from "../../../cluster-file/heal.js";
 import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
-import { surveySpare, withSpare } from "../../../jobs/heal/spares.js";
+import { closedPort, surveySpare, withSpare } from "../../../jobs/heal/spares.js";
 import type { World } from "../../../world/world.js";
 import { messageOf } from "../problems.js";
 import type { SpareState } from "../state.js";
 import type { Watched } from "../watched.js";
 import { isServingVoter } from "../../../jobs/heal/sight.js";
-import { closedPort } from "../../../jobs/heal/spare-ports.js";
 import { dayMs, type HealingMemory, type SpareCheck } from "../../../jobs/heal/stored.js";
 
 const againAfterFaultMs = 600_000;

@@ -1,18 +1,16 @@
 /** The backups in the vaults. */
 import { existsSync } from "node:fs";
-import { readCatalogue } from "../../../data/backup/catalogue.js";
+import { backupOf, keepIn, type BackupSpec } from "../../../cluster-file/backup-spec.js";
+import { specBehind, type Connection } from "../../../cluster-file/connection.js";
 import { rowsOf, type BackupRow as CatalogueRow } from "../../../data/backup/rows.js";
 import { scheduleOf } from "../../../data/backup/schedule.js";
 import type { BackupState } from "../../../data/backup/state.js";
 import type { Store } from "../../../data/backup/store.js";
 import { inWords } from "../../../engine/diagnosis/advice/advice.js";
 import { adviseOnBackups } from "../../../engine/diagnosis/advice/checks/backups.js";
-import { backupOf, keepIn, type BackupSpec } from "../../../cluster-file/backup-spec.js";
-import { specBehind, type Connection } from "../../../cluster-file/connection.js";
+import { dueState } from "../../../jobs/backup/schedule.js";
+import { extendTimelines, listBackups } from "../../../jobs/watch/backups.js";
 import { siteOfCluster } from "../../../platforms/of-cluster.js";
-import { backupState } from "../../../jobs/backup/backup-state.js";
-import { reasonsByBackup } from "../../../jobs/backup/prune-backups.js";
-import { timelinesOf, withLatestSpans } from "../../../jobs/watch/timeline.js";
 import type { BackupWorld } from "../../../world/world.js";
 import type { AdviceState, BackupRow, BackupsState } from "../state.js";
 import { signsOf, vaultSigns, type BackupSigns } from "./backup-signs.js";
@@ -57,7 +55,7 @@ export async function observeVaults(
   const store = await world.backups();
   const { records } = store;
   const signs = { ...ofVaults, ...signsOf(records === undefined ? [] : [records]) };
-  const { backups, latest, proven, due, lacking, overdue, problems } = await backupState(world, { recent: true });
+  const { backups, latest, proven, due, lacking, overdue, problems } = await dueState(world);
   const known = before.state?.list.map((row) => ({ ...row, keptFor: undefined })) ?? [];
   const isSame = JSON.stringify(backups.slice(0, 1).map(rowOf)) === JSON.stringify(known.slice(0, 1));
   const hasNews = JSON.stringify(signs) !== JSON.stringify(before.signs);
@@ -91,19 +89,14 @@ export async function observeVaults(
 type Listed = Pick<BackupsState, "list" | "timelines">;
 
 async function listAll(store: Store): Promise<Listed> {
-  const catalogue = await readCatalogue(store);
-  const reasons = await reasonsByBackup(store, catalogue);
-  const rows = rowsOf(catalogue.backups.slice(0, mostListed), Date.now());
-  const list = rows.map((row) => ({ ...rowOf(row), keptFor: reasons.get(row.name) }));
-  return { list, timelines: await timelinesOf(store, catalogue) };
+  const { backups, reasons, timelines } = await listBackups(store);
+  const rows = rowsOf(backups.slice(0, mostListed), Date.now());
+  return { list: rows.map((row) => ({ ...rowOf(row), keptFor: reasons.get(row.name) })), timelines };
 }
 
 async function extended(store: Store, known: Listed | undefined, latest: CatalogueRow | undefined): Promise<Listed> {
   const { list = [], timelines = [] } = known ?? {};
-  const hasArchive = latest?.rpoMs !== undefined && latest.rpoMs < latest.ageMs;
-  const { backups = [] } = hasArchive ? await readCatalogue(store, { recent: true }) : {};
-  const backup = backups.find(({ name }) => name === latest?.name);
-  return { list, timelines: backup === undefined ? timelines : await withLatestSpans(store, timelines, backup) };
+  return { list, timelines: await extendTimelines(store, timelines, latest) };
 }
 
 const rowOf = ({ name, takenAt, bytes, revision, copies, provenAt, rtoMs, stale, pin }: CatalogueRow): BackupRow => ({

@@ -1,22 +1,20 @@
-/** The rare observation, by the use cases of `quorate plan`, `certs` and `advise`. */
+/** The rare observation, as the state that the page and the alerts get. */
+import type { HostObservation } from "../../../adapters/host/host.js";
 import { outdatedFile } from "../../../cluster-file/replacements.js";
 import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
-import type { HostObservation } from "../../../adapters/host/host.js";
-import { adviceOf } from "../../../jobs/advise/collect-advice.js";
-import { collectCertificates } from "../../../jobs/certs/collect-certificates.js";
-import { observeHosts } from "../../../jobs/run/survey/observe-hosts.js";
-import { planOf, survey } from "../../../jobs/run/survey/survey.js";
+import { disksOn } from "../../../engine/observe/disk-room.js";
+import { clientHostsIn } from "../../../engine/plan/clients/client-hosts.js";
 import { clientProblemsNow, type ClientProblem } from "../../../engine/plan/clients/client-problems.js";
 import { isTransient, type Plan } from "../../../engine/plan/plan.js";
 import { hasRemains } from "../../../engine/plan/rules/remove-members.js";
+import type { CertificateRow } from "../../../jobs/certs/certificate-rows.js";
+import { hostsWithEndedStops } from "../../../jobs/heal/end-stops.js";
+import { observeAll } from "../../../jobs/watch/hosts.js";
 import type { World } from "../../../world/world.js";
 import { currentMarker } from "../heal/markers.js";
 import { fileProblemsOf, messageOf } from "../problems.js";
 import { planView } from "../runs/plan-view.js";
 import type { CertificateState, ClientState, ClusterState, HostState, PlanView } from "../state.js";
-import { clientHostsIn } from "../../../engine/plan/clients/client-hosts.js";
-import { disksOn } from "../../../engine/observe/disk-room.js";
-import { hostsWithEndedStops } from "../../../jobs/heal/end-stops.js";
 
 export interface HostsState extends Pick<ClusterState, "certificates" | "advice" | "clients" | "clientHosts"> {
   readonly hosts: Readonly<Record<string, HostState | undefined>>;
@@ -34,18 +32,11 @@ export interface HostsState extends Pick<ClusterState, "certificates" | "advice"
 }
 
 export async function observeHostsState(spec: Spec, world: World): Promise<HostsState> {
-  let error: string | undefined;
-  const unknown = (cause: unknown): undefined => void (error ??= messageOf(cause));
-  const [surveyed, certificates, advice] = await Promise.all([
-    survey(spec, world).catch(unknown),
-    certificatesOf(spec, world).catch(unknown),
-    // Advice about backups comes from the reading of the vaults, so that the two never disagree.
-    adviceOf({ ...spec, backup: undefined }, world).catch(unknown),
-  ]);
-  const hosts = surveyed?.observation.hosts ?? (await observeHosts(spec, world));
-  const plan = surveyed && planOf(surveyed);
+  const { hosts, surveyed, plan, certificates, advice, failures } = await observeAll(spec, world);
   return {
-    ...{ certificates, advice, error },
+    certificates: certificates?.map(certificateState),
+    advice,
+    error: failures.length === 0 ? undefined : messageOf(failures[0]),
     hosts: Object.fromEntries(spec.members.map((member) => [member.name, hostState(member, hosts[member.name])])),
     plan: plan && asUpWouldSay(planView(plan, hosts), spec),
     clients: surveyed && clientProblemsNow(surveyed).map(clientState),
@@ -76,13 +67,24 @@ const returnedIn = ({ before }: Plan): string[] =>
     .filter(([, one]) => one.membership === "former" && one.listed === "absent" && one.reachable === "yes")
     .flatMap(([name, member]) => (hasRemains(member) ? [name] : []));
 
-async function certificatesOf(spec: Spec, world: World): Promise<CertificateState[]> {
-  if (spec.tls === undefined) return [];
-  const { rows } = await collectCertificates(spec, world);
-  return rows.map(({ use, serial, subject, places, notBefore, notAfter, revoked }) => ({
-    ...{ use, serial, subject, places, revoked: revoked !== undefined },
-    ...{ notBefore: Date.parse(notBefore), notAfter: Date.parse(notAfter) },
-  }));
+function certificateState({
+  use,
+  serial,
+  subject,
+  places,
+  notBefore,
+  notAfter,
+  revoked,
+}: CertificateRow): CertificateState {
+  return {
+    use,
+    serial,
+    subject,
+    places,
+    revoked: revoked !== undefined,
+    notBefore: Date.parse(notBefore),
+    notAfter: Date.parse(notAfter),
+  };
 }
 
 function hostState({ paths }: MemberSpec, host: HostObservation | undefined): HostState | undefined {

@@ -1,10 +1,10 @@
 /** The last rehearsals in the operator's records, whoever has run them. */
 import type { Rehearsal, RehearsalProblem } from "../../../adapters/records/rehearsal.js";
 import { adviseOnRehearsals, canRehearse } from "../../../engine/diagnosis/advice/rehearsals.js";
-import { lastRehearsals } from "../../../jobs/run/last-rehearsals.js";
 import type { OpenCluster } from "../../../jobs/watch/open-cluster.js";
+import { rehearsalsOf } from "../../../jobs/watch/records.js";
 import { withoutLogins } from "../problems.js";
-import type { AdviceState, ProblemView, RehearsalState, RehearsalsState } from "../state.js";
+import type { AdviceState, ProblemView, RehearsalsState, RehearsalState } from "../state.js";
 
 export interface ObservedRehearsals {
   readonly state: RehearsalsState;
@@ -12,11 +12,9 @@ export interface ObservedRehearsals {
   readonly advice: readonly AdviceState[];
 }
 
-export async function observeRehearsals(
-  { connection, world }: OpenCluster,
-  hasTestedBackup: boolean,
-): Promise<ObservedRehearsals> {
-  const last = await lastRehearsals(connection, () => world.recordsFolder());
+export async function observeRehearsals(cluster: OpenCluster, hasTestedBackup: boolean): Promise<ObservedRehearsals> {
+  const { connection } = cluster;
+  const last = await rehearsalsOf(cluster);
   return {
     state: { canRun: canRehearse(connection), last: last.rehearsals?.map(rehearsalState), error: last.rehearsalsError },
     advice: adviseOnRehearsals(connection, { ...last, hasTestedBackup, now: Date.now() }),

@@ -2,15 +2,14 @@
 import type { X509Certificate } from "node:crypto";
 import { compareHashes } from "../../../engine/observe/hashes.js";
 import type { SeenMembers } from "../../../engine/observe/identify-members.js";
-import { adviceOnMembers } from "../../../jobs/advise/collect-advice.js";
-import { connectionCertificates } from "../../../jobs/connect/connection-certificates.js";
+import { observeEndpoints } from "../../../jobs/watch/hosts.js";
 import type { ConnectionWorld } from "../../../world/world.js";
 import type { CertificateState, HashState } from "../state.js";
 import type { HostsState } from "./hosts.js";
 
 /** Advice and certificates. There is no plan, and nothing is known of hosts. */
 export async function observeWithoutHosts(seen: SeenMembers, world: ConnectionWorld): Promise<HostsState> {
-  const found = await connectionCertificates(seen, world);
+  const { certificates: found, advice } = await observeEndpoints(seen, world);
   const certificates = [
     ...[...found.served].map(([member, leaf]) => certificateState(`${member} server`, leaf, "served")),
     ...(found.client === undefined ? [] : [certificateState("client", found.client, "this machine")]),
@@ -20,7 +19,7 @@ export async function observeWithoutHosts(seen: SeenMembers, world: ConnectionWo
   return {
     // While nothing answers, an alert about a certificate must not end.
     certificates: isAnySeen ? certificates : undefined,
-    advice: await adviceOnMembers(seen, found, world),
+    advice,
     hosts: {},
     plan: undefined,
     transient: false,

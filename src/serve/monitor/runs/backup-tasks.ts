@@ -7,17 +7,16 @@ import { errorOf } from "../../../data/backup/failure.js";
 import { scheduleOf } from "../../../data/backup/schedule.js";
 import type { BackupState } from "../../../data/backup/state.js";
 import { backup as takeBackup } from "../../../jobs/backup/backup.js";
+import type { Round } from "../../../jobs/backup/round.js";
+import { backupIfStillDue, copyIfDue, dueState } from "../../../jobs/backup/schedule.js";
 import { verify } from "../../../jobs/backup/verify.js";
 import type { Context } from "../../../jobs/connect/context.js";
 import type { JobOptions } from "../../../jobs/run/job.js";
+import { contextIn } from "../../../jobs/watch/open-cluster.js";
 import { tidiedTexts } from "../../../render/backup-policy-text.js";
 import { backupWarnings, unknownKeyWarning } from "../../../render/backup-text.js";
 import { elapsed } from "../../../render/duration.js";
-import { copyRound, type Round } from "../../../jobs/backup/round.js";
-import { backupState } from "../../../jobs/backup/backup-state.js";
-import { inBackupTurn } from "../../../jobs/backup/backup-turn.js";
 import { backupSettings } from "../observe/backups.js";
-import { contextIn } from "../../../jobs/watch/open-cluster.js";
 import type { PlanView, StepView } from "../state.js";
 import { journalled } from "./journalled.js";
 import type { Task } from "./task.js";
@@ -32,7 +31,7 @@ function taskOf(
 ): Task {
   const plan: Task["plan"] = async ({ connection, world }) => {
     // A timer or an operator may have done it since the vaults were last read.
-    const isDone = isDue !== undefined && !isDue(await backupState(world, { recent: true }));
+    const isDone = isDue !== undefined && !isDue(await dueState(world));
     const settings = await backupSettings(connection, world);
     const view = planOf(stageOf(connection.name, settings));
     return {
@@ -64,23 +63,10 @@ function failureOf({ problems: [problem], taken }: Round): QuorateError | undefi
   return missing === undefined ? undefined : controlPlaneFailure(name, missing);
 }
 
-function backupIfStillDue(context: Context, options: JobOptions): Promise<Round> {
-  return context.inVaults(async (world) =>
-    inBackupTurn(await world.backups(), options.signal, async () => {
-      const { due } = await backupState(world, { recent: true });
-      return due === "backup" ? takeBackup(context, { ...options, scheduled: true, fill: true }) : { problems: [] };
-    }),
-  );
-}
-
 export const backup = taskOf(takeBackup);
 export const provenBackup = taskOf((context, options) => takeBackup(context, { ...options, verify: true }));
 export const dueBackup = taskOf(backupIfStillDue, ({ due }) => due === "backup");
-export const dueCopies = taskOf(
-  (context, { signal }) => context.inVaults((world) => copyRound(world, { signal })),
-  ({ lacking = [] }) => lacking.length > 0,
-  copyStage,
-);
+export const dueCopies = taskOf(copyIfDue, ({ lacking = [] }) => lacking.length > 0, copyStage);
 export const dueProof = taskOf(
   async (context, options) => {
     const connection = await context.readConnection();

@@ -1,12 +1,13 @@
 /** A plan as the page shows it, with the words of `quorate plan`. */
 import { catalogue } from "../../../base/errors/catalogue.js";
+import { textOn } from "../../../engine/observe/observation.js";
 import { formatQuorum, observedQuorum } from "../../../engine/observe/quorum.js";
 import { isEmpty, refused, type Plan, type SettingChanges } from "../../../engine/plan/plan.js";
-import { unifiedDiff } from "../../../render/diff.js";
-import { nothingToDo, signOf, summary, editsOf } from "../../../render/plan-text.js";
-import { labelOf, valuesText } from "../../../render/setting-lines.js";
 import { kindOf, type Step } from "../../../engine/steps/kinds.js";
-import { textOn, type Hosts } from "../../../jobs/run/survey/observe-hosts.js";
+import type { Hosts } from "../../../jobs/run/survey/observe-hosts.js";
+import { unifiedDiff } from "../../../render/diff.js";
+import { editsOf, nothingToDo, signOf, summary } from "../../../render/plan-text.js";
+import { labelOf, valuesText } from "../../../render/setting-lines.js";
 import { withoutLogins } from "../problems.js";
 import type { PlanView, SettingsView, StepView } from "../state.js";
 

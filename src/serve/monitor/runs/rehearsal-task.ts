@@ -10,10 +10,10 @@ import { asFailure } from "../../../data/backup/failure.js";
 import { lockedBy } from "../../../engine/apply/lock.js";
 import type { Context } from "../../../jobs/connect/context.js";
 import { rehearse } from "../../../jobs/rehearse/rehearse.js";
-import type { BackupChoice } from "../../../jobs/restore/source.js";
+import type { BackupChoice } from "../../../jobs/connect/snapshot/source-choice.js";
 import { outcomeText } from "../../../render/last-rehearsals-text.js";
 import { titleOf } from "../../../render/rehearsal-text.js";
-import { lockHolders } from "../../../jobs/run/locking.js";
+import { lockHolders } from "../../../jobs/unlock/unlock.js";
 import type { OpenCluster } from "../../../jobs/watch/open-cluster.js";
 import type { StepView } from "../state.js";
 import type { Watched } from "../watched.js";
@@ -82,7 +82,7 @@ async function rehearseInJournal(
  * lock is free. A host that cannot be asked is left to the rehearsal. @throws QuorateError E_LOCKED
  */
 async function demandUnlocked(context: Context): Promise<void> {
-  const [held] = await context.inWorld({ observing: true }, lockHolders).catch(() => []);
+  const [held] = await lockHolders(context).catch(() => []);
   if (held !== undefined) throw lockedBy(held.member, held.holder);
 }
 

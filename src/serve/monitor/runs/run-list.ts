@@ -1,13 +1,10 @@
 /** The runs of a cluster, whoever started them: from the operator's records, and from the hosts. */
-import { lockingRuns } from "../../../adapters/records/folder-lock.js";
-import type { RunEvent } from "../../../engine/apply/events.js";
-import { parseJournal } from "../../../engine/apply/journal.js";
 import { textNow } from "../../../base/files/if-there.js";
 import { processRuns } from "../../../base/files/process-runs.js";
+import type { RunEvent } from "../../../engine/apply/events.js";
 import { runsIndex } from "../../../engine/observe/question.js";
-import { lockHolders } from "../../../jobs/run/locking.js";
-import { readJournals } from "../../../jobs/run/journals.js";
 import type { OpenCluster } from "../../../jobs/watch/open-cluster.js";
+import { journals, runsWithLock } from "../../../jobs/watch/records.js";
 import type { RunRow, RunView } from "../state.js";
 import { ifReadable, runRow, runView } from "./run-view.js";
 
@@ -96,11 +93,6 @@ export class RunList {
   readonly isRunning = (run: string): boolean => this.own.has(run) || this.#known.get(run)?.row.outcome === "running";
 }
 
-async function runsWithLock({ hosts, world }: OpenCluster): Promise<string[]> {
-  if (hosts === undefined) return lockingRuns(await world.recordsFolder());
-  return (await lockHolders(hosts.spec, hosts.world)).map(({ holder }) => holder.run);
-}
-
 /** A job holds no lock. Its journal stays on its machine, where its process can be looked for. */
 const isJobOfOther = (first: RunEvent | undefined): boolean =>
   first?.type === "job-started" && first.pid !== process.pid && isServe(first.pid);
@@ -108,17 +100,3 @@ const isJobOfOther = (first: RunEvent | undefined): boolean =>
 /** Without /proc, any process with this ID counts. */
 const isServe = (pid: number): boolean =>
   ifReadable(() => textNow(`/proc/${Math.trunc(pid)}/cmdline`))?.includes("\0serve\0") ?? processRuns(pid);
-
-async function journals(cluster: OpenCluster, runs: readonly string[], local: readonly string[]) {
-  const elsewhere = runs.filter((run) => !local.includes(run));
-  const { hosts } = cluster;
-  const onHosts = hosts && (await readJournals(hosts.spec, hosts.world, () => elsewhere));
-  const ledger = await cluster.ledger();
-  const found = new Map<string, RunEvent[]>();
-  for (const run of runs)
-    found.set(
-      run,
-      parseJournal(elsewhere.includes(run) ? (onHosts?.get(run) ?? "") : await ledger.read(run).catch(() => "")),
-    );
-  return found;
-}

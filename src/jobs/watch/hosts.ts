@@ -1,0 +1,53 @@
+/** The rare observation, by the code of `quorate plan`, `certs` and `advise`. */
+import type { Spec } from "../../cluster-file/spec.js";
+import type { Advice } from "../../engine/diagnosis/advice/advice.js";
+import type { SeenMembers } from "../../engine/observe/identify-members.js";
+import type { Plan } from "../../engine/plan/plan.js";
+import type { ConnectionWorld, World } from "../../world/world.js";
+import { adviceOf, adviceOnMembers } from "../advise/collect-advice.js";
+import type { CertificateRow } from "../certs/certificate-rows.js";
+import { collectCertificates } from "../certs/collect-certificates.js";
+import { connectionCertificates } from "../connect/connection-certificates.js";
+import { observeHosts, type Hosts } from "../run/survey/observe-hosts.js";
+import type { Survey } from "../run/survey/survey-values.js";
+import { planOf, survey } from "../run/survey/survey.js";
+
+/** A part is undefined when it could not be read. */
+export interface ObservedHosts {
+  readonly hosts: Hosts;
+  readonly surveyed: Survey | undefined;
+  readonly plan: Plan | undefined;
+  readonly certificates: readonly CertificateRow[] | undefined;
+  readonly advice: readonly Advice[] | undefined;
+  /** The errors of those parts, the earliest first. */
+  readonly failures: readonly unknown[];
+}
+
+export async function observeAll(spec: Spec, world: World): Promise<ObservedHosts> {
+  const failures: unknown[] = [];
+  const unknown = (cause: unknown): undefined => void failures.push(cause);
+  const [surveyed, certificates, advice] = await Promise.all([
+    survey(spec, world).catch(unknown),
+    spec.tls === undefined ? [] : collectCertificates(spec, world).then(({ rows }) => rows, unknown),
+    // Advice about backups comes from the reading of the vaults, so that the two never disagree.
+    adviceOf({ ...spec, backup: undefined }, world).catch(unknown),
+  ]);
+  const hosts = surveyed?.observation.hosts ?? (await observeHosts(spec, world));
+  return { hosts, surveyed, plan: surveyed && planOf(surveyed), certificates, advice, failures };
+}
+
+/** The nodes of a control plane are read more often than the rest, since they show what etcd's answers do not. */
+export const observeNodes = async (spec: Spec, world: World): Promise<Pick<ObservedHosts, "hosts">> => ({
+  hosts: await observeHosts(spec, world),
+});
+
+export interface ObservedEndpoints {
+  readonly certificates: Awaited<ReturnType<typeof connectionCertificates>>;
+  readonly advice: readonly Advice[];
+}
+
+/** For a cluster that has only endpoints. There is no plan, and nothing is known of hosts. */
+export async function observeEndpoints(seen: SeenMembers, world: ConnectionWorld): Promise<ObservedEndpoints> {
+  const certificates = await connectionCertificates(seen, world);
+  return { certificates, advice: await adviceOnMembers(seen, certificates, world) };
+}
