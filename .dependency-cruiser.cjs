@@ -87,8 +87,8 @@ const firstFiles = Object.entries({ connect: ofConnect, ...topics })
 /** Modules of jobs that start no work: they only check or decide on values. `cli` and `serve` may import them. */
 const deciding = [
   "certs/(certificate-rows|expiry-limits)",
-  "connect/snapshot/source-choice",
-  "drill/report",
+  "connect/(discovery/discovered-member|snapshot/source-choice)",
+  "drill/(history|promises|report|sightings|verdict)",
   "export/formats/.*",
   "heal/(admit|decision|for-members|for-unfinished|host-signs|policy|sight|stored)",
   "run/(check-options|result)",

@@ -13,13 +13,20 @@ const messagesOf = ({ problems }: Plan): string[] =>
   problems.filter(({ code }) => code !== "E_VERSION_RISKY").map(({ message }) => message);
 
 test.for<[Changes, string]>([
-  [{ "auth.users.report": undefined }, "etcd has the user report, which the file does not name"],
   [{ auth: undefined }, "`auth` has changed, but without it, authentication, users and roles stay as they are"],
   [{ "etcd.token": "other" }, "`etcd.token` has changed, but etcd uses it only when a cluster is created"],
   [{ "tls.validity.ca": "20y" }, "`tls.validity.ca` has changed, but quorate does not change supplied certificates"],
 ])("the last line does not hide what stays: %o", async ([changes, message]) => {
   const plan = await (await FakeSite.of(file))!.plan(changed(file, changes));
   expect(messagesOf(plan)).toEqual([message]);
+  expect(nothingToDo(plan)).toBe("Nothing to do: trial is as the file says, except for the problems above.");
+});
+
+test("the last line does not hide a user that stays, since quorate has not created it", async () => {
+  const site = (await FakeSite.of(file))!;
+  site.world.operator.passwords!.created = async () => [];
+  const plan = await site.plan(changed(file, { "auth.users.report": undefined }));
+  expect(messagesOf(plan)).toEqual(["etcd has the user report, which the file does not name"]);
   expect(nothingToDo(plan)).toBe("Nothing to do: trial is as the file says, except for the problems above.");
 });
 

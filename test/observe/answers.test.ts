@@ -67,6 +67,7 @@ const usual: Answers = {
   "authority.judge": { state: "ok" },
   "authority.judgeList": "current",
   "passwords.problem": undefined,
+  "passwords.created": [],
 };
 
 const withUsers: Spec = {

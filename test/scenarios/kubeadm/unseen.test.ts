@@ -74,7 +74,8 @@ it("does not rely on members that answer no linearizable read either", async () 
   await world.loseData("c");
   changeMembers(world, ["a", "b"], { proveQuorum: timesOut });
   const run = await rebuild(world, "c");
-  expect([run.report, codesOf(run)]).toEqual([undefined, ["E_NO_SPARE"]]);
+  expect([run.report, codesOf(run)]).toEqual([undefined, ["E_NO_SPARE", "E_NOT_SERVING", "E_NOT_SERVING"]]);
+  expect(run.plan?.problems.slice(1).map(({ member }) => member)).toEqual(["a", "b"]);
 });
 
 it("does not take members whose certificates it refuses for a lost quorum", async () => {
