@@ -53,7 +53,17 @@ const topics = {
   adopt: ["adopt"],
   backup: ["backup", "backups", "control-plane", "copy", "pin", "prune", "schedule", "verify", "verify-snapshot"],
   archive: ["archive", "merge", "status", "verify"],
-  keys: ["activity", "du", "history", "import", "read-file", "read-keys", "restore", "restore-namespace", "revision-source"],
+  keys: [
+    "activity",
+    "du",
+    "history",
+    "import",
+    "read-file",
+    "read-keys",
+    "restore",
+    "restore-namespace",
+    "revision-source",
+  ],
   status: ["hash-check", "health", "status"],
   up: ["destroy", "plan", "restart", "stop", "undo", "up"],
   defrag: ["compact", "defrag", "recover-space"],
@@ -177,14 +187,16 @@ module.exports = {
         to: `${shared}|^src/adapters/pki/(pem|judge|validity|key-file|leaf-certificate|secret)\\.ts$`,
       },
     ),
-    ...["connect|run", ...Object.keys(topics)].slice(0, -1).map((topic, index) =>
-      between(
-        "jobs-in-order",
-        "a topic of jobs imports only from those before it",
-        `^src/jobs/(${topic})/`,
-        `^src/jobs/(${Object.keys(topics).slice(index).join("|")})/`,
+    ...["connect|run", ...Object.keys(topics)]
+      .slice(0, -1)
+      .map((topic, index) =>
+        between(
+          "jobs-in-order",
+          "a topic of jobs imports only from those before it",
+          `^src/jobs/(${topic})/`,
+          `^src/jobs/(${Object.keys(topics).slice(index).join("|")})/`,
+        ),
       ),
-    ),
     between(
       "jobs-in-order",
       "a new topic of jobs needs its place in the order",
@@ -203,7 +215,11 @@ module.exports = {
       comment: "what the command line and serve import beside the first files only checks or decides",
       severity: "error",
       from: { path: deciding },
-      to: { path: "^src/(jobs|world|data|engine/(apply|recovery))/", pathNot: deciding, dependencyTypesNot: ["type-only"] },
+      to: {
+        path: "^src/(jobs|world|data|engine/(apply|recovery))/",
+        pathNot: deciding,
+        dependencyTypesNot: ["type-only"],
+      },
     },
     {
       name: "no-circles-among-jobs",

@@ -112,7 +112,7 @@ export type { Pinned } from "./jobs/backup/pin-backup.js";
 export type { PinOptions, UnpinOptions } from "./jobs/backup/pin.js";
 export type { VerifiedSnapshot } from "./jobs/backup/prove-snapshot.js";
 export type { Pruned } from "./jobs/backup/prune-backups.js";
-export type { PruneOptions } from "./jobs/backup/prune.js";
+export type { PruneOptions } from "./jobs/backup/prune-backups.js";
 export type { Taken } from "./jobs/backup/take-backup.js";
 export type { Verified } from "./jobs/backup/verify-backup.js";
 export type { VerifyOptions, VerifyResult } from "./jobs/backup/verify.js";

@@ -28,15 +28,15 @@ const uses: Readonly<Record<ClientName, (file: string) => string>> = {
 
 export async function run(session: Session, client: ClientName, options: ClientOptions): Promise<number> {
   const context = contextOf(session, options);
-  const { out = client, hostDir, etcdUser, scope, acceptFullAccess } = options;
+  const { out = client } = options;
   if (options.forget === true) {
-    const forgotten = await forgetExport(context, { client, etcdUser, scope });
+    const forgotten = await forgetExport(context, { ...options, client });
     session.answer({ type: "export-forgotten", clients: forgotten });
     session.print(...forgotten.map((name) => `Forgot ${name}. Its credentials stay valid.`));
     return exit.done;
   }
   const writes = client === "flannel" && (options.writeNetwork === true || options.replaceNetwork === true);
-  const exported = await exportClient(context, { client, out, hostDir, etcdUser, scope, acceptFullAccess });
+  const exported = await exportClient(context, { ...options, client, out });
   if (writes) session.event({ type: "exported", ...exported });
   else session.answer(exported);
   session.print(...exported.files.map((path) => join(out, basename(path))));

@@ -1,23 +1,19 @@
 /** `quorate certs issue NAME`. */
-import { issueCertificate } from "../../jobs/certs/issue.js";
-import { wrap } from "../../render/wrap.js";
 import type { ClientRights } from "../../jobs/certs/client-rights.js";
+import { issueCertificate, type IssueOptions } from "../../jobs/certs/issue.js";
+import { wrap } from "../../render/wrap.js";
 import type { SecretOptions } from "../secrets.js";
 import { exit, type Session } from "../session.js";
 import { contextOf } from "../world.js";
 
-interface Options extends SecretOptions {
-  readonly commonName?: string;
-  readonly days?: number;
+interface Options extends SecretOptions, Pick<IssueOptions, "commonName" | "days" | "out"> {
   readonly organization?: readonly string[];
-  readonly out?: string;
   readonly grant?: readonly string[];
   readonly role?: readonly string[];
 }
 
 export async function run(session: Session, [name = ""]: readonly string[], options: Options): Promise<number> {
-  const { commonName, days, organization: organizations, out, grant: grants, role: roles } = options;
-  const request = { name, commonName, days, organizations, out, grants, roles };
+  const request = { ...options, name, organizations: options.organization, grants: options.grant, roles: options.role };
   const issued = await issueCertificate(contextOf(session, options), request);
   session.answer({ name, commonName: issued.commonName, files: issued.files, rights: issued.rights });
   session.print(

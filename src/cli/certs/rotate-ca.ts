@@ -28,9 +28,5 @@ export async function run(
     session.print(...fitted([heading], width), ...changes, ...fitted([closing], width), "");
   }
   const following = followChange(session, context, { ...options, onEvent });
-  const { dropOldCa, replaceSupplied, acceptDowntime } = options;
-  return printTrustProblems(
-    session,
-    await rotateCa(context, { ...following, dropOldCa, replaceSupplied, acceptDowntime }),
-  );
+  return printTrustProblems(session, await rotateCa(context, { ...options, ...following }));
 }

@@ -1,20 +1,14 @@
-/** What the archive contains, and whether it restores. */
-import { join } from "node:path";
+import { QuorateError } from "../../base/errors/errors.js";
+import type { Connection } from "../../cluster-file/connection.js";
 import { readChain } from "../../data/archive/chain.js";
 import type { ChainRow } from "../../data/archive/events.js";
-import { findMoment, type Moment } from "../../data/archive/moment.js";
+import { findMoment } from "../../data/archive/moment.js";
 import { endTime } from "../../data/archive/read-segment.js";
 import type { Segments } from "../../data/archive/segments.js";
-import { snapshotAt, type Replayed } from "../../data/archive/snapshot-at.js";
 import { isUsable } from "../../data/backup/backup.js";
 import { readCatalogue } from "../../data/backup/catalogue.js";
 import { problemIn, type VaultProblem } from "../../data/backup/failure.js";
-import type { Transfer } from "../../data/backup/fetch.js";
 import { ownAndEarlier } from "../../data/backup/owner.js";
-import { compareWithManifest } from "../../data/backup/proof.js";
-import { inWorkFolder } from "../../base/files/work-folder.js";
-import type { Connection } from "../../cluster-file/connection.js";
-import { QuorateError } from "../../base/errors/errors.js";
 import { failsAs } from "../../engine/steps/ask-cluster.js";
 import type { BackupWorld, World } from "../../world/world.js";
 import { currentMember } from "../connect/cluster-keys.js";
@@ -69,13 +63,3 @@ export async function archiveLag(connection: Connection, world: Pick<World, "bac
     return Number(status.revision - revision);
   throw new QuorateError("E_NOT_ARCHIVED", "the cluster has another history than the archive");
 }
-
-/** Replay to a moment, and check the result in a throw-away etcd. @throws like `snapshotAt`; E_BACKUP_PROOF */
-export const verifyArchive = (world: BackupWorld, moment: Moment & Transfer): Promise<Replayed> =>
-  inWorkFolder(async (folder) => {
-    const file = join(folder, "replayed.db");
-    const replayed = await snapshotAt(await world.backups(), moment, file);
-    const scratch = await world.scratchEtcd(file, replayed.manifest.version);
-    await compareWithManifest(scratch.member, replayed.manifest).finally(() => scratch.stop());
-    return replayed;
-  });

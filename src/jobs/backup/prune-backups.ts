@@ -17,6 +17,13 @@ import { inParallel } from "../../adapters/vault/in-parallel.js";
 import type { Vault, VaultObject } from "../../adapters/vault/vault.js";
 import type { World } from "../../world/world.js";
 
+export interface PruneOptions {
+  /** Decide, and remove nothing. */
+  readonly dryRun?: boolean | undefined;
+  /** Apply the rules also to the last backups from before each break in the cluster's history. */
+  readonly oldHistory?: boolean | undefined;
+}
+
 export interface Pruned {
   readonly decisions: readonly Decision[];
   readonly problems: readonly VaultProblem[];
@@ -25,17 +32,10 @@ export interface Pruned {
 /** No backup takes this long, so nobody still writes one whose objects are older. */
 const unfinishedAfterMs = 86_400_000;
 
-export interface PruneChoices {
-  /** Decide, and remove nothing. */
-  readonly dryRun?: boolean | undefined;
-  /** Apply the rules also to the last backups from before each break in the cluster's history. */
-  readonly oldHistory?: boolean | undefined;
-}
-
 /**
  * Remove the backups that no rule keeps. Backups of other clusters and without a trusted signature are never touched.
  */
-export async function pruneBackups(world: Pick<World, "backups">, choices: PruneChoices = {}): Promise<Pruned> {
+export async function pruneBackups(world: Pick<World, "backups">, choices: PruneOptions = {}): Promise<Pruned> {
   const store = await world.backups();
   demandKnownCluster(store);
   const catalogue = await readCatalogue(store);
@@ -77,7 +77,7 @@ interface Verdict {
 async function verdictsOn(
   store: Store,
   own: Pick<Catalogue, "backups" | "refused">,
-  { oldHistory, written = [] }: Pick<PruneChoices, "oldHistory"> & { readonly written?: readonly Vault[] },
+  { oldHistory, written = [] }: Pick<PruneOptions, "oldHistory"> & { readonly written?: readonly Vault[] },
 ): Promise<Verdict[]> {
   const { vaults, settings } = store;
   const stored = new Map<Vault, number>();

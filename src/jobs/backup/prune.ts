@@ -1,13 +1,6 @@
-import { pruneBackups, type Pruned } from "./prune-backups.js";
 import type { Context } from "../connect/context.js";
-
-export interface PruneOptions {
-  /** Decide, and remove nothing. */
-  readonly dryRun?: boolean | undefined;
-  /** Apply the rules also to the last backups from before each break in the cluster's history. */
-  readonly oldHistory?: boolean | undefined;
-}
+import { pruneBackups, type Pruned, type PruneOptions } from "./prune-backups.js";
 
 /** Remove the backups that no rule of `backup.keep` keeps. */
-export const prune = (context: Context, { dryRun = false, oldHistory }: PruneOptions = {}): Promise<Pruned> =>
-  context.inVaults((world) => pruneBackups(world, { dryRun, oldHistory }));
+export const prune = (context: Context, options: PruneOptions = {}): Promise<Pruned> =>
+  context.inVaults((world) => pruneBackups(world, options));

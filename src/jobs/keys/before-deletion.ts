@@ -1,14 +1,14 @@
 /** The keys from just before a deletion, as the source of a restore. */
-import { savePossibleValues } from "../../adapters/records/saved-histories.js";
+import { keepHistory, savePossibleValues } from "../../adapters/records/saved-histories.js";
 import { adviceWord, byHand } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { hasClusterFile } from "../../cluster-file/connection.js";
-import type { KeySet } from "../../data/keys/key-set.js";
+import type { KeyOrigin, KeySet } from "../../data/keys/key-set.js";
 import { keyArgument, keyText } from "../../data/keys/key-text.js";
 import { commandOn } from "../../data/keys/origin-command.js";
 import { obviousCandidate, type Candidate } from "../../data/undo/candidates.js";
 import type { Deletion } from "../../data/undo/deletion-report.js";
-import type { KeyHistory, Subject } from "../../data/undo/history.js";
+import type { Change, KeyHistory, Subject } from "../../data/undo/history.js";
 import type { MemberPlace } from "../../data/undo/member-wals.js";
 import type { NamespacePlace } from "../../data/undo/namespace-deletions.js";
 import { lossesIn, type Loss } from "../../data/undo/other-losses.js";
@@ -21,7 +21,6 @@ import { dataPlaceOf } from "../connect/discovery/discovered-member.js";
 import { withSnapshotFile } from "../connect/snapshot/snapshot-file.js";
 import type { ReadingChoice } from "../connect/snapshot/source-choice.js";
 import { inTransfer, type JobOptions } from "../run/job.js";
-import { lastingOrigin, locateIn } from "./history-origin.js";
 import { searchDeletions, type FoundDeletions } from "./search-deletions.js";
 
 /** What is restored. */
@@ -185,3 +184,25 @@ export interface DeletionChoice {
   /** The IDs of the deletions to undo, from the event "deletions-found". They imply `beforeDeletion`. */
   readonly deletions?: readonly string[] | undefined;
 }
+
+/**
+ * Where an advised command finds the values of a history.
+ * The next search may replace a saved history, so advice names a link to it that stays.
+ */
+const lastingOrigin = async (origin: KeyOrigin, { source }: KeyHistory): Promise<KeyOrigin> =>
+  "file" in origin && source.kind === "history" ? { file: await keepHistory(origin.file) } : origin;
+
+const locateIn =
+  (histories: readonly KeyHistory[]): NonNullable<KeySet["locate"]> =>
+  async (kv) => {
+    const writesIt = ({ value }: Change): boolean =>
+      value !== undefined &&
+      Buffer.compare(value.kv.key, kv.key) === 0 &&
+      Buffer.compare(value.kv.value, kv.value) === 0;
+    for (const history of histories) {
+      const step = history.steps.find(({ changes }) => changes.some(writesIt));
+      if (history.origin !== undefined && step !== undefined)
+        return { origin: await lastingOrigin(history.origin, history), revision: step.position };
+    }
+    return undefined;
+  };

@@ -4,54 +4,56 @@
  * the newest that a source offers and the rules allow. The hosts are observed once more if other versions' binaries
  * matter.
  */
+import { byHand, quorate } from "../../../base/errors/advice.js";
+import { oldestFirst } from "../../../base/versions/versions.js";
+import { withFormer, withPlaces } from "../../../cluster-file/former-members.js";
+import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
 import { wasFound } from "../../../cluster-file/target.js";
-import { platformKeeps } from "../../../platforms/of-cluster.js";
-import { lostCertificateLogin } from "./certificate-login.js";
-import { laterRun, laterRunProblem } from "./later-run.js";
-import { factsOf, plannedClusterId } from "../../../engine/observe/facts-of.js";
-import { awaitedMembers, nameOf, readListing } from "../../../engine/observe/member-list.js";
-import type { Facts } from "../../../engine/observe/facts.js";
-import { reachableHost, type Observation, servingIn } from "../../../engine/observe/observation.js";
-import { observe } from "../../../engine/observe/observe.js";
-import { observedForUnits } from "../../../engine/observe/present-configs.js";
 import type { Expectation } from "../../../engine/conformance/expectation.js";
 import { deviationsFrom } from "../../../engine/conformance/judge.js";
 import { problemsOf } from "../../../engine/conformance/problems.js";
 import { unexpectedMembersIn } from "../../../engine/conformance/unexpected-members.js";
+import { readLiveUsers } from "../../../engine/observe/auth.js";
+import { observeClients } from "../../../engine/observe/clients/observe-clients.js";
+import { factsOf, plannedClusterId } from "../../../engine/observe/facts-of.js";
+import type { Facts } from "../../../engine/observe/facts.js";
+import { awaitedMembers, nameOf, readListing } from "../../../engine/observe/member-list.js";
+import { reachableHost, servingIn, type Observation } from "../../../engine/observe/observation.js";
+import { observe } from "../../../engine/observe/observe.js";
+import { observedForUnits } from "../../../engine/observe/present-configs.js";
+import { withRemovedMembers } from "../../../engine/observe/removed-members.js";
+import { allowancesOf } from "../../../engine/plan/allowances.js";
+import { checkedPlan } from "../../../engine/plan/checked-plan.js";
 import { clientProblemsAfter } from "../../../engine/plan/clients/client-problems.js";
 import { clientUsersOf } from "../../../engine/plan/clients/client-users.js";
-import { knownClients } from "./known-clients.js";
-import { checkedPlan } from "../../../engine/plan/checked-plan.js";
-import { goalFor, goals } from "../../../engine/plan/goals/goals.js";
+import { listedProblemsAfter } from "../../../engine/plan/clients/listed-problems.js";
+import { clientSceneOf } from "../../../engine/plan/clients/scene.js";
 import { disconnectedMembers } from "../../../engine/plan/disconnected.js";
+import { goalFor, goals } from "../../../engine/plan/goals/goals.js";
 import { hazards } from "../../../engine/plan/hazards.js";
 import { closedPortHazards } from "../../../engine/plan/hazards/closed-ports.js";
 import { differingSourceHazards } from "../../../engine/plan/hazards/differing-sources.js";
 import { withDropIns } from "../../../engine/plan/hazards/drop-ins.js";
 import { strayProcesses } from "../../../engine/plan/overridden.js";
-import { isEmpty, refused, type Goal, type Plan, type Problem } from "../../../engine/plan/plan.js";
+import { isEmpty, refuse, refused, type Goal, type Plan, type Problem } from "../../../engine/plan/plan.js";
+import type { PlanRequest } from "../../../engine/plan/request.js";
+import { resultOf } from "../../../engine/plan/restoration.js";
 import { withSettingChanges } from "../../../engine/plan/setting-changes.js";
 import { stalledVoters, withProvenVoters } from "../../../engine/plan/stalled-voters.js";
 import { withUpkeep } from "../../../engine/plan/upkeep.js";
-import { oldestFirst } from "../../../base/versions/versions.js";
-import type { PlanRequest } from "../../../engine/plan/request.js";
-import { resultOf } from "../../../engine/plan/restoration.js";
-import { withFormer, withPlaces } from "../../../cluster-file/former-members.js";
-import { formedOnVolumes, podsIn } from "./survey-pods.js";
-import { rememberTrust } from "./remember-trust.js";
-import { withStartScripts } from "./survey-scripts.js";
-import { firstArch, versionInUnits, versionNamed } from "./survey-version.js";
-import { findUpgradePath } from "./upgrade-path.js";
-import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
+import { adviceFor, platformKeeps } from "../../../platforms/of-cluster.js";
+import type { HostSite } from "../../../world/upkeep-world.js";
 import type { World } from "../../../world/world.js";
 import { withUsualRemedies } from "../usual-remedies.js";
-import { issueMissingClient, surveyTls } from "./tls-outlook.js";
+import { knownClients } from "./known-clients.js";
+import { laterRun, laterRunProblem } from "./later-run.js";
+import { rememberTrust } from "./remember-trust.js";
+import { formedOnVolumes, podsIn } from "./survey-pods.js";
+import { withStartScripts } from "./survey-scripts.js";
 import type { PlanOptions, Survey } from "./survey-values.js";
-import { observeClients } from "../../../engine/observe/clients/observe-clients.js";
-import { listedProblemsAfter } from "../../../engine/plan/clients/listed-problems.js";
-import { clientSceneOf } from "../../../engine/plan/clients/scene.js";
-import { allowancesOf } from "../../../engine/plan/allowances.js";
-import { withRemovedMembers } from "../../../engine/observe/removed-members.js";
+import { firstArch, versionInUnits, versionNamed } from "./survey-version.js";
+import { issueMissingClient, surveyTls } from "./tls-outlook.js";
+import { findUpgradePath } from "./upgrade-path.js";
 
 export type { PlanOptions, Survey };
 
@@ -251,3 +253,16 @@ export const expectationOf = (surveyed: Survey, { goal = "running", only, remove
   compactTo: surveyed.upkeep?.compactTo,
   threshold: surveyed.upkeep?.threshold,
 });
+
+/**
+ * Members that ask for no certificate cannot tell who a client is, so with authentication on they refuse everybody.
+ * The file cannot have `auth` then, and taking that section out leaves authentication on.
+ */
+async function lostCertificateLogin({ spec, world }: HostSite, { etcd }: Observation): Promise<Problem[]> {
+  if (spec.tls?.anyClient !== true || spec.login?.user !== undefined || servingIn(etcd).length === 0) return [];
+  if ((await readLiveUsers(spec, world))?.enabled !== true) return [];
+  const message =
+    "authentication is on, and with `any` for tls.clients, etcd would refuse quorate and every client that logs in by a certificate";
+  const remedy = byHand`remove \`tls.clients\`; to disable authentication, write \`auth: { enabled: false }\` and run ${quorate("up")} first`;
+  return [refuse("E_AUTH_LOCKOUT", undefined, message, adviceFor(spec, remedy))];
+}
