@@ -57,6 +57,7 @@ export const longUnitFiles: readonly string[] = [
   "host/v2-store",
   "kubernetes/namespace",
   "kubernetes/objects",
+  "jobs/survey",
   "library/certificates",
   "library/cluster",
   "library/missing-release",
@@ -109,7 +110,6 @@ export const longUnitFiles: readonly string[] = [
   "settings/generated",
   "trust/new-connections",
   "trust/switch",
-  "use-cases/survey",
   "workload/generated",
 ].map(unit);
 
