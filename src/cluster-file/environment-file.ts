@@ -1,7 +1,7 @@
 /** Evaluates an environment.sh without running it: assignments, arrays, quotes and references to variables. */
+import type { WordPart } from "unbash";
 import { QuorateError } from "../base/errors/errors.js";
-import { readScript, wordPart, type Assignment } from "./shell-assignments.js";
-import type { ShellWord } from "./shell-commands.js";
+import { readScript, type Assignment, type ShellWord } from "./shell-assignments.js";
 
 export interface Assigned {
   /** For an array, its elements with spaces between. */
@@ -62,29 +62,29 @@ function valueOf(assignment: Assignment, lookUp: Lookup, file: string): readonly
   if (under !== undefined) throw isConditional(file, assignment, under);
   if (words === undefined) throw needsShell(file, assignment);
   let length = 0;
-  const expand = (_: string, escaped?: string, braced?: string, index?: string, bare?: string): string => {
-    if (escaped !== undefined) return escaped === "\n" ? "" : escaped;
-    const variable = braced ?? bare;
-    if (variable === undefined) throw needsShell(file, assignment);
+  const expand = (variable: string, index = "0"): string => {
+    if (!/^\w+$/.test(variable) || !/^(?:\d+|[@*])$/.test(index)) throw needsShell(file, assignment);
     const elements = lookUp(variable);
-    const value = index === "@" || index === "*" ? elements.join(" ") : (elements[Number(index ?? "0")] ?? "");
+    const value = index === "@" || index === "*" ? elements.join(" ") : (elements[Number(index)] ?? "");
     length += value.length;
     if (length > longestValue) throw tooLong(file, assignment);
     return value;
   };
-  const values = words.map((word) =>
-    word.replace(
-      new RegExp(wordPart, "g"),
-      (part, single?: string, double?: string) => single ?? (double ?? part).replace(expansion, expand),
-    ),
-  );
+  const textOf = (part: WordPart): string => {
+    if (part.type === "Literal" || part.type === "SingleQuoted" || part.type === "AnsiCQuoted") return part.value;
+    if (part.type === "DoubleQuoted") return part.parts.map(textOf).join("");
+    // The brackets of an IPv6 address look like a pattern.
+    if (part.type === "Glob") return part.kind === "bracket" ? `[${part.parts.map(textOf).join("")}]` : part.value;
+    if (part.type === "SimpleExpansion") return expand(part.text.slice(1));
+    if (part.type === "ParameterExpansion" && part.prefix === undefined && part.operation === undefined)
+      return expand(part.parameter, part.index?.text);
+    throw needsShell(file, assignment);
+  };
+  const values = words.map((word) => word.parts?.map(textOf).join("") ?? word.value);
   if (!appends) return values;
   const before = lookUp(name);
   return isArray ? [...before, ...values] : [`${before[0] ?? ""}${values.join("")}`, ...before.slice(1)];
 }
-
-/** An escaped character, `${NAME}` with or without an index, `$NAME`, or the start of what needs a shell. */
-const expansion = /\\([^])|\$\{(\w+)(?:\[(\d+|[@*])\])?\}|\$(\w+)|`|\$[({]/g;
 
 function needsShell(file: string, { name, line, text }: Assignment): QuorateError {
   const place = { where: file, line, column: 1, found: text };

@@ -1,33 +1,25 @@
-/** Finds the assignments of a shell script, and leaves their words as they are written. */
+/** Finds the commands of a shell script that set variables, and tells which of them run only under a condition. */
+import { forEachChild, parse, type Command, type SyntaxNode, type Word } from "unbash";
 import { withLineFeeds } from "../base/files/user-text.js";
-import { commandsIn, matchAt, type ShellCommand, type ShellWord } from "./shell-commands.js";
 
-export interface Assignment {
-  readonly name: string;
-  /** One word, or those of an array, with their quotes; undefined when only a shell can tell. */
-  readonly words: readonly string[] | undefined;
-  readonly isArray: boolean;
-  /** `+=` */
-  readonly appends: boolean;
-  /** From the name to the end of its line. */
+export interface ShellWord {
   readonly text: string;
   readonly offset: number;
   /** 1-based. */
   readonly line: number;
-  /** As in `ShellCommand`. */
-  readonly under: ShellWord | undefined;
 }
 
-/** Groups: the text in single quotes, and the text in double quotes. */
-export const wordPart: string = String.raw`'([^']*)'|"((?:[^"\\]|\\[^])*)"|(?:[^\s'"\\;&|<>()]|\\[^])+`;
-
-const start =
-  /[ \t]*(?:(?:export|readonly|declare|typeset)(?:[ \t]+-\w+)*[ \t]+)?([A-Za-z_]\w*)(\[\w*\]|[ \t]+)?(\+?)=/y;
-const declaring = /^(?:export|readonly|declare|typeset)$/;
-const part = new RegExp(wordPart, "y");
-const gapInArray = /(?:\s|\\\n|#.*)*/y;
-const separator = /(?:[ \t]|\\\n)*(?:;[ \t]*)?/y;
-const endOfLine = /(?:#.*)?(?:\n|$)/y;
+/** Its text reaches from the name to the end of the line. */
+export interface Assignment extends ShellWord {
+  readonly name: string;
+  /** One word, or those of an array; undefined when only a shell can tell. */
+  readonly words: readonly Word[] | undefined;
+  readonly isArray: boolean;
+  /** `+=` */
+  readonly appends: boolean;
+  /** The outermost word or operator on which it depends, such as `if` or `&&`; undefined when it always runs. */
+  readonly under: ShellWord | undefined;
+}
 
 export interface Script {
   /** Of each variable, in the order of the script. */
@@ -36,79 +28,78 @@ export interface Script {
   readonly imports: readonly ShellWord[];
 }
 
+type Setting = Pick<Assignment, "name" | "offset"> & Partial<Pick<Assignment, "words" | "isArray" | "appends">>;
+
 const importing: ReadonlySet<string> = new Set(["source", ".", "eval"]);
+const declaring: ReadonlySet<string> = new Set(["export", "readonly", "declare", "typeset"]);
 /** They set or remove the variables that they name. */
-const naming: ReadonlySet<string> = new Set(["unset", "read", "mapfile", "readarray", "for"]);
+const naming: ReadonlySet<string> = new Set(["unset", "read", "mapfile", "readarray"]);
+
+/** How each construct begins whose commands may run once, often or never. */
+const openers: Partial<Record<SyntaxNode["type"], string>> = {
+  If: "if",
+  Case: "case",
+  For: "for",
+  ArithmeticFor: "for",
+  Select: "select",
+  Coproc: "coproc",
+  BraceGroup: "{",
+  Subshell: "(",
+};
 
 export function readScript(script: string): Script {
   const text = withLineFeeds(script.replace(/^\uFEFF/, ""));
-  const commands = commandsIn(text);
+  const parsed = parse(text);
+  const lines = text.split("\n").flatMap((line, index) => Array<number>(line.length + 1).fill(index + 1));
+  const wordAt = (offset: number, word: string): ShellWord => ({ text: word, offset, line: lines[offset] ?? 1 });
   const assignments = new Map<string, Assignment[]>();
-  for (const assignment of commands.flatMap((command) => assignmentsOf(command, text))) {
-    const earlier = assignments.get(assignment.name) ?? [];
-    earlier.push(assignment);
-    assignments.set(assignment.name, earlier);
+  const imports: ShellWord[] = [];
+
+  function add({ name, offset, words, isArray = false, appends = false }: Setting, under: ShellWord | undefined): void {
+    const [excerpt = ""] = text.slice(offset, offset + 200).split("\n");
+    const earlier = assignments.get(name) ?? [];
+    earlier.push({ ...wordAt(offset, excerpt.trim()), name, words, isArray, appends, under });
+    assignments.set(name, earlier);
   }
-  const imports = commands.flatMap(({ words: [first] }) => (first && importing.has(first.text) ? [first] : []));
+
+  /** @param isAlone it is neither in the background, nor joined to another command */
+  function visit(node: SyntaxNode, outer: ShellWord | undefined, isAlone: boolean): void {
+    const opener = node.type === "While" ? node.kind : openers[node.type];
+    const under = outer ?? (opener === undefined ? undefined : wordAt(node.pos, opener));
+    if (node.type === "For") add({ name: node.name.text, offset: node.pos }, under);
+    if (node.type === "Command") {
+      if (node.name && importing.has(node.name.text)) imports.push(wordAt(node.name.pos, node.name.text));
+      const isBroken = parsed.errors?.some(({ pos }) => pos >= node.pos && pos <= node.end) === true;
+      for (const one of settingsOf(node)) add(isAlone && !isBroken ? one : { ...one, words: undefined }, under);
+    } else if (node.type === "AndOr" || node.type === "Pipeline") {
+      const [operator = ""] = node.operators;
+      const joint = under ?? wordAt(text.indexOf(operator, node.commands[0]?.end), operator);
+      node.commands.forEach((command, index) => visit(command, index === 0 ? under : joint, false));
+    } else if (node.type !== "Word") {
+      forEachChild(node, (child) => visit(child, under, node.type !== "Statement" || node.background !== true));
+    }
+  }
+
+  visit(parsed, undefined, true);
   return { assignments, imports };
 }
 
-function assignmentsOf({ words, under }: ShellCommand, text: string): Assignment[] {
-  const [first, ...rest] = words;
-  if (first === undefined) return [];
-  if (naming.has(first.text)) {
-    const { offset, line } = first;
-    const command = { offset, line, under, text: excerpt(text, offset), words: undefined };
-    return rest.map(({ text: name }) => ({ ...command, name, isArray: false, appends: false }));
-  }
-  const isDeclaration = declaring.test(first.text);
-  const others = words.findIndex(({ text: word }) => !/^\w+(?:\[\w*\])?\+?=/.test(word));
-  // The first other word may be a name with a space before its =.
-  const candidates = isDeclaration ? rest : words.slice(0, others < 0 ? undefined : others + 1);
-  return candidates.flatMap((word) => assignmentAt(text, word, under) ?? []);
+function settingsOf({ name, prefix, args }: Command): Setting[] {
+  if (name && naming.has(name.text)) return args.map(({ text }) => ({ name: text, offset: name.pos }));
+  const nodes = name === undefined ? prefix : declaring.has(name.text) ? args : [...prefix, name, ...args.slice(0, 1)];
+  const lastWord = nodes.findLastIndex(({ type }) => type === "Word");
+  return nodes.flatMap((node, index): Setting[] => {
+    const next = nodes[index + 1];
+    if (node.type === "Word")
+      return next?.type === "Word" && next.text.startsWith("=") ? [{ name: node.text, offset: node.pos }] : [];
+    if (node.type !== "Assignment") return [];
+    const { value } = node;
+    const isArray = value.type === "ArrayValue";
+    // A word after it is a command that alone gets the value, or the rest of a value that lacks its quotes.
+    const isWhole = node.index === undefined && index > lastWord;
+    const words = isArray ? value.elements : [value];
+    return [
+      { name: node.name, offset: node.pos, words: isWhole ? words : undefined, isArray, appends: node.append === true },
+    ];
+  });
 }
-
-const excerpt = (text: string, from: number): string =>
-  text
-    .slice(from, from + 200)
-    .replace(/\n[^]*/, "")
-    .trim();
-
-function assignmentAt(text: string, { offset, line }: ShellWord, under: ShellWord | undefined): Assignment | undefined {
-  const [head, name, odd, plus] = matchAt(start, text, offset) ?? [];
-  if (head === undefined || name === undefined) return undefined;
-  const from = offset + head.length;
-  const isArray = text[from] === "(";
-  const value = isArray ? arrayAt(text, from) : wordAt(text, from);
-  const end = value && after(separator, text, value.end);
-  const isWhole =
-    odd === undefined && end !== undefined && (matchAt(endOfLine, text, end) ?? matchAt(start, text, end));
-  const words = isWhole ? value?.words : undefined;
-  return { name, words, isArray, appends: plus === "+", text: excerpt(text, offset), offset, line, under };
-}
-
-interface Words {
-  readonly words: readonly string[];
-  readonly end: number;
-}
-
-function wordAt(text: string, from: number): Words {
-  let end = from;
-  for (let found = matchAt(part, text, end); found !== null; found = matchAt(part, text, end)) end += found[0].length;
-  return { words: [text.slice(from, end)], end };
-}
-
-/** undefined when the array is not closed, or has more than words in it. */
-function arrayAt(text: string, from: number): Words | undefined {
-  const words: string[] = [];
-  let at = after(gapInArray, text, from + 1);
-  while (text[at] !== ")") {
-    const word = wordAt(text, at);
-    if (word.end === at) return undefined;
-    words.push(...word.words);
-    at = after(gapInArray, text, word.end);
-  }
-  return { words, end: at + 1 };
-}
-
-const after = (pattern: RegExp, text: string, at: number): number => at + (matchAt(pattern, text, at)?.[0].length ?? 0);

@@ -79,6 +79,11 @@ test.each([
   "X[1]=a",
   "X = a",
   'X="open',
+  "export X = a",
+  "export X=10.0.0.1 10.0.0.2",
+  "X=a true",
+  "X=a &",
+  "X=(10.0.0.{1..3})",
 ])("refuses %j, which needs a shell, and names its line", (text) => {
   expect(() => parseEnvironmentFile(`# first\n${text}\n`, "environment.sh", ["X"])).toThrow(
     expect.objectContaining({
@@ -118,6 +123,9 @@ test.each([
   'X=a\necho "\nX=b\n"',
   `A="$(echo "it's" | tr -d ')')"\n(( 1 << 2 ))\n# if it's\nX=a`,
   "source /etc/profile\nA=a\nX=$A",
+  "A=fd00\nX=https://[$A::3]:2379,https://[fd00::4]:2379",
+  "X=a; echo b",
+  "X=\"a\\b\"$'\\t'c\\ d",
 ])("reads %j as bash does", (text) => {
   const ofBash = execFileSync("bash", ["-c", `source() { :; }\n{\n${text}\n} >/dev/null\nprintf %s "$X"`]);
   expect(values(text, ["X"])).toEqual({ X: String(ofBash) });
