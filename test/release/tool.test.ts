@@ -15,6 +15,11 @@ test("returns a program's output and exit status, and requests English messages"
   expect(troubleOf("sh", result)).toBe("sh failed (exit 3): oh");
 });
 
+test("passes on no variable of this process", async () => {
+  const { stdout } = await runTool("env", [], { environment, timeoutMs: 20_000 });
+  expect(stdout.trim().split("\n").toSorted()).toEqual(["LANGUAGE=en", "LC_ALL=C.UTF-8", "PATH=/usr/bin:/bin"]);
+});
+
 test("distinguishes a missing program and a timeout from a failure", async () => {
   const missing = await runTool("no-such-program", [], { environment, timeoutMs: 20_000 });
   expect(troubleOf("it", missing)).toBe("it is not installed");

@@ -1,6 +1,8 @@
-/** Runs a program of this machine (apt-get, dpkg-deb, go, a fetched etcd) and returns its whole output. */
-import type { Readable } from "node:stream";
-import { spawn, type ChildProcessByStdio } from "node:child_process";
+/**
+ * Runs a program of this machine (apt-get, dpkg-deb, go, a fetched etcd) and returns its whole output. It gets its own
+ * process group, so Ctrl-C in a terminal reaches only quorate, which may let the current stage finish. The group is
+ * ended here, at the timeout and with quorate: execa 9 signals only the program, and no detached one at an exit.
+ */
 
 export interface ToolResult {
   /** Exit status; undefined when the program could not be started or was ended. */
@@ -18,7 +20,7 @@ export interface ToolOptions {
   readonly timeoutMs: number;
 }
 
-/** Bytes of stdout and stderr together at which a program is ended. */
+/** Bytes of stdout, or of stderr, at which a program is ended. */
 const mostOutput = 16 << 20;
 
 /** Never rejects: failures are in the result. Output is limited to 16 MiB; the program's messages are in English. */
@@ -30,46 +32,47 @@ export async function runTool(program: string, argv: readonly string[], options:
 
 async function runOnce(program: string, argv: readonly string[], options: ToolOptions): Promise<ToolResult> {
   const { cwd, environment, timeoutMs } = options;
-  const env = { ...environment, LC_ALL: "C.UTF-8", LANGUAGE: "en" };
+  const [{ execa }, { onExit }] = await Promise.all([import("execa"), import("signal-exit")]);
+  let pid: number | undefined;
+  // Listen first: a signal that arrives while the program starts must end it too.
+  const stopListening = onExit(() => endGroup(pid));
+  let timer: NodeJS.Timeout | undefined;
   try {
-    const child = spawnInOwnGroup(program, argv, { ...(cwd === undefined ? {} : { cwd }), env });
-    return await resultOf(child, timeoutMs);
-  } catch (error) {
-    // Some reasons why a program cannot be started are thrown, the others are reported as events.
-    return { code: undefined, stdout: "", stderr: "", trouble: reasonOf(error as NodeJS.ErrnoException) };
+    const running = execa(program, argv, {
+      ...(cwd !== undefined && { cwd }),
+      env: { ...environment, LC_ALL: "C.UTF-8", LANGUAGE: "en" },
+      extendEnv: false,
+      detached: true,
+      stdin: "ignore",
+      timeout: timeoutMs,
+      maxBuffer: mostOutput,
+      stripFinalNewline: false,
+      // Its errors quote the command and the output, which may be secret.
+      reject: false,
+      verbose: "none",
+    });
+    pid = running.pid;
+    timer = setTimeout(endGroup, timeoutMs, pid);
+    const { exitCode, stdout = "", stderr = "", isMaxBuffer, timedOut, code, signal } = await running;
+    if (isMaxBuffer) {
+      endGroup(pid);
+      // Its last message is only that its output was closed.
+      return { code: undefined, stdout, stderr: "", trouble: "more than 16 MiB of output" };
+    }
+    const trouble = timedOut ? "timeout" : (code ?? signal);
+    return { code: trouble === undefined ? exitCode : undefined, stdout, stderr, trouble };
+  } finally {
+    clearTimeout(timer);
+    stopListening();
   }
 }
 
-const reasonOf = ({ code, message }: NodeJS.ErrnoException): string => code ?? message;
-
-function resultOf(child: Program, timeoutMs: number): Promise<ToolResult> {
-  return new Promise((resolve) => {
-    let trouble: string | undefined;
-    let size = 0;
-    const end = (why: string): void => {
-      trouble ??= why;
-      endGroup(child);
-    };
-    const timer = setTimeout(end, timeoutMs, "timeout");
-    const output = (stream: Readable): Buffer[] => {
-      const chunks: Buffer[] = [];
-      stream.on("data", (chunk: Buffer) => {
-        size += chunk.length;
-        if (size > mostOutput) end("more than 16 MiB of output");
-        else chunks.push(chunk);
-      });
-      return chunks;
-    };
-    const [stdout, stderr] = [output(child.stdout), output(child.stderr)];
-    const text = (chunks: readonly Buffer[]): string => Buffer.concat(chunks).toString();
-    child.once("error", (error) => (trouble = reasonOf(error)));
-    child.once("close", (code, signal) => {
-      clearTimeout(timer);
-      const ended = trouble ?? signal ?? undefined;
-      const status = ended === undefined && code !== null ? code : undefined;
-      resolve({ code: status, stdout: text(stdout), stderr: text(stderr), trouble: ended });
-    });
-  });
+function endGroup(pid: number | undefined): void {
+  try {
+    if (pid !== undefined) process.kill(-pid, "SIGTERM");
+  } catch {
+    // The program and its children have already ended.
+  }
 }
 
 /** What went wrong, on one line: the program's last lines on stderr, or why it could not run. */
@@ -82,64 +85,4 @@ export function troubleOf(program: string, result: ToolResult): string {
     .filter((line) => line.trim() !== "" && !line.startsWith("W:"));
   const last = said.slice(-2).join(" ").slice(0, 400);
   return `${program} failed (${result.trouble ?? `exit ${result.code}`})${last === "" ? "" : `: ${last}`}`;
-}
-
-/**
- * A program in its own process group. So Ctrl-C in a terminal reaches only quorate, which may let the current stage
- * finish. The programs are ended when quorate ends, unless SIGKILL ends it.
- */
-type Program = ChildProcessByStdio<null, Readable, Readable>;
-
-const running = new Set<Program>();
-const interrupts = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
-
-/** Like spawn, without standard input. */
-function spawnInOwnGroup(
-  program: string,
-  argv: readonly string[],
-  options: { readonly cwd?: string; readonly env: NodeJS.ProcessEnv },
-): Program {
-  // Listen first: a signal that arrives while the program starts must end it too.
-  if (running.size === 0) listenForSignals();
-  try {
-    const child = spawn(program, argv, { ...options, detached: true, stdio: ["ignore", "pipe", "pipe"] });
-    if (child.pid !== undefined) running.add(child);
-    child.once("exit", () => {
-      running.delete(child);
-      if (running.size === 0) stopListening();
-    });
-    return child;
-  } finally {
-    if (running.size === 0) stopListening();
-  }
-}
-
-/** Ends the program and its children; does nothing when the program has ended. */
-function endGroup({ pid }: Program): void {
-  if (pid === undefined) return;
-  try {
-    process.kill(-pid, "SIGTERM");
-  } catch {
-    // The program has already ended.
-  }
-}
-
-const endAll = (): void => running.forEach(endGroup);
-
-/** If there are other listeners, they handle the signal. Otherwise it ends the programs and then this process. */
-function interrupted(signal: NodeJS.Signals): void {
-  if (process.listenerCount(signal) > 1) return;
-  endAll();
-  stopListening();
-  process.kill(process.pid, signal);
-}
-
-function listenForSignals(): void {
-  process.on("exit", endAll);
-  for (const signal of interrupts) process.on(signal, interrupted);
-}
-
-function stopListening(): void {
-  process.off("exit", endAll);
-  for (const signal of interrupts) process.off(signal, interrupted);
 }

@@ -1,4 +1,7 @@
-/** Runs the operator's own kubectl, docker or podman. */
+/**
+ * Runs the operator's own kubectl, docker or podman. execa 9 is wrong for it: after its timeout it still waits for each
+ * child that holds the program's output, as a login plug-in of kubectl does.
+ */
 import { execFile, spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { lostShell } from "../../commands/command-failure.js";
