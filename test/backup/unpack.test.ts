@@ -75,6 +75,7 @@ const folder = { "data/member/snap/db": Buffer.concat([db, Buffer.alloc(1 << 16)
 test.each([
   "mv a in",
   "gzip < a > in",
+  "mkdir BM-etcd; cp a BM-etcd; tar cf in BM-etcd",
   "tar cf in a other",
   "tar czf in other a",
   zip("in", "a", "other"),

@@ -31,6 +31,8 @@ const withLine = (line: string): Buffer => Buffer.from(`${head}\r\n${line}\r\n`)
 it.each([
   ["line 2: this line has bytes that are not UTF-8", Buffer.from(exported.replace(" 😀", ""), "latin1")],
   ["is compressed with gzip", gzipSync(exported)],
+  ["UTF-16 without a byte order mark", Buffer.from(exported, "utf16le")],
+  ["is damaged UTF-16 text", Buffer.from(`\uFEFF${exported}`, "utf16le").subarray(0, -1)],
   ["is empty", Buffer.alloc(0)],
   ["line 2: `value` has half of a surrogate pair", withLine('{"type":"key","key":"a","value":"\\ud800"}')],
   ["cut off", withLine('{"type":"key","key":"a')],

@@ -2,7 +2,7 @@
 import { createPrivateKey, X509Certificate } from "node:crypto";
 import { adviceWord } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
-import { foreignForm } from "../../base/files/user-text.js";
+import { binary, isBinary } from "../../base/files/user-text.js";
 
 interface OtherForm {
   readonly name: string;
@@ -17,7 +17,7 @@ interface OtherForm {
 export function refuseOtherForm(bytes: Buffer, text: string, path: string): void {
   if (text.includes("-----BEGIN ")) return;
   const form = binaryForm(bytes) ?? base64Form(text);
-  const name = form?.name ?? foreignForm(bytes);
+  const name = form?.name ?? (isBinary(bytes) ? binary : undefined);
   if (name === undefined) return;
   const command = form?.convert?.(adviceWord(path));
   throw new QuorateError("E_PEM", `${path}: is ${name}, not PEM`, {

@@ -11,26 +11,7 @@ export interface NotText {
   readonly line?: number;
 }
 
-const signatures: readonly (readonly [hex: string, form: string])[] = [
-  ["1f8b", "compressed with gzip"],
-  ["28b52ffd", "compressed with zstd"],
-  ["fd377a585a00", "compressed with xz"],
-  ["504b0304", "a zip archive"],
-  ["fffe0000", "UTF-32 text"],
-  ["0000feff", "UTF-32 text"],
-  [Buffer.from("age-encryption.org/").toString("hex"), "encrypted with age"],
-];
-
-/** What the first bytes show a file to be, if that is not text in a supported encoding. */
-export function foreignForm(bytes: Uint8Array): string | undefined {
-  const start = Buffer.from(bytes.subarray(0, 32)).toString("hex");
-  const known = signatures.find(([hex]) => start.startsWith(hex))?.[1];
-  if (known !== undefined) return known;
-  if (/^(?:(?!00)..00){4}|^(?:00(?!00)..){4}/.test(start)) return "UTF-16 text without a byte order mark";
-  return encodingOf(bytes) === "utf-8" && bytes.subarray(0, 32).includes(0) ? "binary data" : undefined;
-}
-
-/** By the byte order mark. Windows PowerShell writes UTF-16 for `>`. */
+/** By the byte order mark, which a TextDecoder drops but does not follow. Windows PowerShell writes UTF-16 for `>`. */
 export function encodingOf(bytes: Uint8Array): Encoding {
   if (bytes[0] === 0xff && bytes[1] === 0xfe) return "utf-16le";
   return bytes[0] === 0xfe && bytes[1] === 0xff ? "utf-16be" : "utf-8";
@@ -38,20 +19,23 @@ export function encodingOf(bytes: Uint8Array): Encoding {
 
 /** The text without its byte order mark, and with the line ends that it has. */
 export function textIn(bytes: Uint8Array): string | NotText {
-  const form = foreignForm(bytes);
-  if (form !== undefined) return { why: `is ${form}` };
+  if (isBinary(bytes)) return { why: `is ${binary}` };
   const encoding = encodingOf(bytes);
-  if (encoding === "utf-8" && !isUtf8(bytes)) return { why: notUtf8, line: firstBrokenLine(bytes) };
   try {
     return new TextDecoder(encoding, { fatal: true }).decode(bytes);
   } catch {
-    return { why: "is damaged UTF-16 text" };
+    return encoding === "utf-8" ? { why: notUtf8, line: firstBrokenLine(bytes) } : { why: `is ${damagedUtf16}` };
   }
 }
 
 /** For formats whose values are ASCII, such as PEM: other bytes can only be in remarks, and become U+FFFD. */
 export const lenientText = (bytes: Uint8Array): string => new TextDecoder(encodingOf(bytes)).decode(bytes);
 
+/** A decoder takes NUL for a character, but no text has one in its first bytes. */
+export const isBinary = (bytes: Uint8Array): boolean => lenientText(bytes.subarray(0, 32)).includes("\0");
+
+export const binary: string = "binary data, UTF-32, or UTF-16 without a byte order mark";
+export const damagedUtf16: string = "damaged UTF-16 text";
 export const notUtf8: string = "has bytes that are not UTF-8";
 
 /** With LF in place of CRLF and CR. */

@@ -2,7 +2,8 @@
 import { isUtf8 } from "node:buffer";
 import { QuorateError } from "../../base/errors/errors.js";
 import { mebibyte } from "../../base/files/bounded-file.js";
-import { encodingOf, foreignForm, notUtf8 } from "../../base/files/user-text.js";
+import { asUtf8, isEncrypted, packingOf, peek } from "../../base/files/first-bytes.js";
+import { binary, damagedUtf16, isBinary, notUtf8 } from "../../base/files/user-text.js";
 
 /** Enough for a value of 20 MiB in which JSON escapes every byte; etcd's default limit is 1.5 MiB. */
 const longestLine = 128 * mebibyte;
@@ -30,7 +31,7 @@ export async function* exportLines(chunks: Chunks, source: string): AsyncGenerat
     line += 1;
     return bytes.toString();
   };
-  for await (const chunk of withLineFeeds(asUtf8(chunks, source))) {
+  for await (const chunk of withLineFeeds(textOf(chunks, source))) {
     for (let at = 0; at < chunk.length;) {
       const found = chunk.indexOf(lineFeed, at);
       const end = found === -1 ? chunk.length : found;
@@ -44,45 +45,25 @@ export async function* exportLines(chunks: Chunks, source: string): AsyncGenerat
   if (length > 0) yield finishLine();
 }
 
-async function* asUtf8(chunks: Chunks, source: string): AsyncGenerator<Buffer, void> {
-  let convert: ((chunk?: Buffer) => Buffer) | undefined;
-  let start = Buffer.alloc(0);
-  for await (const chunk of chunks) {
-    if (convert !== undefined) {
-      yield convert(Buffer.from(chunk));
-      continue;
-    }
-    // A pipe may deliver fewer bytes than it takes to recognize the form.
-    start = Buffer.concat([start, Buffer.from(chunk)]);
-    if (start.length < 32) continue;
-    convert = converterFor(start, source);
-    yield convert(start);
-  }
-  if (convert === undefined) {
-    convert = converterFor(start, source);
-    yield convert(start);
-  }
-  yield convert();
-}
-
-/** The converter is called without a chunk at the end of the input. */
-function converterFor(start: Buffer, source: string): (chunk?: Buffer) => Buffer {
+async function* textOf(chunks: Chunks, source: string): AsyncGenerator<Buffer, void> {
   const refuse = (form: string): QuorateError =>
     new QuorateError("E_KEYS_FILE", `${source} is ${form}`, {
       next: "supply the JSON lines of `quorate export keys` as plain UTF-8 text",
     });
-  const form = foreignForm(start);
-  if (form !== undefined) throw refuse(form);
-  const encoding = encodingOf(start);
-  if (encoding === "utf-8") return (chunk = Buffer.alloc(0)) => chunk;
-  const decoder = new TextDecoder(encoding, { fatal: true });
-  return (chunk) => {
-    try {
-      return Buffer.from(decoder.decode(chunk, { stream: chunk !== undefined }));
-    } catch {
-      throw refuse("damaged UTF-16 text");
-    }
-  };
+  const peeked = await peek(buffersOf(chunks));
+  const packing = await packingOf(peeked.head);
+  if (packing !== undefined) throw refuse(packing.name);
+  if (isEncrypted(peeked.head)) throw refuse("encrypted with age");
+  if (isBinary(peeked.head)) throw refuse(binary);
+  try {
+    yield* asUtf8(peeked, { fatal: true });
+  } catch (error) {
+    throw (error as NodeJS.ErrnoException).code === "ERR_ENCODING_INVALID_ENCODED_DATA" ? refuse(damagedUtf16) : error;
+  }
+}
+
+async function* buffersOf(chunks: Chunks): AsyncGenerator<Buffer, void> {
+  for await (const chunk of chunks) yield Buffer.from(chunk);
 }
 
 async function* withLineFeeds(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer, void> {

@@ -56,7 +56,7 @@ async function filesBelow(root: string, folders: readonly string[]): Promise<Fou
       const path = join(root, name);
       const found = await stat(path);
       if (!found.isFile()) continue;
-      files.push({ name, path, form: formOf(await readHead(path)), at: found.mtimeMs, isCopy: false });
+      files.push({ name, path, form: await formOf(await readHead(path)), at: found.mtimeMs, isCopy: false });
     }
   }
   return files;

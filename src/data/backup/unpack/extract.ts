@@ -4,9 +4,10 @@ import { join } from "node:path";
 import { pipeline, type Readable } from "node:stream";
 import { createGunzip } from "node:zlib";
 import { writeStream } from "../../../base/files/write-stream.js";
+import { peek } from "../../../base/files/first-bytes.js";
 import { roomIn } from "../../../base/files/free-space.js";
 import { visitTar, visitZip, type ArchiveEntry } from "./archive-entries.js";
-import { formOf, peek } from "./form.js";
+import { formBytes, formOf } from "./form.js";
 import { hasEtcdName, readHead, Unusable, type FoundFile } from "./found-file.js";
 import { Inflation } from "./inflation.js";
 
@@ -67,7 +68,7 @@ export class Extraction {
     this.#entries += 1;
     const path = join(this.#folder, String(this.#entries));
     await writeStream(path, withinRoom(content, this.#folder));
-    return { name, path, form: formOf(await readHead(path)), at, isCopy: true };
+    return { name, path, form: await formOf(await readHead(path)), at, isCopy: true };
   }
 
   async #visitStream(
@@ -77,8 +78,8 @@ export class Extraction {
     const file = createReadStream(path, { highWaterMark: 1 << 20 });
     try {
       const plain = form === "gzip" ? this.#gunzipped(file) : file;
-      const { head, whole } = await peek(plain);
-      if (formOf(head) === "tar") await visitTar(this.#bounded(whole), visit);
+      const { head, whole } = await peek(plain, formBytes);
+      if ((await formOf(head)) === "tar") await visitTar(this.#bounded(whole), visit);
       else await visit({ name: name.replace(/\.gz$/, ""), at, content: whole });
     } finally {
       file.destroy();
@@ -101,8 +102,8 @@ export class Extraction {
     if (this.#entries > this.#limits.entries)
       throw new Unusable(`has more than ${this.#limits.entries} entries`, byHand);
     if (content === undefined) return undefined;
-    const { head, whole } = await peek(this.#counted(content, packedShare));
-    const form = formOf(head);
+    const { head, whole } = await peek(this.#counted(content, packedShare), formBytes);
+    const form = await formOf(head);
     if (form === "other" && !hasEtcdName(name)) {
       for await (const _ of whole);
       return undefined;

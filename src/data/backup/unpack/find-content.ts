@@ -1,9 +1,10 @@
 /** Finds the database or the member's data in a file, a folder or an archive. */
 import { readdir, stat } from "node:fs/promises";
 import { basename, dirname } from "node:path";
+import { isEncrypted } from "../../../base/files/first-bytes.js";
 import { filesOfFolder, memberDataIn, type MemberData } from "./data-folder.js";
 import type { Extraction } from "./extract.js";
-import { describeOther, formOf, isEncrypted } from "./form.js";
+import { describeOther, formOf } from "./form.js";
 import { listed, readHead, Unusable, type FoundFile } from "./found-file.js";
 import { isUrl, type InputAccess } from "./input.js";
 import { laterChangesNotes } from "./later-changes.js";
@@ -29,7 +30,7 @@ export async function findContent(input: string, extraction: Extraction, access:
   if (!found.isFile())
     throw new Unusable("is neither a regular file nor a directory", "save its content to a file first");
   const head = await readHead(input);
-  const file = { name: basename(input), path: input, form: formOf(head), at: found.mtimeMs, isCopy: false };
+  const file = { name: basename(input), path: input, form: await formOf(head), at: found.mtimeMs, isCopy: false };
   return findInFile(file, await laterChangesNotes(file.name, () => readdir(dirname(input))), extraction, access);
 }
 
@@ -47,8 +48,8 @@ async function findInFile(
     return { ...found, notes: [...notes, ...found.notes] };
   }
   const head = await readHead(file.path);
-  const other = describeOther(head);
-  if (other !== undefined) throw new Unusable(`${other}, which quorate does not read`, "unpack it first");
+  const other = await describeOther(head);
+  if (other !== undefined) throw new Unusable(`is ${other}, which quorate does not read`, "unpack it first");
   throw new Unusable(head.length === 0 ? "is empty" : "is no snapshot, etcd database, gz, zip or tar");
 }
 
