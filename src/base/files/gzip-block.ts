@@ -1,4 +1,7 @@
-/** Compresses a block on a thread of Node's pool, unless a sample shows that it would get no smaller. */
+/**
+ * Compresses a block on a thread of Node's pool, unless a sample shows that it would get no smaller. zlib takes no such
+ * sample: it needs 22 ms for a MiB of encrypted values and 2 ms to store them, which more than doubles their backup.
+ */
 import { promisify } from "node:util";
 import { deflateRawSync, gzip } from "node:zlib";
 

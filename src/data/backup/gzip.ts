@@ -5,21 +5,19 @@ import { gzipBlock, isCompressible } from "../../base/files/gzip-block.js";
 import { awaitedLater } from "../../base/files/write-stream.js";
 import type { Chunks } from "../../adapters/vault/vault.js";
 import { blocksOf } from "./blocks.js";
-import { storedMember } from "./stored-member.js";
 
 const blockBytes = 1 << 20;
 /** One of the four threads of Node's pool stays free for the disk. */
 const parallel = 3;
 
 /** A block that would get no smaller is only stored. */
-const compress = async (block: Buffer): Promise<Buffer[]> =>
-  isCompressible(block) ? [await gzipBlock(block, 1)] : storedMember(block);
+const compress = (block: Buffer): Promise<Buffer> => gzipBlock(block, isCompressible(block) ? 1 : 0);
 
 export async function* gzipped(content: Chunks): AsyncGenerator<Uint8Array> {
-  const running: Promise<Buffer[]>[] = [];
+  const running: Promise<Buffer>[] = [];
   for await (const { block, last } of blocksOf(content, blockBytes)) {
     running.push(awaitedLater(compress(block)));
-    for (const member of running.splice(0, last ? parallel : running.length - parallel + 1)) yield* await member;
+    for (const member of running.splice(0, last ? parallel : running.length - parallel + 1)) yield await member;
   }
 }
 
