@@ -1,6 +1,6 @@
 /**
  * Bundles the command line, for the package and for the executable. `node scripts/bundle.mjs FOLDER` writes that of the
- * package. The result is CommonJS, since only that can be loaded with V8's compiled code on every Node.
+ * package. The result is CommonJS, which an executable needs.
  */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -8,45 +8,19 @@ import { fileURLToPath } from "node:url";
 import { build } from "rolldown";
 import { project } from "./ready.mjs";
 
-const source = (path) => join(project, "src", path);
-const usual = { cwd: project, platform: "node" };
-const commonJs = { format: "cjs", strict: true, comments: { legal: true, annotation: false, jsdoc: false } };
-
-const textLibraries = source("render/text-libraries.ts");
-/** The launcher resolves this name. It must differ from that by which the source imports the module. */
-const textLibrariesFile = "./text-libraries.cjs";
-
-const replacing = (path, text) => ({ name: "replace", load: (id) => (id === path ? text : null) });
-
-/** In an ordinary chunk, the regular expressions of these two libraries would be parsed at every start. */
-const bundleTextLibraries = (dir) =>
-  build({
-    ...usual,
-    input: textLibraries,
-    plugins: [
-      replacing(
-        textLibraries,
-        `export { default as stringWidth } from "string-width"; export { default as wrapAnsi } from "wrap-ansi";`,
-      ),
-    ],
-    output: { ...commonJs, file: join(dir, textLibrariesFile) },
-  });
+const usual = { cwd: project, platform: "node", input: join(project, "src", "cli", "main.ts") };
+const commonJs = {
+  format: "cjs",
+  strict: true,
+  dynamicImportInCjs: false,
+  comments: { legal: true, annotation: false, jsdoc: false },
+};
 
 /** Each loaded file costs time, so what every command needs is in one, and what most need for a cluster in another. */
 const groups = [
   { name: "start", test: /\/cli\/program\.ts$/, priority: 1 },
   { name: "cluster", test: /\/cli\/world\.ts$/ },
 ];
-
-const bundleCode = (dir, external) =>
-  build({
-    ...usual,
-    input: source("cli/main.ts"),
-    external: [textLibrariesFile, ...external],
-    makeAbsoluteExternalsRelative: false,
-    plugins: [replacing(textLibraries, `export const loadTextLibraries = () => require("${textLibrariesFile}");`)],
-    output: { ...commonJs, dir, dynamicImportInCjs: false, codeSplitting: { groups } },
-  });
 
 /** In CommonJS, a file of such a circle would use what another has not exported yet, and only in some commands. */
 function refuseCircles({ output }) {
@@ -59,21 +33,24 @@ function refuseCircles({ output }) {
 }
 
 /**
- * Writes the launcher as `main.js`, and the files that it loads into `code`.
- * @param {RegExp[]} external the packages that are left to Node's `require`
+ * An executable has one script, and requires only Node's own modules.
  * @returns {Promise<string[]>} the paths of the bundled modules
  */
-export async function bundleCommandLine(folder, external = []) {
-  const code = join(folder, "code");
-  const bundles = await Promise.all([
-    build({ ...usual, input: source("cli/launcher/main.ts"), output: { ...commonJs, file: join(folder, "main.js") } }),
-    bundleCode(code, external),
-    bundleTextLibraries(code),
-  ]);
-  bundles.forEach(refuseCircles);
-  writeFileSync(join(folder, "package.json"), `${JSON.stringify({ type: "commonjs" })}\n`);
-  return bundles.flatMap(({ output }) => output.flatMap((file) => file.moduleIds ?? []));
+export async function bundleForExecutable(file) {
+  const { output } = await build({ ...usual, output: { ...commonJs, file, codeSplitting: false } });
+  return output.flatMap(({ moduleIds = [] }) => moduleIds);
 }
 
-// Only vaults in S3 need the AWS SDK. It stays a dependency, so that it can be updated and finds its own plug-ins.
-if (process.argv[1] === fileURLToPath(import.meta.url)) await bundleCommandLine(process.argv[2], [/^@aws-sdk\//]);
+/** Writes `main.js`, and into `code` the files that it loads when a command needs them. */
+async function bundleForPackage(dir) {
+  const bundle = await build({
+    ...usual,
+    // Only vaults in S3 need the AWS SDK. It stays a dependency, so that it can be updated and finds its own plug-ins.
+    external: [/^@aws-sdk\//],
+    output: { ...commonJs, dir, chunkFileNames: "code/[name]-[hash].js", codeSplitting: { groups } },
+  });
+  refuseCircles(bundle);
+  writeFileSync(join(dir, "package.json"), `${JSON.stringify({ type: "commonjs" })}\n`);
+}
+
+if (process.argv[1] === fileURLToPath(import.meta.url)) await bundleForPackage(process.argv[2]);

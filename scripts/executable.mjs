@@ -35,8 +35,8 @@ export async function makeExecutable(folder, arch = process.arch) {
   mkdirSync(folder, { recursive: true });
   const work = mkdtempSync(join(folder, ".executable-"));
   try {
-    const { bundleCommandLine } = await import("./bundle.mjs");
-    const modules = await bundleCommandLine(work);
+    const { bundleForExecutable } = await import("./bundle.mjs");
+    const modules = await bundleForExecutable(join(work, "main.js"));
     const copy = join(work, name);
     copyFileSync(node, copy);
     chmodSync(copy, 0o755);
@@ -56,7 +56,7 @@ const filesBelow = (root, folder) =>
     .map((path) => [join(folder, path), join(root, folder, path)])
     .filter(([, path]) => statSync(path).isFile());
 
-/** What Node makes of the launcher, the bundled code in this folder, and the files of the package. */
+/** What Node makes of the bundled code in this folder, and of the files of the package. */
 function blobIn(work) {
   const files = [
     ...assetFiles.map((path) => [path, join(project, path)]),
@@ -67,7 +67,7 @@ function blobIn(work) {
     main: "main.js",
     output: "quorate.blob",
     disableExperimentalSEAWarning: true,
-    assets: Object.fromEntries([...files, ...filesBelow(work, "code"), ["assets.txt", "assets.txt"]]),
+    assets: Object.fromEntries([...files, ["assets.txt", "assets.txt"]]),
   };
   writeFileSync(join(work, "sea.json"), JSON.stringify(config));
   // Without a code cache or a snapshot, the result fits this version of Node on every architecture.

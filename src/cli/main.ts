@@ -1,4 +1,5 @@
-/** Runs the command line. The package and the executable reach this through launcher/main.ts. */
+#!/usr/bin/env node
+/** Runs the command line. */
 import { keepThreadPoolAwake } from "./thread-pool.js";
 
 keepThreadPoolAwake();

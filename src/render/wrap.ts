@@ -1,8 +1,7 @@
 /** Breaks text into lines of a width in columns. What an operator copies, such as a command or a path, stays whole. */
-import type { Options } from "wrap-ansi";
+import wrapAnsi, { type Options } from "wrap-ansi";
 import { printable } from "./printable.js";
 import { codeStart } from "./style.js";
-import { loadTextLibraries } from "./text-libraries.js";
 import { widthOf } from "./width.js";
 
 /** No text is squeezed into fewer columns by what stands before it. */
@@ -37,7 +36,7 @@ export const wrapKeepingSpaces = (line: string, width: number): string[] =>
 
 /** wrap-ansi gets only quorate's own colour codes as codes, so that it cannot repeat or hide one of a host. */
 function rowsOf(text: string, width: number, options: Options): string[] {
-  const wrapped = loadTextLibraries().wrapAnsi(printable(text), Math.max(1, width), options);
+  const wrapped = wrapAnsi(printable(text), Math.max(1, width), options);
   return wrapped.replaceAll("\u001b", codeStart).split("\n");
 }
 

@@ -60,9 +60,9 @@ it.each([
 });
 
 it("exits with 0 and prints no error when the reader closes the pipe early", () => {
-  const command = `'${main}' explain E_USAGE | head -n 1`;
-  const { status, stderr } = spawnSync("/bin/sh", ["-c", command], { cwd: folder, env, encoding: "utf8" });
-  expect([status, stderr]).toEqual([0, ""]);
+  const command = `{ '${main}' explain E_USAGE; echo "exit $?" >&2; } | head -n 0`;
+  const { stderr } = spawnSync("/bin/sh", ["-c", command], { cwd: folder, env, encoding: "utf8" });
+  expect(stderr).toBe("exit 0\n");
 });
 
 it("completes a change, and reports its exit code, when the reader closes the pipe early", async () => {

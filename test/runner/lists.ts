@@ -193,7 +193,6 @@ export const gateFiles: readonly string[] = [
   e2e("etcd-client/membership"),
   e2e("etcd-client/watch"),
   // Backup, restore and recovery on processes
-  e2e("cli/code-cache"),
   e2e("cli/life"),
   e2e("backup/command"),
   e2e("changes/restore"),
