@@ -170,7 +170,7 @@ module.exports = {
       "adapters-in-one-place",
       "vaults are opened together with their keys",
       "^src/(?!adapters/vault/|data/backup/open-store\\.ts$)",
-      "^src/adapters/vault/(?!(vault|whole|in-bulk|in-parallel)\\.ts$)",
+      "^src/adapters/vault/(?!(vault|whole|in-bulk)\\.ts$)",
     ),
     between(
       "adapters-in-one-place",

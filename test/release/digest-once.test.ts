@@ -6,7 +6,6 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, expect, test } from "vitest";
 import { digestOf } from "../../src/adapters/release/digest.js";
-import { RecentValues } from "../../src/base/memory/recent-values.js";
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-digest-"));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -32,11 +31,4 @@ test("changes that follow each other at once are all seen", async () => {
     writeFileSync(file, String(count));
     expect((await digestOf(file)).sha256).toBe(sha256Of(String(count)));
   }
-});
-
-test("of the recent values, the one that was used longest ago makes room", () => {
-  const values = new RecentValues<number>(2);
-  const made: string[] = [];
-  for (const key of ["a", "b", "a", "c", "a", "b"]) values.of(key, () => made.push(key));
-  expect(made).toEqual(["a", "b", "c", "b"]);
 });

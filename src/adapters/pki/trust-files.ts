@@ -1,11 +1,11 @@
 import { createHash } from "node:crypto";
+import { LRUCache } from "lru-cache";
 import { sha256Of } from "../../base/files/digest.js";
 import type { TlsSpec } from "../../cluster-file/spec.js";
 import type { MemberTrust, TrustFile } from "./authority.js";
 import { plainKey } from "./key-file.js";
 import type { SetFiles } from "./sets.js";
 import { parseCertificate } from "../../base/tls/parse.js";
-import { RecentValues } from "../../base/memory/recent-values.js";
 
 /** The files of a member's set. */
 export const memberFiles = ["ca.pem", "server.pem", "server-key.pem", "peer.pem", "peer-key.pem"] as const;
@@ -46,12 +46,15 @@ export function keysFit(files: SetFiles, names: readonly string[]): boolean {
     const certificate = files[`${name}.pem`];
     const key = files[`${name}-key.pem`];
     if (certificate === undefined || key === undefined) return false;
-    return fitting.of(sha256Of(JSON.stringify([certificate, key])), () => keyFits(certificate, key, name));
+    return fitting.memo(sha256Of(JSON.stringify([certificate, key])), { context: { certificate, key, name } });
   });
 }
 
 /** By a digest of both texts, so that no key is kept. */
-const fitting = new RecentValues<boolean>(256);
+const fitting = new LRUCache<string, boolean, { certificate: string; key: string; name: string }>({
+  max: 256,
+  memoMethod: (_digest, _stale, { context }) => keyFits(context.certificate, context.key, context.name),
+});
 
 function keyFits(certificate: string, key: string, name: string): boolean {
   try {

@@ -2,15 +2,18 @@
 import { createHash } from "node:crypto";
 import type { BigIntStats } from "node:fs";
 import { open, type FileHandle } from "node:fs/promises";
+import { LRUCache } from "lru-cache";
 import { QuorateError } from "../../base/errors/errors.js";
-import { RecentValues } from "../../base/memory/recent-values.js";
 
 interface Digest {
   readonly sha256: string;
   readonly size: number;
 }
 
-const digests = new RecentValues<Promise<Digest>>(64);
+const digests = new LRUCache<string, Promise<Digest>, FileHandle>({
+  max: 64,
+  memoMethod: (_state, _stale, { context }) => readDigest(context),
+});
 
 /**
  * Lower-case hex SHA-256 and size in bytes of a file. One that has not changed is read once in a process, also when its
@@ -22,12 +25,10 @@ export async function digestOf(file: string): Promise<Digest> {
     const found = await handle.stat({ bigint: true });
     if (!found.isFile() || !wouldShowChange(found)) return await readDigest(handle);
     const state = [found.dev, found.ino, found.size, found.mtimeNs, found.ctimeNs].join();
-    return await digests
-      .of(state, () => readDigest(handle))
-      .catch((error: unknown) => {
-        digests.forget(state);
-        throw error;
-      });
+    return await digests.memo(state, { context: handle }).catch((error: unknown) => {
+      digests.delete(state);
+      throw error;
+    });
   } finally {
     await handle.close();
   }

@@ -2,13 +2,13 @@
 import { createReadStream } from "node:fs";
 import { link, lstat, mkdir, rm, rmdir, unlink } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
+import pMap from "p-map";
 import { syncFolder, temporaryName, temporaryNames } from "../../base/files/durable-file.js";
 import { ignoreInGit } from "../../base/files/git-ignore.js";
 import { ifThere } from "../../base/files/if-there.js";
 import { writeStream } from "../../base/files/write-stream.js";
 import { filesBelow, readListed } from "./folder-files.js";
-import { inParallel } from "./in-parallel.js";
-import type { VaultAdapter } from "./vault.js";
+import type { VaultAdapter, VaultObject } from "./vault.js";
 
 const mostOpenFiles = 64;
 const concurrency = 8;
@@ -43,10 +43,11 @@ export function folderVault(root: string): VaultAdapter {
     read: (name) => createReadStream(join(root, name), { highWaterMark: 1 << 20 }),
     async readAll(objects) {
       const contents = new Map<string, Buffer>();
-      await inParallel(objects, mostOpenFiles, async (object) => {
+      const read = async (object: VaultObject): Promise<void> => {
         const content = await readListed(root, object);
         if (content !== undefined) contents.set(object.name, content);
-      });
+      };
+      await pMap(objects, read, { concurrency: mostOpenFiles });
       return contents;
     },
     scan: (folder) => filesBelow(root, folder),
@@ -54,7 +55,7 @@ export function folderVault(root: string): VaultAdapter {
     remove: (name) => removeWithFolder(join(root, name)),
     async removeAll(names, _signal, progress) {
       const paths = names.map((name) => join(root, name));
-      await inParallel(paths, concurrency, (path) => ifThere(unlink(path)).then(progress));
+      await pMap(paths, (path) => ifThere(unlink(path)).then(progress), { concurrency });
       for (const folder of new Set(paths.map((path) => dirname(path)))) await rmdir(folder).catch(() => undefined);
     },
     async sweep(folder, ageMs, _signal, progress) {

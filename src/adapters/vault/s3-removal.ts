@@ -1,6 +1,6 @@
 /** Removes objects and unfinished uploads from S3. */
 import type { MultipartUpload, ObjectIdentifier, S3 } from "@aws-sdk/client-s3";
-import { inParallel } from "./in-parallel.js";
+import pMap from "p-map";
 import { ifStatus, unavailable } from "./s3-errors.js";
 
 export const s3Concurrency = 24;
@@ -27,7 +27,7 @@ export async function removeKey(call: S3Call, key: string): Promise<void> {
 /** What the store does not remove in one request is removed key by key, which also reports why it refuses. */
 export async function removeKeys(call: S3Call, keys: readonly string[]): Promise<void> {
   const left = keys.length <= 2 ? keys : await removeAtOnce(call, keys.toSorted()).catch(ifStatus(unavailable, keys));
-  await inParallel(left, s3Concurrency, (key) => removeKey(call, key));
+  await pMap(left, (key) => removeKey(call, key), { concurrency: s3Concurrency });
 }
 
 /** @param keys sorted @returns the keys that may be left */

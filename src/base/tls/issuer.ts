@@ -1,7 +1,7 @@
 /** Who has issued a certificate, as Go's crypto/x509 decides it, which etcd and etcdctl use. */
 import type { X509Certificate } from "node:crypto";
-import { signedFieldsOf, tags } from "./der.js";
-import { RecentValues } from "../memory/recent-values.js";
+import { Constructed, fromBER, Integer, type AsnType } from "asn1js";
+import { LRUCache } from "lru-cache";
 
 /**
  * Go compares the names byte by byte, and verifies the signature. Unlike OpenSSL, and so Node's `checkIssued`, it
@@ -12,24 +12,34 @@ export function isIssuedBy(certificate: X509Certificate, issuer: X509Certificate
   const own = namesOf(certificate);
   const other = namesOf(issuer);
   if (!issuer.ca && !other.isVersion1) return false;
-  return own.issuer !== undefined && other.subject?.equals(own.issuer) === true && isSignedBy(certificate, issuer);
+  return own.issuer !== undefined && other.subject === own.issuer && isSignedBy(certificate, issuer);
 }
 
-const signatures = new RecentValues<boolean>(1_024);
+const signatures = new LRUCache<string, boolean, { certificate: X509Certificate; issuer: X509Certificate }>({
+  max: 1_024,
+  memoMethod: (_pair, _stale, { context }) => context.certificate.verify(context.issuer.publicKey),
+});
 
 /** Only the signature is verified, which depends on nothing but the two certificates. Dates are the caller's to check. */
 export const isSignedBy = (certificate: X509Certificate, issuer: X509Certificate): boolean =>
-  signatures.of(`${certificate.fingerprint256} ${issuer.fingerprint256}`, () => certificate.verify(issuer.publicKey));
+  signatures.memo(`${certificate.fingerprint256} ${issuer.fingerprint256}`, { context: { certificate, issuer } });
 
+/** The names are their encoded bytes, in hex. */
 interface Names {
-  readonly issuer: Buffer | undefined;
-  readonly subject: Buffer | undefined;
+  readonly issuer: string | undefined;
+  readonly subject: string | undefined;
   readonly isVersion1: boolean;
 }
 
 function namesOf({ raw }: X509Certificate): Names {
-  const fields = signedFieldsOf(raw);
-  const isVersion1 = fields[0]?.tag !== tags.version;
-  const [_serial, _algorithm, issuer, _validity, subject] = isVersion1 ? fields : fields.slice(1);
-  return { issuer: issuer?.whole, subject: subject?.whole, isVersion1 };
+  // The fields that the issuer has signed (RFC 5280, 4.1). The first is the version, unless that is 1.
+  const fields = childrenOf(childrenOf(fromBER(raw, { parseEmbedded: false }).result)[0]);
+  const isVersion1 = fields[0] instanceof Integer;
+  const [_serial, _algorithm, issuer, _validity, subject] = fields
+    .slice(isVersion1 ? 0 : 1)
+    .map((field) => Buffer.from(field.valueBeforeDecodeView).toString("hex"));
+  return { issuer, subject, isVersion1 };
 }
+
+export const childrenOf = (element: AsnType | undefined): AsnType[] =>
+  element instanceof Constructed ? element.valueBlock.value : [];

@@ -6,16 +6,19 @@
  */
 import { X509Certificate } from "node:crypto";
 import type { DetailedPeerCertificate } from "node:tls";
-import { childrenOf, elementsIn, encoded, signedFieldsOf, tags, type Element } from "./der.js";
-import { isIssuedBy } from "./issuer.js";
+import { fromBER, Integer, ObjectIdentifier, OctetString, Primitive, type AsnType } from "asn1js";
+import { childrenOf, isIssuedBy } from "./issuer.js";
 import { certificatesInPem } from "./parse.js";
 
 /** PEM texts, by the fingerprint of their root. They last as long as this process. */
 const standIns = new Map<string, Set<string>>();
 
-/** The object identifiers 2.5.29.14 and 2.5.29.35, encoded. */
-const subjectKeyIdentifier = "551d0e";
-const authorityKeyIdentifier = "551d23";
+const subjectKeyIdentifier = "2.5.29.14";
+const authorityKeyIdentifier = "2.5.29.35";
+
+/** The numbers of context-specific tags (RFC 5280, 4.1 and 4.2.1.1). */
+const tags = { extensions: 3, issuerSerial: 2 } as const;
+const contextSpecific = 3;
 
 /** @param ca PEM text of the trusted certificates @returns the same, and the stand-ins that are known for them */
 export function withStandIns(ca: string): string {
@@ -51,33 +54,32 @@ export function chainOf(shown: DetailedPeerCertificate | undefined): X509Certifi
 }
 
 function standInFor(root: X509Certificate, issued: X509Certificate): string {
+  const copy = fromBER(root.raw, { parseEmbedded: false }).result;
+  const fields = childrenOf(childrenOf(copy)[0]);
   const serial = namedSerial(issued);
-  const fields = signedFieldsOf(root.raw).map((field) => {
-    if (field.tag === tags.integer && serial !== undefined) return encoded(tags.integer, [serial]);
-    if (field.tag !== tags.extensions) return field.whole;
-    const kept = extensionsIn(field).filter(
-      (one) => ![subjectKeyIdentifier, authorityKeyIdentifier].includes(idOf(one)),
-    );
-    return encoded(tags.extensions, [
-      encoded(
-        tags.sequence,
-        kept.map(({ whole }) => whole),
-      ),
-    ]);
-  });
-  const signature = childrenOf(elementsIn(root.raw)[0])
-    .slice(1)
-    .map(({ whole }) => whole);
-  return new X509Certificate(encoded(tags.sequence, [encoded(tags.sequence, fields), ...signature])).toString();
+  if (serial !== undefined) fields[fields.findIndex((field) => field instanceof Integer)] = serial;
+  const extensions = extensionsOf(copy);
+  const kept = extensions.filter((one) => ![subjectKeyIdentifier, authorityKeyIdentifier].includes(idOf(one)));
+  extensions.splice(0, extensions.length, ...kept);
+  return new X509Certificate(Buffer.from(copy.toBER())).toString();
 }
 
 /** The serial that a certificate names for that of its issuer, as `authorityKeyIdentifier=issuer:always` adds it. */
-function namedSerial({ raw }: X509Certificate): Buffer | undefined {
-  const extensions = extensionsIn(signedFieldsOf(raw).find(({ tag }) => tag === tags.extensions));
+function namedSerial({ raw }: X509Certificate): Integer | undefined {
+  const extensions = extensionsOf(fromBER(raw, { parseEmbedded: false }).result);
   const value = childrenOf(extensions.find((one) => idOf(one) === authorityKeyIdentifier)).at(-1);
-  return childrenOf(childrenOf(value)[0]).find(({ tag }) => tag === tags.issuerSerial)?.content;
+  if (!(value instanceof OctetString)) return undefined;
+  const serial = tagged(fromBER(value.valueBlock.valueHexView).result, tags.issuerSerial);
+  return serial instanceof Primitive ? new Integer({ valueHex: serial.valueBlock.valueHexView }) : undefined;
 }
 
-const extensionsIn = (field: Element | undefined): Element[] => childrenOf(childrenOf(field)[0]);
+const extensionsOf = (certificate: AsnType): AsnType[] =>
+  childrenOf(childrenOf(tagged(childrenOf(certificate)[0], tags.extensions))[0]);
 
-const idOf = (extension: Element): string => childrenOf(extension)[0]?.content.toString("hex") ?? "";
+const tagged = (parent: AsnType | undefined, tag: number): AsnType | undefined =>
+  childrenOf(parent).find(({ idBlock }) => idBlock.tagClass === contextSpecific && idBlock.tagNumber === tag);
+
+function idOf(extension: AsnType): string {
+  const [id] = childrenOf(extension);
+  return id instanceof ObjectIdentifier ? id.getValue() : "";
+}

@@ -1,6 +1,6 @@
 /** Copies the revisions of a backup's archive that a vault lacks. Each vault merges by itself, so names do not tell. */
+import pMap from "p-map";
 import { concurrencyOf } from "../../adapters/vault/in-bulk.js";
-import { inParallel } from "../../adapters/vault/in-parallel.js";
 import type { Vault } from "../../adapters/vault/vault.js";
 import type { QuorateError } from "../../base/errors/errors.js";
 import type { Backup } from "../backup/backup.js";
@@ -42,15 +42,20 @@ export async function copyChain(
     copied.bytes += part.size;
     progress?.(copied.bytes, undefined, `copying the archive of ${backup.name}`);
   }
-  async function copyUnlessDamaged(segment: Segment): Promise<void> {
-    const failure = await copySegment(segment).catch(asFailure);
-    if (failure?.code === "E_VAULT") throw failure;
-    if (failure !== undefined) copied.failures.push(failure);
-  }
   async function copyFrom(vault: Vault): Promise<void> {
     const [source, there] = await Promise.all([list(vault), list(to)]);
     const parallel = Math.min(concurrencyOf(vault), concurrencyOf(to));
-    for (const batch of missingIn(there, source)) await inParallel(batch, parallel, copyUnlessDamaged);
+    // It is thrown only when the running copies have ended, since the next location would repeat them.
+    let ofVault: QuorateError | undefined;
+    async function copyUnlessDamaged(segment: Segment): Promise<void> {
+      const failure = ofVault ?? (await copySegment(segment).catch(asFailure));
+      if (failure?.code === "E_VAULT") ofVault ??= failure;
+      else if (failure !== undefined) copied.failures.push(failure);
+    }
+    for (const batch of missingIn(there, source)) {
+      await pMap(batch, copyUnlessDamaged, { concurrency: parallel });
+      if (ofVault !== undefined) throw ofVault;
+    }
   }
   for (const { vault } of backup.copies.filter((copy) => copy.vault !== to)) {
     const failure = await copyFrom(vault).catch(asFailure);

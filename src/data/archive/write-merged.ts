@@ -1,11 +1,11 @@
 /** Stores several segments of one vault as one. It removes nothing. */
+import pMap from "p-map";
 import { asFailure, stopIfAborted } from "../backup/failure.js";
 import { readClaimed, writeSigned } from "../backup/signed.js";
 import type { Store } from "../backup/store.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { sha256Of } from "../../base/files/digest.js";
 import { concurrencyOf } from "../../adapters/vault/in-bulk.js";
-import { inParallel } from "../../adapters/vault/in-parallel.js";
 import type { Listing, Segment } from "./listing.js";
 import { replaces } from "./merge-groups.js";
 import { joinPieces, type Piece } from "./pieces.js";
@@ -57,7 +57,9 @@ export async function writeMerged(
   group: readonly Segment[],
   options: MergeOptions,
 ): Promise<Segment[]> {
-  const sources = await inParallel(group, concurrencyOf(listing.vault), (one) => readOwn(store, one, options));
+  const sources = await pMap(group, (one) => readOwn(store, one, options), {
+    concurrency: concurrencyOf(listing.vault),
+  });
   const runs: Run[] = [];
   for (const source of sources.filter((one) => one !== undefined)) {
     const run = runs.at(-1);

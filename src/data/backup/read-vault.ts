@@ -1,6 +1,6 @@
 /** Reads the signed documents of the backups in one vault: all of them, or the few that say what the newest is. */
+import pMap from "p-map";
 import { withReadAhead } from "../../adapters/vault/in-bulk.js";
-import { inParallel } from "../../adapters/vault/in-parallel.js";
 import type { ReadableVault, Vault, VaultObject } from "../../adapters/vault/vault.js";
 import { isStale, type Backup, type Copy, type Refused } from "./backup.js";
 import { asFailure, problemIn } from "./failure.js";
@@ -56,7 +56,7 @@ export async function readVault(store: Store, vault: Vault, recent: boolean): Pr
       const batch = some.slice(first, first + backupsAtOnce).map((name) => ({ name, objects: listed.get(name) ?? [] }));
       const source = await withReadAhead(vault, batch.flatMap(documentsOf));
       const limit = source.isComplete ? batch.length : parallel;
-      const found = await inParallel(batch, limit, (backup) => readCopy(store, vault, source, backup));
+      const found = await pMap(batch, (backup) => readCopy(store, vault, source, backup), { concurrency: limit });
       entries.push(...found.flat());
     }
     return entries;

@@ -1,4 +1,5 @@
 /** Applies the retention rules to each vault by itself, so that no vault relies on what another one holds. */
+import pMap from "p-map";
 import { keepIn } from "../../cluster-file/backup-spec.js";
 import { measureChains, objectsToAsk, removeChain, type ChainSize } from "../../data/archive/remove-chain.js";
 import { awaitedBy, heldFor } from "../../data/backup/awaited.js";
@@ -13,7 +14,6 @@ import { restorePointsIn, underRetention, type StoredPoint } from "../../data/ba
 import { reasonsToKeep, type Decision } from "../../data/backup/retention.js";
 import type { Store } from "../../data/backup/store.js";
 import { concurrencyOf, removeInBatches } from "../../adapters/vault/in-bulk.js";
-import { inParallel } from "../../adapters/vault/in-parallel.js";
 import type { Vault, VaultObject } from "../../adapters/vault/vault.js";
 import type { World } from "../../world/world.js";
 
@@ -140,9 +140,9 @@ async function hasLock(vault: Vault, { name, objects, chain }: Subject): Promise
   const look = async (object: VaultObject): Promise<void> => {
     if (!isLocked && (await vault.isLocked(object.name))) isLocked = true;
   };
-  await inParallel(objects, concurrencyOf(vault), look);
+  await pMap(objects, look, { concurrency: concurrencyOf(vault) });
   if (!isLocked && chain !== undefined)
-    await inParallel(await objectsToAsk(vault, name, chain), concurrencyOf(vault), look);
+    await pMap(await objectsToAsk(vault, name, chain), look, { concurrency: concurrencyOf(vault) });
   return isLocked;
 }
 

@@ -1,4 +1,7 @@
-/** Keeps HTTP/1.1 connections open between requests, which saves two round trips and a TLS handshake for each. */
+/**
+ * Keeps HTTP/1.1 connections open between requests, which saves two round trips and a TLS handshake for each. They are
+ * those of node:http, since undici is wrong for these requests (http-get.ts).
+ */
 import type { Agent, ClientRequestArgs } from "node:http";
 
 /** Milliseconds after which an unused connection is closed. */
