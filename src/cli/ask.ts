@@ -1,6 +1,7 @@
 /** Interactive questions. Called only when the terminal is interactive. */
 import { Writable } from "node:stream";
 import { QuorateError } from "../base/errors/errors.js";
+import { byHand, joined, repeating } from "../base/errors/advice.js";
 import type { Session } from "./session.js";
 
 export type Ask = (question: string) => Promise<string>;
@@ -67,8 +68,9 @@ export async function demandConsent(
   if (yes) return;
   if (!session.terminal.interactive || session.json) {
     const printed = session.json ? "what it prints without --json" : "the output above";
-    const next = `check ${preview === undefined ? printed : `\`${preview}\``}, then run the same command again with --yes`;
-    throw new QuorateError("E_NOT_CONFIRMED", "there is no terminal to ask at; nothing was changed", { next });
+    const check = byHand`check ${preview === undefined ? printed : `\`${preview}\``}`;
+    const remedies = [check, joined(", then ", repeating`run the same command again with --yes`)];
+    throw new QuorateError("E_NOT_CONFIRMED", "there is no terminal to ask at; nothing was changed", { remedies });
   }
   if (/^\s*y(es)?\s*$/i.test(await ask(session, `${question} [y/N] `))) return;
   throw new QuorateError("E_NOT_CONFIRMED", "nothing was changed");

@@ -1,6 +1,7 @@
 /** Print what a verb threw. The stack is printed only for a fault of quorate itself, or with --verbose. */
 import { inspect } from "node:util";
 import { QuorateError, QuorateErrors } from "../base/errors/errors.js";
+import { byHand, withoutCluster } from "../base/errors/advice.js";
 import { errorJson, errorLines } from "../render/error-text.js";
 import { exit, type Session } from "./session.js";
 import { statSync } from "node:fs";
@@ -18,9 +19,8 @@ export function printFailure(thrown: unknown, session: Session, verb?: string): 
 }
 
 function known(error: unknown, verb: string | undefined): QuorateError | QuorateErrors {
-  const help = verb === undefined ? {} : { next: `see \`quorate help ${verb}\`` };
-  if (error instanceof QuorateError && error.code === "E_USAGE")
-    return new QuorateError("E_USAGE", error.message, { ...help, ...error.details });
+  if (error instanceof QuorateError && error.code === "E_USAGE" && !error.hasOwnAdvice && verb !== undefined)
+    return error.changed(error.parts, { remedies: [byHand`see ${withoutCluster("help", ...verb.split(" "))}`] });
   if (error instanceof QuorateError || error instanceof QuorateErrors) return error;
   return systemFailure(error) ?? new QuorateError("E_BUG", String(error), { cause: error });
 }

@@ -6,7 +6,7 @@
 import { statSync } from "node:fs";
 import { resolve } from "node:path";
 import type { Command } from "commander";
-import { adviceWord } from "../base/errors/advice.js";
+import { adviceWord, again } from "../base/errors/advice.js";
 import { QuorateError } from "../base/errors/errors.js";
 import { readSecretLine } from "../base/files/secret-file.js";
 import { Secret } from "../adapters/pki/secret.js";
@@ -108,7 +108,7 @@ async function chooseNew(session: Session, what: string): Promise<Secret> {
   if (first === second && first !== "") return new Secret(first);
   throw new QuorateError("E_USAGE", first === second ? `the ${what} is empty` : "the two entries differ", {
     where: what,
-    next: "run the same command again",
+    remedies: [again],
   });
 }
 

@@ -1,7 +1,7 @@
 /** Consent by typing the cluster's name, for what must not happen to the wrong cluster. */
 import type { Command } from "commander";
 import type { Connection } from "../cluster-file/connection.js";
-import { adviceWord } from "../base/errors/advice.js";
+import { adviceWord, repeating } from "../base/errors/advice.js";
 import { QuorateError } from "../base/errors/errors.js";
 import type { Context } from "../jobs/connect/context.js";
 import { ask } from "./ask.js";
@@ -54,6 +54,8 @@ export async function demandTypedName(
   if (typed.trim() !== spec.name)
     throw new QuorateError("E_NOT_CONFIRMED", "another name was typed; nothing was changed", {
       expected: spec.name,
-      next: `run the same command again and type ${spec.name}, or give --yes --name ${adviceWord(spec.name)}`,
+      remedies: [
+        repeating`run the same command again and type ${spec.name}, or give --yes --name ${adviceWord(spec.name)}`,
+      ],
     });
 }

@@ -1,6 +1,7 @@
 /** Evaluates an environment.sh without running it: assignments, arrays, quotes and references to variables. */
 import type { WordPart } from "unbash";
 import { QuorateError } from "../base/errors/errors.js";
+import { byHand, withoutCluster } from "../base/errors/advice.js";
 import { readScript, type Assignment, type ShellWord } from "./shell-assignments.js";
 
 export interface Assigned {
@@ -96,14 +97,16 @@ function needsShell(file: string, { name, line, text }: Assignment): QuorateErro
   return new QuorateError("E_ENVIRONMENT", `only a shell can evaluate ${name}, and quorate does not run one`, {
     ...place,
     expected: "text, quotes, arrays, $NAME and ${NAME}",
-    next: `write ${name} as a literal value in the file. If ${name} is not an array, you can instead source the file in a shell, and run \`quorate init\` in that shell`,
+    remedies: [
+      byHand`write ${name} as a literal value in the file. If ${name} is not an array, you can instead source the file in a shell, and run ${withoutCluster("init")} in that shell`,
+    ],
   });
 }
 
 function isConditional(file: string, { name, line, text }: Assignment, under: ShellWord): QuorateError {
   const message = `whether ${name} is set here depends on the \`${under.text}\` in line ${under.line}, and quorate runs no shell`;
-  const next = `set ${name} at the end of the file, outside of any condition. If ${name} is not an array, you can instead export it and run \`quorate init\` without the file`;
-  return new QuorateError("E_ENVIRONMENT", message, { where: file, line, column: 1, found: text, next });
+  const remedy = byHand`set ${name} at the end of the file, outside of any condition. If ${name} is not an array, you can instead export it and run ${withoutCluster("init")} without the file`;
+  return new QuorateError("E_ENVIRONMENT", message, { where: file, line, column: 1, found: text, remedies: [remedy] });
 }
 
 function mayBeImported(file: string, { name, line, text }: Assignment, needed: string, by: ShellWord): QuorateError {

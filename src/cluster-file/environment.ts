@@ -36,7 +36,7 @@ export function readEnvironment(
 ): PartialDraft | undefined {
   const problems: QuorateError[] = [];
   const report = (name: Name, message: string, found: string, expected: string): void => {
-    problems.push(new QuorateError("E_ENVIRONMENT", `${name}: ${message}`, { where, found, expected }));
+    problems.push(new QuorateError("E_ENVIRONMENT", { subject: name, text: message }, { where, found, expected }));
   };
   const nodes = words(variables.ETCD_NODES).flatMap((entry) => node(entry, report));
   const endpoints = words(variables.ETCD_ENDPOINTS).flatMap((entry) => url("ETCD_ENDPOINTS", entry, report));

@@ -1,10 +1,12 @@
 /** How to get a file for a cluster that only flags have named. */
-import type { Invocation } from "../base/errors/advised-command.js";
-import { quorateText } from "../base/errors/instructions.js";
+import { advisedCommand, type Invocation } from "../base/errors/advised-command.js";
+import type { ByHand } from "../base/errors/remedy.js";
+import { byHand, withBlank, withoutCluster } from "../base/errors/advice.js";
 
 /** A connection file cannot name hosts, so `init` has no --ssh. */
-export function howToWriteFile(present: Invocation): string {
+export function howToWriteFile(present: Invocation): ByHand {
   const { words = [] } = present;
-  if (words.length > 0 && !words.includes("--ssh")) return `write one with ${quorateText(present, "init")}`;
-  return "write one with `quorate init --endpoints URL` and etcdctl's flags";
+  if (words.length === 0 || words.includes("--ssh"))
+    return byHand`write one with ${withBlank(withoutCluster("init", "--endpoints", "URL"))} and etcdctl's flags`;
+  return byHand`write one with ${{ argv: advisedCommand(present, ["init"]), flags: "none" }}`;
 }

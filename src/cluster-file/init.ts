@@ -91,12 +91,12 @@ function environmentOf(
   }
 }
 
-/** Adds the line of the variable that the problem's message starts with, when the file sets this variable. */
+/** Adds the line of the variable that the problem is about, when the file sets this variable. */
 function inFile(problem: QuorateError, assigned: ReturnType<typeof parseEnvironmentFile>): QuorateError {
-  const line = assigned[problem.message.split(":")[0] ?? ""]?.line;
+  const line = assigned[problem.parts.subject ?? ""]?.line;
   return line === undefined
     ? problem
-    : new QuorateError(problem.code, problem.message, { ...problem.details, line, column: 1 });
+    : new QuorateError(problem.code, problem.parts, { ...problem.details, line, column: 1 });
 }
 
 const tutorialPart = (environment: Readonly<Record<string, string | undefined>>): TutorialEnvironment =>

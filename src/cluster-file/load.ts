@@ -133,13 +133,17 @@ export function locatedErrors(problems: readonly Problem[], document: ClusterDoc
 
 /** The problem as an error with its file, line and column. */
 function located(problem: Problem, { document, lines }: ClusterDocument, file: string): QuorateError {
-  const { code, path, message, expected, found, next, atKey } = problem;
-  return new QuorateError(code, message, {
-    where: file,
-    ...positionOf(document, lines, path, atKey),
-    path: path.length === 0 ? undefined : pathText(path),
-    ...{ expected, found, next },
-  });
+  const { code, path, message, aside, value, expected, found, next, atKey } = problem;
+  return new QuorateError(
+    code,
+    { text: message, aside },
+    {
+      where: file,
+      ...positionOf(document, lines, path, atKey),
+      path: path.length === 0 ? undefined : pathText(path),
+      ...{ value, expected, found, next },
+    },
+  );
 }
 
 /** In the order of the file. */

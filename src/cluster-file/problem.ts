@@ -9,6 +9,10 @@ export interface Problem {
   readonly path: YamlPath;
   /** One sentence without the path. */
   readonly message: string;
+  /** A hint after the message, which means nothing where there is no file. */
+  readonly aside?: string | undefined;
+  /** The value at `path`, as it is written. */
+  readonly value?: string;
   readonly expected?: string | undefined;
   readonly found?: string;
   readonly next?: string | undefined;

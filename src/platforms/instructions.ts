@@ -1,5 +1,5 @@
 /** Remedies in the words of a platform, with the names and flags of a site. Pure. */
-import { inWords } from "../base/errors/instructions.js";
+import { inWords, type Way } from "../base/errors/instructions.js";
 import type { Command, Instructions, Remedy } from "../base/errors/remedy.js";
 import { platformAt } from "./every-platform.js";
 import { byVerbs } from "./own/platform.js";
@@ -16,26 +16,26 @@ export const instructionsFor = (
   remedies: readonly Remedy[],
   site: Site,
   platform: Platform = platformAt(site),
-): Instructions =>
-  inWords(remedies, {
-    translate: (remedy) => {
-      if (remedy.kind === "by-platform" && remedy.usual !== undefined && !keeps(platform, remedy.topic))
-        return remedy.usual;
-      const byRepair = site.canRepair === true ? byRepairVerb(remedy, site) : undefined;
-      if (byRepair !== undefined) return byRepair;
-      const first = volumeBefore(remedy, site);
-      // Once the data is on volumes, quorate's own repairs work.
-      if (first.length > 0)
-        return [...first, ...(byRepairVerb(remedy, site) ?? platform.translate(remedy, site) ?? [])];
-      const own = platform.translate(remedy, site);
-      // Such a platform writes etcd's configuration file anew at each start.
-      const inFile = platform.repairsItself === true ? undefined : inConfigFile(remedy, site);
-      if (own === undefined) return inFile ?? plainWay(remedy, site);
-      return remedy.kind === "start" && remedy.isAwaited === true ? [...own, say`wait until it serves`] : own;
-    },
-    complete: (command) => completed(command, site, platform),
-    applies: ({ access }) => access === undefined || (access === "with-file") === (site.access === "cluster-file"),
-  });
+): Instructions => inWords(remedies, wayAt(site, platform));
+
+export const wayAt = (site: Site, platform: Platform = platformAt(site)): Way => ({
+  translate: (remedy) => {
+    if (remedy.kind === "by-platform" && remedy.usual !== undefined && !keeps(platform, remedy.topic))
+      return remedy.usual;
+    const byRepair = site.canRepair === true ? byRepairVerb(remedy, site) : undefined;
+    if (byRepair !== undefined) return byRepair;
+    const first = volumeBefore(remedy, site);
+    // Once the data is on volumes, quorate's own repairs work.
+    if (first.length > 0) return [...first, ...(byRepairVerb(remedy, site) ?? platform.translate(remedy, site) ?? [])];
+    const own = platform.translate(remedy, site);
+    // Such a platform writes etcd's configuration file anew at each start.
+    const inFile = platform.repairsItself === true ? undefined : inConfigFile(remedy, site);
+    if (own === undefined) return inFile ?? plainWay(remedy, site);
+    return remedy.kind === "start" && remedy.isAwaited === true ? [...own, say`wait until it serves`] : own;
+  },
+  complete: (command) => completed(command, site, platform),
+  applies: ({ access }) => access === undefined || (access === "with-file") === (site.access === "cluster-file"),
+});
 
 /** Without a cluster file there is no `up`, and `recover` adds a member that was removed. */
 function byRepairVerb(remedy: Remedy, site: Site): readonly Remedy[] | undefined {
@@ -55,6 +55,7 @@ function withSudo(command: Command, { sudo, members }: Site): Command {
 
 function completed(command: Command, site: Site, platform: Platform): Command {
   const { argv, flags } = command;
+  if (flags === "none") return command;
   if (flags === undefined) return withSudo(command, site);
   if (flags === "etcdctl") return withSudo(etcdctlAt(command, site, platform), site);
   const present = { words: site.quorateWords, keyWords: site.vaultWords, sudo: site.sudo };

@@ -1,12 +1,14 @@
 /** The platform of a connection or a spec, and advice for it where there is no other evidence. Pure. */
+import type { Advice } from "../base/errors/advised.js";
 import { catalogue } from "../base/errors/catalogue.js";
 import { QuorateError, type ErrorCode } from "../base/errors/errors.js";
+import { partsOf, type Spoken } from "../base/errors/instructions.js";
 import type { Instructions, Remedy, Topic } from "../base/errors/remedy.js";
 import { hasClusterFile, specBehind, type Connection } from "../cluster-file/connection.js";
 import type { MachineMember } from "../cluster-file/machines.js";
 import type { ContainerPlace, WorkloadMember } from "../cluster-file/workload.js";
 import { platformAt } from "./every-platform.js";
-import { instructionsFor } from "./instructions.js";
+import { instructionsFor, wayAt } from "./instructions.js";
 import { keeps, type Platform } from "./platform.js";
 import type { Origin, Site, SiteMember } from "./site.js";
 import { unsafeDataOf } from "../cluster-file/data-obstacle.js";
@@ -73,8 +75,12 @@ export const platformKeeps = (cluster: Connection, topic: Topic): boolean => kee
 export const adviceFor = (cluster: Connection, ...remedies: readonly Remedy[]): Instructions =>
   instructionsFor(remedies, siteOfCluster(cluster));
 
+/** The steps by hand and the repetitions that a remedy comes to for this cluster. */
+export const partsFor = (cluster: Connection, remedy: Remedy): Spoken[] =>
+  partsOf(remedy, wayAt(siteOfCluster(cluster)));
+
 /** The catalogue's advice for this cluster. */
-export function usualAdvice(cluster: Connection, code: ErrorCode): Pick<Instructions, "next"> & Partial<Instructions> {
+export function usualAdvice(cluster: Connection, code: ErrorCode): Advice {
   const { next, remedies } = catalogue[code];
   return remedies === undefined ? { next } : adviceFor(cluster, ...remedies);
 }

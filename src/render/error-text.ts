@@ -8,7 +8,7 @@
  *     next     correct the cause and run `quorate plan`
  */
 import { catalogue } from "../base/errors/catalogue.js";
-import { QuorateError, QuorateErrors, type ErrorCode } from "../base/errors/errors.js";
+import { messageText, QuorateError, QuorateErrors, type ErrorCode } from "../base/errors/errors.js";
 import { worstLines } from "../engine/diagnosis/evidence/log/etcd-log.js";
 import type { Plan, Problem } from "../engine/plan/plan.js";
 import type { Failure } from "../engine/apply/events.js";
@@ -57,7 +57,7 @@ export function errorLines(error: QuorateError | QuorateErrors, layout: TextLayo
 export const warningLines = (warnings: readonly QuorateError[], layout: TextLayout): string[] =>
   warnings.flatMap((warning) =>
     layout.brief === true && warning.code === "E_VERSION_RISKY"
-      ? riskyVersionLines(warning.details.found?.replaceAll(/["`]/g, "") ?? "", layout)
+      ? riskyVersionLines(warning.details.value ?? "", layout)
       : messageLines({ sign: "!", ...messageOf(warning) }, layout),
   );
 
@@ -102,18 +102,12 @@ function messageOf(error: QuorateError): Omit<Message, "sign"> {
   const titled = [where, catalogue[error.code].title].filter((part) => part !== undefined).join("  ");
   const placed = [placeOf(error), path].filter((part) => part !== undefined).join("  ");
   const lines: Message["lines"] = [
-    ["saw", withoutList(error.message, found)],
+    ["saw", messageText({ ...error.parts, list: [] })],
     ["expected", expected],
     ["found", found],
     ["next", error.next],
   ];
   return { head: placeOf(error) === undefined ? titled : placed, code: error.code, lines };
-}
-
-/** A message may end with the lines of `found`, for callers that pass only the message on. They are printed once. */
-function withoutList(message: string, found: string | undefined): string {
-  const list = `; ${found?.replaceAll("\n", "; ")}`;
-  return found !== undefined && message.endsWith(list) ? message.slice(0, -list.length) : message;
 }
 
 function placeOf({ details: { where, line, column } }: QuorateError): string | undefined {

@@ -9,6 +9,7 @@ import { callOf, treeFor } from "../../src/cli/parser/tree.js";
 import { verbs } from "../../src/cli/verbs.js";
 import { fakeTerminal } from "./fake-terminal.js";
 import { parsedCommand } from "./memory-terminal.js";
+import { generally } from "../../src/base/errors/instructions.js";
 import { howToWriteFile } from "../../src/cluster-file/file-advice.js";
 
 const secrets = ["--password", "--auth-jwt-token"];
@@ -70,7 +71,8 @@ test("a command keeps sudo, and a target that it does not take, so that it never
 test.each(["--endpoints a:2379", "--ssh a", "--kube shop", "--container etcd", "--here etcd", "--preset k3s"])(
   "the parser accepts the advice to write a file after %s",
   async (flags) => {
-    const [, command = ""] = /`quorate ([^`]+)`/.exec(howToWriteFile({ words: flags.split(" ") })) ?? [];
+    const [, command = ""] =
+      /`quorate ([^`]+)`/.exec(generally(howToWriteFile({ words: flags.split(" ") })).next) ?? [];
     expect((await parsedCommand(command.split(" ")))?.name()).toBe("init");
   },
 );

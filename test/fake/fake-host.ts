@@ -70,13 +70,17 @@ export class FakeHost implements Host {
   #mustAnswer(): void {
     const { machine, name } = this.#connection;
     if (!machine.answers)
-      throw new QuorateError("E_HOST_UNREACHABLE", `${name}: no answer from ${machine.member.address}`, {
-        where: name,
-      });
+      throw new QuorateError(
+        "E_HOST_UNREACHABLE",
+        { subject: name, text: `no answer from ${machine.member.address}` },
+        {
+          where: name,
+        },
+      );
     if (this.#evicted)
       throw new QuorateError(
         "E_LOCK_LOST",
-        `${name}: the connection that held the lock was lost, so nothing more is changed`,
+        { subject: name, text: "the connection that held the lock was lost, so nothing more is changed" },
         { where: name },
       );
   }

@@ -47,6 +47,6 @@ test("a supplied CA that has expired is replaced, but an own one is not replaced
 });
 
 test("the peers' CA is changed", () => {
-  const ofPeers = all({ ...other, reasons: ["peer-ca: the file contains another CA"] });
+  const ofPeers = all({ ...other, reasons: ["peer-ca: the file contains another CA"], hasWrongPeerCa: true });
   expect(verdictsOn(ofPeers, { tls: { ...supplied, peerCa: pair } })).toEqual(["warn"]);
 });

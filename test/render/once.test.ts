@@ -12,7 +12,7 @@ const layout = { style: plain, width: 80 };
 describe("a warning about the version", () => {
   const brief = { ...layout, brief: true };
   const line = "! etcd 3.5.30 has known risks (E_VERSION_RISKY); see `quorate plan --verbose`";
-  const ofFile = new QuorateError("E_VERSION_RISKY", "below 3.5.33", { found: quoted("3.5.30") });
+  const ofFile = new QuorateError("E_VERSION_RISKY", "below 3.5.33", { value: "3.5.30", found: quoted("3.5.30") });
   const ofPlan: Problem = { code: "E_VERSION_RISKY", member: undefined, message: "below 3.5.33", severity: "warn" };
 
   it("in the cluster file is one line", () => expect(warningLines([ofFile], brief)).toEqual([line]));

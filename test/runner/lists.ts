@@ -149,6 +149,7 @@ export const slowUnitFiles: readonly string[] = [
   "repairs/dead-hosts",
   "repairs/recorded",
   "repo/imports",
+  "repo/sentence-reads",
   "repo/shellcheck",
   "scenarios/bad-luck",
   "scenarios/changes",

@@ -3,6 +3,8 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { writeEmptyDatabase } from "../../src/data/salvage/data-folder.js";
 import { inWorkFolder } from "../../src/base/files/work-folder.js";
+import { again, byHand } from "../../src/base/errors/advice.js";
+import { generally } from "../../src/base/errors/instructions.js";
 import { followChange } from "../../src/cli/follow-change.js";
 import type { ChangeOptions } from "../../src/jobs/run/options.js";
 import { demandSuccess, type ChangeResult } from "../../src/jobs/run/result.js";
@@ -206,7 +208,7 @@ describe("restore --continue", () => {
     const failure = {
       code: "E_CLIENT_ROUTE",
       message: "",
-      next: "open the port, and run the same command again",
+      ...generally(byHand`open the port`, again),
     } as const;
     expect(ofFailedRun(spec, continuation(spec), failure).next).toMatch(
       /; open the port; then run `quorate restore --continue`$/,

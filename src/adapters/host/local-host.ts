@@ -24,12 +24,16 @@ export function openLocalShell(name: string): Shell {
 function explainLocal(name: string, ending: Ending): QuorateError {
   const found = ending.stderr === "" ? ending.reason : ending.stderr;
   if (!ending.ready) {
-    return new QuorateError("E_HOST_UNREACHABLE", `${name}: no POSIX shell could be started on this machine`, {
-      where: name,
-      found,
-      cause: ending.cause,
-      next: "check that `sh -c true` works on this machine",
-    });
+    return new QuorateError(
+      "E_HOST_UNREACHABLE",
+      { subject: name, text: "no POSIX shell could be started on this machine" },
+      {
+        where: name,
+        found,
+        cause: ending.cause,
+        next: "check that `sh -c true` works on this machine",
+      },
+    );
   }
   return lostShell(name, ending);
 }

@@ -1,8 +1,10 @@
 /** Which effects of its place a disturbance of a member sets off, and what quorate does about each. Pure. */
-import { adviceWord, namesText } from "../../base/errors/advice.js";
+import { adviceWord, again, byHand, joined, namesText, repeating } from "../../base/errors/advice.js";
+import { generally } from "../../base/errors/instructions.js";
+import type { Instructions } from "../../base/errors/remedy.js";
 import type { Disturbance, StopEffect } from "./in-place.js";
 
-export interface Consequence {
+export interface Consequence extends Partial<Instructions> {
   /** "ask" is a warning that a person must have seen, so neither healing nor a schedule goes on. */
   readonly answer: "refuse" | "ask" | "warn";
   /** The member is undefined where the effect concerns the whole cluster. */
@@ -96,7 +98,9 @@ function ofStop(member: string, effect: StopEffect, isFinal: boolean): Consequen
         answer: "ask",
         member: undefined,
         message: `a rollout of the StatefulSet ${effect.set} waits, and replaces pods as soon as they are ready`,
-        next: `if the rollout interrupts this run, run the same command again to continue; if the new pod template has caused the failure, run \`${undo}\` first`,
+        ...generally(
+          repeating`if the rollout interrupts this run, run the same command again to continue; if the new pod template has caused the failure, run \`${undo}\` first`,
+        ),
       };
     }
     case "removal":
@@ -163,7 +167,7 @@ function removal(member: string, cause: "stop" | "kill"): Consequence {
     answer: "refuse",
     member,
     message: `the container of ${member} was started with --rm, so a ${cause} would delete it`,
-    next: "create the container again without --rm, on the same volumes; then run the same command again",
+    ...generally(byHand`create the container again without --rm, on the same volumes`, joined("; then ", again)),
   };
 }
 

@@ -145,7 +145,7 @@ export class ShellHost implements Host {
     if (ended === undefined) return;
     throw new QuorateError(
       "E_LOCK_LOST",
-      `${this.name}: the connection that held the lock was lost, so nothing more is changed`,
+      { subject: this.name, text: "the connection that held the lock was lost, so nothing more is changed" },
       { where: this.name, found: ended.message },
     );
   }

@@ -235,6 +235,8 @@ export interface CertificateCheck {
   readonly reasons: readonly string[];
   /** Whether the set belongs to another CA. Replacing the set would change what a running member trusts. */
   readonly foreignCa: boolean;
+  /** Set when one of the reasons is about the set's `peer-ca.pem`. */
+  readonly hasWrongPeerCa?: true;
   /** Set when every CA in the set's `ca.pem` has expired. */
   readonly caExpired?: true;
   /** CAs in the set's `ca.pem`, by fingerprint as in TrustAnchors; sorted. */

@@ -64,7 +64,8 @@ export function verdictOn(
 ): CertificateCheck {
   const ca = judgeCa("ca", caPem, measure);
   const leaves = [...pair].map(([need, pem]) => judgeLeaf(need, pem, measure));
-  const findings = [ca, ...leaves, ...(peer === undefined ? [] : judgePeer(peer, measure))];
+  const ofPeers = peer && judgePeer(peer, measure);
+  const findings = [ca, ...leaves, ...(ofPeers ?? [])];
   const wrong = findings.flatMap((finding) => finding.wrong);
   const due = findings.flatMap((finding) => finding.due);
   const ends = findings.flatMap((finding) => finding.notAfter).map((date) => date.getTime());
@@ -80,12 +81,13 @@ export function verdictOn(
     trustedCas: fingerprintsOf(ca.cas),
     issuers: fingerprintsOf(leaves.flatMap(({ cas }) => cas)),
     foreignCa: findings.some((finding) => finding.foreign),
+    ...(ofPeers !== undefined && ofPeers[0].wrong.length > 0 && { hasWrongPeerCa: true }),
     ...(ca.cas.length > 0 && ca.cas.every((one) => hasExpired(one, measure.now)) && { caExpired: true }),
     notAfter: ends.length === 0 ? undefined : new Date(Math.min(...ends)).toISOString(),
   };
 }
 
-function judgePeer({ need, pem, caPem, trusted }: PeerPart, usual: Measure): Finding[] {
+function judgePeer({ need, pem, caPem, trusted }: PeerPart, usual: Measure): [ca: Finding, leaf: Finding] {
   const measure = { ...usual, trusted };
   return [judgeCa("peer-ca", caPem, measure), judgeLeaf(need, pem, measure)];
 }

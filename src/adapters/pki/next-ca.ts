@@ -1,6 +1,6 @@
 /** Creates a new own CA to replace the present one: `quorate certs rotate-ca`. */
 import { join } from "node:path";
-import { byHand, onlyIf, otherwise, quorate } from "../../base/errors/advice.js";
+import { byHand, onlyIf, otherwise, quorate, repeating } from "../../base/errors/advice.js";
 import { QuorateError, invariant } from "../../base/errors/errors.js";
 import type { Spec, SuppliedPair } from "../../cluster-file/spec.js";
 import type { TrustAnchors } from "./authority.js";
@@ -65,7 +65,7 @@ export function demandFormerKey({ file, tls }: Spec, anchors: TrustAnchors): voi
   throw new QuorateError("E_CA_KEY_ABSENT", message, {
     where: tls.ca.cert,
     remedies: [
-      onlyIf("you have that key", byHand`name it under \`tls.ca.key\`, and run the same command again`),
+      onlyIf("you have that key", repeating`name it under \`tls.ca.key\`, and run the same command again`),
       otherwise(
         byHand`make a new CA yourself, and change to it in the three runs that docs/guides/company-ca.md describes`,
       ),

@@ -5,6 +5,7 @@
 import { stat, utimes } from "node:fs/promises";
 import { join } from "node:path";
 import { QuorateError } from "../../base/errors/errors.js";
+import { again, byHand } from "../../base/errors/advice.js";
 import { ifThere } from "../../base/files/if-there.js";
 import { makeRecordsFolder } from "../../base/files/durable-file.js";
 import { nodeLoginFiles, nodeLoginFolder } from "../../cluster-file/kubeadm.js";
@@ -63,7 +64,7 @@ export async function copiedLogin({ stateDir }: Spec): Promise<ClientIdentity> {
   if (texts === undefined)
     throw new QuorateError("E_TLS_FILE", "the copy of healthcheck-client is missing or damaged", {
       where: folder,
-      next: "remove that directory, and run the same command again",
+      remedies: [byHand`remove that directory`, again],
     });
   const pair = { cert: texts[cert] ?? "", key: texts[key] ?? "" };
   const files = { ca: join(folder, "live", ca), cert: join(folder, "live", cert), key: join(folder, "live", key) };

@@ -90,11 +90,11 @@ function notFound(
   failures: readonly { name: string; error: QuorateError }[],
 ): QuorateError {
   const lines = failures.map(({ name, error }) => `${name}: ${error.message}`);
-  const none = "no source is named";
-  const message = `no source has etcd ${version} for ${arch}; ${lines.join("; ") || none}`;
+  const list = lines.length === 0 ? ["no source is named"] : lines;
+  const message = { text: `no source has etcd ${version} for ${arch}`, list };
   return new QuorateError("E_RELEASE_NOT_FOUND", message, {
     expected: `etcd ${version} for ${arch}`,
-    found: lines.join("\n") || none,
+    found: list.join("\n"),
     next: `fetch etcd-v${version}-linux-${arch}.tar.gz on another machine, and name its path as \`release.from\` in the cluster file`,
   });
 }
@@ -153,7 +153,11 @@ export async function newestRelease(
       said.push(`${source}: ${error.message}`);
     }
   }
-  throw new QuorateError("E_RELEASE_NOT_FOUND", `no source has an acceptable etcd for ${arch}; ${said.join("; ")}`, {
-    found: said.join("\n"),
-  });
+  throw new QuorateError(
+    "E_RELEASE_NOT_FOUND",
+    { text: `no source has an acceptable etcd for ${arch}`, list: said },
+    {
+      found: said.join("\n"),
+    },
+  );
 }

@@ -1,5 +1,6 @@
 /** Finds an etcd that serves a snapshot on this machine: of the version that wrote it, or else of the same line. */
 import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
+import { again, byHand } from "../../base/errors/advice.js";
 import { choose } from "../../base/versions/policy.js";
 import { compareVersions, isExactVersion, lineOf, unnamedVersion } from "../../base/versions/versions.js";
 import type { ReleaseSource, ReleaseSpec } from "../../cluster-file/release-spec.js";
@@ -119,7 +120,10 @@ function notFound(lines: readonly string[], reasons: readonly string[]): never {
   const wanted = `etcd ${lines.join(" or ")}`;
   const why = reasons[0] === undefined ? "" : ` (${reasons[0].replaceAll("\n", "; ")})`;
   throw new QuorateError("E_RELEASE_NOT_FOUND", `no ${wanted} is on PATH, and none could be fetched${why}`, {
-    next: `put a directory with ${wanted} and its etcdutl on PATH (before 3.6, etcdctl is enough in place of etcdutl), and run the same command again`,
+    remedies: [
+      byHand`put a directory with ${wanted} and its etcdutl on PATH (before 3.6, etcdctl is enough in place of etcdutl)`,
+      again,
+    ],
   });
 }
 

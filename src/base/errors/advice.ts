@@ -1,5 +1,5 @@
 /** The parts of which advice is made. */
-import type { ByHand, Command, Remedy, RemedyOf, Topic } from "./remedy.js";
+import type { ByHand, Command, Remedy, Repeat, Topic } from "./remedy.js";
 
 /** Quote a text as one word of POSIX sh. It must not contain NUL. */
 export const shellWord = (text: string): string => `'${text.replaceAll("'", String.raw`'\''`)}'`;
@@ -31,7 +31,16 @@ export const withBlank = (given: Command): Command => ({ ...given, hasBlank: tru
 /** A verb that reads keys, and is to read them from the backup locations of the present command. */
 export const onVaults = (...args: readonly string[]): Command => ({ argv: ["quorate", ...args], flags: "vaults" });
 
-export const again: RemedyOf<"repeat"> = { kind: "repeat" };
+/** A verb that needs no cluster, such as `init` or `help`. It is printed as it is. */
+export const withoutCluster = (...args: readonly string[]): Command => ({ argv: ["quorate", ...args], flags: "none" });
+
+export const again: Repeat = { kind: "repeat" };
+
+/** As `byHand`, for a clause that repeats the run in other words than `again`. */
+export const repeating = (texts: TemplateStringsArray, ...values: readonly (string | number | Command)[]): Repeat => ({
+  kind: "repeat",
+  words: byHand(texts, ...values).words,
+});
 
 export const onlyIf = <R extends Remedy>(condition: string, remedy: R): R => ({ ...remedy, if: condition });
 

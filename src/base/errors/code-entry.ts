@@ -5,7 +5,7 @@ import type { Remedy } from "./remedy.js";
 export interface Entry {
   readonly title: string;
   readonly next: string;
-  /** Where `next` has a command that needs flags, or depends on the platform or the kind of access. */
+  /** Where `next` names a command, repeats the run, or depends on the platform or the kind of access. */
   readonly remedies?: readonly Remedy[];
 }
 

@@ -3,9 +3,10 @@
  * docs/reference/errors.md; a test checks that both have the same codes.
  */
 import { byHand } from "./advice.js";
+import { adviceOf, type Advice } from "./advised.js";
 import { catalogue } from "./catalogue.js";
 import { generally } from "./instructions.js";
-import type { Instructions, Remedy } from "./remedy.js";
+import type { Advised, Instructions, Remedy } from "./remedy.js";
 
 export type ErrorCode = keyof typeof catalogue;
 
@@ -20,15 +21,33 @@ export interface ErrorDetails {
   column?: number | undefined;
   /** The invalid field in that file, for example `members[1].address`. */
   path?: string | undefined;
+  /** The value of that field, as it is written. */
+  value?: string | undefined;
   expected?: string | undefined;
   found?: string | undefined;
-  /** What to do next; replaces the catalogue's own advice. Without it, it is made of `remedies`. */
+  /** What to do next, in place of the catalogue's advice. Without `remedies` it names no command, and repeats no run. */
   next?: string | undefined;
-  /** For a step with a command that needs flags, or one that depends on the platform or the kind of access. */
+  /** For advice that names a command, repeats the run, or depends on the platform or the kind of access. */
   remedies?: readonly Remedy[] | undefined;
   steps?: Instructions["steps"] | undefined;
   commands?: Instructions["commands"] | undefined;
   cause?: unknown;
+}
+
+/** A message, for code that prints less than all of it: "SUBJECT: TEXT (ASIDE); LIST". */
+export interface MessageParts {
+  /** The host or the variable that the message is about. */
+  readonly subject?: string | undefined;
+  readonly text: string;
+  /** A hint for the author of a cluster file. */
+  readonly aside?: string | undefined;
+  /** The lines of `found`, for callers that pass only the message on. */
+  readonly list?: readonly string[] | undefined;
+}
+
+export function messageText({ subject, text, aside, list = [] }: MessageParts): string {
+  const sentence = `${subject === undefined ? "" : `${subject}: `}${text}${aside === undefined ? "" : ` (${aside})`}`;
+  return [sentence, ...list].join("; ");
 }
 
 /** A failure that a user can act on. `message` is one sentence; `code` is stable. */
@@ -37,15 +56,29 @@ export class QuorateError extends Error {
   readonly details: ErrorDetails;
   /** Those that have no final words yet: code further out knows more about the run. */
   #open: readonly Remedy[] | undefined;
+  #hasOwnAdvice: boolean;
+  readonly #parts: MessageParts;
 
-  constructor(code: ErrorCode, message: string, details: ErrorDetails = {}) {
-    super(message, details.cause === undefined ? undefined : { cause: details.cause });
+  constructor(code: ErrorCode, message: string | MessageParts, details: ErrorDetails = {}) {
+    const parts = typeof message === "string" ? { text: message } : message;
+    super(messageText(parts), details.cause === undefined ? undefined : { cause: details.cause });
+    this.#parts = parts;
     this.name = "QuorateError";
     this.code = code;
     this.details = { ...details };
+    this.#hasOwnAdvice = details.next !== undefined;
     if (details.next !== undefined) return;
     if (details.remedies === undefined) this.#open = catalogue[code].remedies;
     else this.advise(details.remedies);
+  }
+
+  get parts(): MessageParts {
+    return this.#parts;
+  }
+
+  /** The message as a clause about `name`, which stands before it already. */
+  about(name: string): string {
+    return this.#parts.subject === name ? messageText({ ...this.#parts, subject: undefined }) : this.message;
   }
 
   /** What to do next, from the failure itself or from the catalogue. */
@@ -60,8 +93,19 @@ export class QuorateError extends Error {
     return generally(...(this.#open ?? [byHand`${this.next}`]));
   }
 
+  /** For a problem or a failure that reports this error. */
+  get advice(): Advice {
+    return adviceOf(this.instructions);
+  }
+
+  /** false: the advice is the catalogue's. */
+  get hasOwnAdvice(): boolean {
+    return this.#hasOwnAdvice;
+  }
+
   /** Replaces the advice. */
   advise(remedies: readonly Remedy[]): this {
+    this.#hasOwnAdvice = true;
     this.#open = remedies;
     return this.putInWords((open) => generally(...open));
   }
@@ -74,7 +118,7 @@ export class QuorateError extends Error {
   }
 
   /** The same failure with another message or other advice. */
-  changed(message: string, advice: Pick<ErrorDetails, "next" | "remedies" | "steps" | "commands">): QuorateError {
+  changed(message: string | MessageParts, advice: Advised): QuorateError {
     const { next: _next, remedies: _remedies, steps: _steps, commands: _commands, ...rest } = this.details;
     return new QuorateError(this.code, message, { ...rest, ...advice });
   }

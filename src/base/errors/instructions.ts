@@ -1,12 +1,15 @@
 /** The one place where remedies become words and commands. Pure. */
 import { adviceWord } from "./advice.js";
-import type { ByHand, Command, Instructions, Remedy, Step } from "./remedy.js";
+import type { ByHand, Command, Instructions, Remedy, Repeat, Step } from "./remedy.js";
 import { advisedCommand, type Invocation } from "./advised-command.js";
+
+/** These have the same words on every platform. */
+export type Spoken = ByHand | Repeat;
 
 /** What a place adds to remedies. platforms/instructions.ts makes one of a `Site`. */
 export interface Way {
   /** Smaller remedies, which are translated in their turn. */
-  translate(remedy: Exclude<Remedy, ByHand>): readonly Remedy[];
+  translate(remedy: Exclude<Remedy, Spoken>): readonly Remedy[];
   /** The command with the flags that reach the cluster. */
   complete(command: Command): Command;
   applies(remedy: Remedy): boolean;
@@ -30,7 +33,7 @@ export function inWords(remedies: readonly Remedy[], way: Way): Instructions {
 export const openingOf = (step: Step): string =>
   [...(step.otherwise === true ? ["otherwise"] : []), ...(step.if === undefined ? [] : [`if ${step.if}`])].join(" ");
 
-export const repeatText = "run the same command again";
+const repeatText = "run the same command again";
 
 /**
  * For code that does not know the cluster: the words for a cluster file that needs no flag. Remedies that only a
@@ -38,16 +41,13 @@ export const repeatText = "run the same command again";
  */
 export const generally = (...remedies: readonly Remedy[]): Instructions =>
   inWords(remedies, {
-    translate: (remedy) => {
-      if (remedy.kind === "repeat") return [{ kind: "by-hand", words: [repeatText] }];
-      return remedy.kind === "by-platform" ? (remedy.usual ?? []) : [];
-    },
+    translate: (remedy) => (remedy.kind === "by-platform" ? (remedy.usual ?? []) : []),
     complete: (command) => command,
     applies: ({ access }) => access !== "without-file",
   });
 
 /** For a table, or other data that is made without a cluster: the remedy, and its words where no flag is needed. */
-export const advised = (remedy: ByHand): { readonly next: string; readonly remedy: ByHand } => ({
+export const advised = <R extends Spoken>(remedy: R): { readonly next: string; readonly remedy: R } => ({
   next: generally(remedy).next,
   remedy,
 });
@@ -62,19 +62,27 @@ interface Clause {
 }
 
 /** These put a correction into effect, so they are a part of its clause. */
-const closing: readonly Remedy["kind"][] = ["start", "restart", "repeat"];
+const isClosing = (remedy: Remedy): boolean =>
+  remedy.kind === "repeat" ? remedy.words === undefined : remedy.kind === "start" || remedy.kind === "restart";
+
+const isSpoken = (remedy: Remedy): remedy is Remedy & Spoken => remedy.kind === "by-hand" || remedy.kind === "repeat";
+
+/** What a remedy comes to in a place, before it has words. */
+export function partsOf(remedy: Remedy, way: Way): Spoken[] {
+  if (!way.applies(remedy)) return [];
+  return isSpoken(remedy) ? [remedy] : way.translate(remedy).flatMap((part) => partsOf(part, way));
+}
 
 function clausesOf(remedy: Remedy, way: Way): Clause[] {
   if (!way.applies(remedy)) return [];
-  const clauses =
-    remedy.kind === "by-hand"
-      ? [{ step: stepOf(remedy, way), joint: "; then ", isChosen: false, isOnce: remedy.isOnce === true }]
-      : way.translate(remedy).flatMap((part) => clausesOf(part, way));
+  const clauses = isSpoken(remedy)
+    ? [{ step: stepOf(remedy, way), joint: "; then ", isChosen: false, isOnce: remedy.isOnce === true }]
+    : way.translate(remedy).flatMap((part) => clausesOf(part, way));
   return clauses.map((clause, index): Clause => {
     const step = underCondition(clause.step, remedy);
     if (index > 0) return { ...clause, step };
     if (remedy.joint !== undefined) return { ...clause, step, joint: remedy.joint, isChosen: true };
-    return { ...clause, step, joint: closing.includes(remedy.kind) && !clause.isChosen ? ", and " : clause.joint };
+    return { ...clause, step, joint: isClosing(remedy) && !clause.isChosen ? ", and " : clause.joint };
   });
 }
 
@@ -94,7 +102,7 @@ function underCondition(step: Step, remedy: Remedy): Step {
   };
 }
 
-function stepOf({ words }: ByHand, way: Way): Step {
+function stepOf({ words = [repeatText] }: Spoken, way: Way): Step {
   const whole = words.map((word) => (typeof word === "string" ? word : way.complete(word)));
   return {
     text: whole.map((word) => (typeof word === "string" ? word : commandText(word))).join(""),

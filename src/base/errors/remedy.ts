@@ -15,7 +15,7 @@ export interface Condition {
   /** A preparation, which is left out where an earlier step has said it. */
   readonly isOnce?: true | undefined;
   /** What joins its words to those before them, where the usual "; then " would be wrong. */
-  readonly joint?: ", " | ", and " | ", or " | ", then " | "; " | "; then " | ": " | ". " | undefined;
+  readonly joint?: ", " | " and " | ", and " | ", or " | ", then " | "; " | "; then " | ": " | ". " | undefined;
 }
 
 /** Members are named as in findings. No members means all of them. */
@@ -121,8 +121,7 @@ export type Action =
       readonly change?: string | undefined;
       readonly usual?: readonly Remedy[] | undefined;
     }
-  /** The command that has failed. */
-  | { readonly kind: "repeat" };
+  | Repeat;
 
 export type Topic =
   | ("versions" | "newer version" | "unfinished upgrade" | "unfinished downgrade")
@@ -138,17 +137,24 @@ export interface ByHand {
   readonly words: readonly (string | Command)[];
 }
 
+/** The command that has failed, as it was or with another flag. */
+export interface Repeat {
+  readonly kind: "repeat";
+  /** The whole clause, where it is not "run the same command again". */
+  readonly words?: ByHand["words"] | undefined;
+}
+
 export interface Command {
   readonly argv: readonly string[];
-  /** The flags that are added to reach the cluster: quorate's or etcdctl's. vaults: see `onVaults`. */
-  readonly flags?: "quorate" | "vaults" | "etcdctl" | undefined;
+  /** The flags that are added to reach the cluster: quorate's or etcdctl's. See `onVaults` and `withoutCluster`. */
+  readonly flags?: "quorate" | "vaults" | "etcdctl" | "none" | undefined;
   /** etcdctl may choose any of its endpoints, so it gets only one that is not this member's. */
   readonly avoids?: string | undefined;
   /** The member at which etcdctl must be run, since no other serves. */
   readonly via?: string | undefined;
   /** Where etcdctl must ask, since the endpoints that named the cluster may no longer lead to it. */
   readonly endpoint?: string | undefined;
-  /** It has a word in capitals that the operator must replace. */
+  /** No program may run it: the operator must replace a word in capitals, or add what the clause says. */
   readonly hasBlank?: true | undefined;
 }
 
@@ -164,6 +170,11 @@ export interface Step {
   readonly if?: string | undefined;
   /** It applies only if the steps with the condition before it do not. */
   readonly otherwise?: true | undefined;
+}
+
+/** What has advice, such as a problem or a failure. A sentence without remedies names no command, and repeats no run. */
+export interface Advised extends Partial<Omit<Instructions, "next">> {
+  readonly next?: string | undefined;
 }
 
 /** Remedies with their words. */

@@ -1,5 +1,5 @@
 /** The error codes about CAs, certificates and keys. */
-import { byHand, quorate } from "./advice.js";
+import { again, byHand, joined, quorate, repeating } from "./advice.js";
 import { define, step } from "./code-entry.js";
 
 export const trustCodes = define({
@@ -22,7 +22,7 @@ export const trustCodes = define({
   },
   E_CA_PASSPHRASE: {
     title: "the CA's key is encrypted and could not be opened",
-    next: "run the command again and give the right passphrase",
+    ...step(repeating`run the command again and give the right passphrase`),
   },
   E_KEY_MISMATCH: {
     title: "a key does not match its certificate",
@@ -80,7 +80,7 @@ export const trustCodes = define({
   E_REVOKE_NEEDED: { title: "a certificate cannot be revoked", next: "replace it, or its CA" },
   E_STILL_CONNECTED: {
     title: "the holder of a revoked key may still have access",
-    next: "resolve the cause, and run the same command again",
+    ...step(byHand`resolve the cause`, again),
   },
   E_REVOCATION_OFF: {
     title: "quorate does not manage this cluster's CRL",
@@ -109,15 +109,15 @@ export const trustCodes = define({
   E_CLIENT_UNSEEN: { title: "a listed client could not be checked", next: "bring its host back" },
   E_CLIENT_WAITS: {
     title: "a change waits, since it would harm a listed client",
-    next: "update that client, and run the same command again",
+    ...step(byHand`update that client`, again),
   },
   E_CLIENT_ROUTE: {
     title: "a listed client's host cannot connect to a new endpoint",
-    next: "open the members' client port for that host, and run the same command again",
+    ...step(byHand`open the members' client port for that host`, again),
   },
   E_CLIENT_FAILED: {
     title: "a listed client has failed after a change",
-    ...step(byHand`read its log on that host, correct the cause, and run ${quorate("up")}`),
+    ...step(byHand`read its log on that host, correct the cause`, joined(", and ", byHand`run ${quorate("up")}`)),
   },
   E_LAST_API_SERVER: {
     title: "only one API server is known to be ready",

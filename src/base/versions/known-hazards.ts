@@ -1,7 +1,6 @@
 /** Known faults of etcd: in a change of version, in an operation, or while a cluster runs. */
-import { byHand, quorate } from "../errors/advice.js";
-import { advised } from "../errors/instructions.js";
-import type { ByHand } from "../errors/remedy.js";
+import { byHand, quorate, repeating } from "../errors/advice.js";
+import { advised, type Spoken } from "../errors/instructions.js";
 import { runningFaults } from "./running-faults.js";
 
 /** The planned operation. "run": none, the cluster continues as it is. */
@@ -40,7 +39,7 @@ export interface Hazard {
   /** What to do. */
   readonly next: string;
   /** The same, where it has a command that needs the cluster's flags. */
-  readonly remedy?: ByHand;
+  readonly remedy?: Spoken;
   /** The document, issue or advisory that describes it. */
   readonly source: string;
 }
@@ -142,7 +141,9 @@ export const knownHazards: readonly Hazard[] = [
     text:
       "3.5.26 and newer read the log of a 3.4 that nobody ever wrote to from its beginning, and record that other" +
       " members were removed; this has no effect until a member starts 3.6, which then rejects the others permanently",
-    next: "write something on 3.4 first, for example `etcdctl put began 3.4`, and run the same command again",
+    ...advised(
+      repeating`write something on 3.4 first, for example \`etcdctl put began 3.4\`, and run the same command again`,
+    ),
     source:
       "etcd 3.5 server/etcdserver/api/membership CleanupZombieMembersIfNeeded; seen with 3.4.23 → 3.5.30 → 3.6.16",
   },

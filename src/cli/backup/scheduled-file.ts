@@ -1,5 +1,6 @@
 /** A unit runs without this shell's flags and variables, so its cluster must be in a file. */
 import { QuorateError } from "../../base/errors/errors.js";
+import { joined, repeating } from "../../base/errors/advice.js";
 import { specBehind, type Connection } from "../../cluster-file/connection.js";
 import type { Session } from "../session.js";
 import type { VaultOptions } from "../vault-options.js";
@@ -20,6 +21,6 @@ export async function scheduledFile(session: Session, options: VaultOptions): Pr
   const records = specBehind(connection)?.stateDir ?? connection.records;
   if (file !== undefined && records !== undefined) return { connection, file, records };
   throw new QuorateError("E_USAGE", "a schedule needs a file that names the cluster", {
-    next: `${howToWriteFile(connection)}, and run this command without these flags`,
+    remedies: [howToWriteFile(connection), joined(", and ", repeating`run this command without these flags`)],
   });
 }

@@ -1,6 +1,7 @@
 /** The cluster of this machine, for a command line that names none, or names it with `--here`. */
 import { existsSync } from "node:fs";
 import { QuorateError } from "../../base/errors/errors.js";
+import { byHand, withoutCluster } from "../../base/errors/advice.js";
 import { atUsualPort, clustersHere, offerOf, type Choice, type Search } from "../../jobs/connect/here/here.js";
 import type { Session } from "../session.js";
 import { several } from "./several.js";
@@ -36,8 +37,10 @@ function none(file: string, unread: readonly string[]): QuorateError {
   return new QuorateError("E_NO_FILE", `there is no file ${file}, and no etcd was found on this machine`, {
     where: file,
     found: unread.length === 0 ? undefined : unread.join("; "),
-    next: mayHide
-      ? `only root can read the files of Kubernetes here, so try sudo; or ${ways}`
-      : `${ways}; \`quorate init\` writes one`,
+    remedies: [
+      mayHide
+        ? byHand`only root can read the files of Kubernetes here, so try sudo; or ${ways}`
+        : byHand`${ways}; ${withoutCluster("init")} writes one`,
+    ],
   });
 }

@@ -1,5 +1,5 @@
 /** `quorate keys get KEY`. */
-import { adviceWord } from "../../base/errors/advice.js";
+import { byHand, withoutCluster } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { stateOf } from "../../data/keys/differences.js";
 import { bytesField, parseKey } from "../../data/keys/key-text.js";
@@ -25,7 +25,10 @@ export async function run(
     const kv = await keys.get(parseKey(key));
     if (kv === undefined)
       throw new QuorateError("E_NO_KEY", `${keys.source} has no key ${key} at revision ${keys.revision}`, {
-        next: options.snapshot && `list its keys with \`quorate keys ls --snapshot ${adviceWord(options.snapshot)}\``,
+        remedies:
+          options.snapshot === undefined
+            ? undefined
+            : [byHand`list its keys with ${withoutCluster("keys", "ls", "--snapshot", options.snapshot)}`],
       });
     if (options.output !== undefined) return (await import("./cat-object.js")).printObject(session, kv, options);
     if (session.json) session.answer({ ...keyJson(kv.key, stateOf(kv)), ...bytesField("value", kv.value) });

@@ -2,6 +2,7 @@
 import { hostname } from "node:os";
 import { resolve } from "node:path";
 import { QuorateError } from "../../base/errors/errors.js";
+import { byHand, joined, repeating } from "../../base/errors/advice.js";
 import { demandLinux } from "../../base/files/demand-linux.js";
 import { makeFolders, ownerOf } from "../../adapters/schedule/account.js";
 import { programFolders } from "../../adapters/schedule/environment.js";
@@ -28,11 +29,14 @@ export async function install(
   const { dryRun = false, show = false, remove = false } = options;
   if (connect !== undefined && !remove)
     throw new QuorateError("E_USAGE", "a unit needs a file that names the cluster", {
-      next: `${howToWriteFile(await connect())}, and run this command without these flags`,
+      remedies: [howToWriteFile(await connect()), joined(", and ", repeating`run this command without these flags`)],
     });
   if (!dryRun && !show && process.getuid?.() !== 0)
     throw new QuorateError("E_PERMISSION", "only root may change the units of the system", {
-      next: "run the same command with sudo; the service runs as the owner of the cluster's records",
+      remedies: [
+        repeating`run the same command with sudo`,
+        joined("; ", byHand`the service runs as the owner of the cluster's records`),
+      ],
     });
   const named = (flag: string, path: string | undefined): string[] => (path ? [flag, resolve(cwd, path)] : []);
   const job = {

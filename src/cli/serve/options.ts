@@ -2,6 +2,7 @@
 import { existsSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { QuorateError } from "../../base/errors/errors.js";
+import { byHand, withBlank, withoutCluster } from "../../base/errors/advice.js";
 import { userStateFolder } from "../../base/files/user-state-folder.js";
 import type { Connection } from "../../cluster-file/connection.js";
 import { readConfigFile } from "../../serve/web/config-file.js";
@@ -68,7 +69,9 @@ function connectorOf(
   const flag = flagTarget(session.access)?.flag;
   if (flag !== undefined && named.length > 0)
     throw new QuorateError("E_USAGE", `${flag} and ${named[0]} exclude each other: each names what to observe`, {
-      next: `to observe both, run \`quorate init -f FILE\` with ${flag}, and then name that file in place of ${flag}`,
+      remedies: [
+        byHand`to observe both, run ${withBlank(withoutCluster("init", "-f", "FILE"))} with ${flag}, and then name that file in place of ${flag}`,
+      ],
     });
   const { connect, find, fileWins = false } = accessOf(session);
   const hasFiles = named.length > 0 || isConfigured || existsSync(resolve(session.terminal.cwd, session.file));

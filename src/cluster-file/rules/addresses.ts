@@ -57,5 +57,13 @@ const missing = (path: YamlPath): Problem => ({
 
 function wrong(written: string, path: YamlPath, why: string, next?: string): Problem {
   const expected = "an IP address or a host name that others can dial";
-  return { code: "E_SPEC_ADDRESS", path, message: `${quoted(written)} ${why}`, expected, found: quoted(written), next };
+  return {
+    code: "E_SPEC_ADDRESS",
+    path,
+    message: `${quoted(written)} ${why}`,
+    expected,
+    value: written,
+    found: quoted(written),
+    next,
+  };
 }

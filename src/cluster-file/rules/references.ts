@@ -43,8 +43,6 @@ function tlsReferences(tls: ReturnType<typeof writtenTls>): Reference[] {
   ];
 }
 
-export const relativePathHint = " (relative paths start in the cluster file's directory)";
-
 function judge(
   { written, path, folderToo = false, mayBeAbsent = false }: Reference,
   context: Candidate["context"],
@@ -59,9 +57,8 @@ function judge(
     found: quoted(written),
     expected: folderToo ? "a directory or an archive that can be read" : "a file that can be read",
   } as const;
-  const relative = written === absolute ? "" : relativePathHint;
-  if (state.kind === "missing")
-    return { ...base, message: `there is no ${absolute}${relative}`, next: "correct the path" };
+  const aside = written === absolute ? undefined : "relative paths start in the cluster file's directory";
+  if (state.kind === "missing") return { ...base, message: `there is no ${absolute}`, aside, next: "correct the path" };
   if (state.kind === "unreadable")
     return {
       ...base,

@@ -19,7 +19,7 @@ export function acceptance({ spec }: Candidate): Problem[] {
 export function version({ spec }: Candidate): Problem[] {
   const { version: written } = spec.etcd;
   if (written === undefined) return [];
-  const base = { path: ["etcd", "version"], found: quoted(written) };
+  const base = { path: ["etcd", "version"], value: written, found: quoted(written) };
   if (!isPrerelease(written)) {
     try {
       parseVersion(written);

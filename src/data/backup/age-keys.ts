@@ -73,7 +73,7 @@ async function opened(header: Buffer, key: Key): Promise<Uint8Array> {
   try {
     return await (await decrypterFor(key)).decryptHeader(header);
   } catch (cause) {
-    if (cause instanceof QuorateError) throw new QuorateError("E_BACKUP_KEY", cause.message, { next: cause.next });
+    if (cause instanceof QuorateError) throw new QuorateError("E_BACKUP_KEY", cause.message, cause.advice);
     // The library's own message may quote a mistyped identity.
     const what = "passphrase" in key ? "passphrase" : "age identity";
     throw new QuorateError("E_BACKUP_KEY", `the ${what} does not decrypt this backup`);

@@ -4,6 +4,7 @@
  * or where the manifests show that they have the cluster's history. Pure.
  */
 import { QuorateError } from "../../base/errors/errors.js";
+import { again, byHand } from "../../base/errors/advice.js";
 import type { Catalogue } from "./backup.js";
 import type { Manifest } from "./manifest.js";
 import { inOrder } from "./order.js";
@@ -91,7 +92,7 @@ export function demandSameCluster({ connected }: Store, clusterId: string): void
   throw new QuorateError("E_CHANGED", "the endpoints lead to another cluster than at the start", {
     expected: `the cluster ID ${connected.clusterId}`,
     found: `the cluster ID ${clusterId}`,
-    next: "check that all endpoints belong to one cluster, and run the same command again",
+    remedies: [byHand`check that all endpoints belong to one cluster`, again],
   });
 }
 

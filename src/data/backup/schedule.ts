@@ -1,5 +1,6 @@
 /** When backups are due, by `every` or by `at`. All follows from the last backup, so a missed time is made up for once. */
 import { QuorateError } from "../../base/errors/errors.js";
+import { byHand, joined } from "../../base/errors/advice.js";
 import type { BackupSpec } from "../../cluster-file/backup-spec.js";
 import { cronOf } from "../../cluster-file/backup-times.js";
 import type { Connection } from "../../cluster-file/connection.js";
@@ -84,7 +85,14 @@ export function demandSchedule(connection: Connection): Schedule {
   if (schedule !== undefined) return schedule;
   if (file === undefined)
     throw new QuorateError("E_USAGE", "without a file, nothing says how often a backup is due", {
-      next: `to back up now, leave out --if-due. A schedule needs a file: ${howToWriteFile(connection)}, add \`backup: { every: 1h, to: [LOCATION] }\` to it, and use that file in place of these flags`,
+      remedies: [
+        byHand`to back up now, leave out --if-due. A schedule needs a file`,
+        joined(": ", howToWriteFile(connection)),
+        joined(
+          ", ",
+          byHand`add \`backup: { every: 1h, to: [LOCATION] }\` to it, and use that file in place of these flags`,
+        ),
+      ],
     });
   throw new QuorateError("E_USAGE", "the cluster file does not say how often a backup is due", {
     where: file,

@@ -1,5 +1,5 @@
 /** Asks the members whether a snapshot can be taken from them. */
-import { byHand, quorate, withFile, withoutFile } from "../../base/errors/advice.js";
+import { byHand, quorate, repeating, withFile, withoutFile } from "../../base/errors/advice.js";
 import type { ListedMember } from "../../cluster-file/spec.js";
 import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
 import type { Remedy } from "../../base/errors/remedy.js";
@@ -35,7 +35,7 @@ export interface Answers {
 
 const copyAnyway = [
   withFile(byHand`${quorate("backup", "--allow-stale")} saves what one member has`),
-  withoutFile(byHand`the same command with --allow-stale saves what one member has`),
+  withoutFile(repeating`the same command with --allow-stale saves what one member has`),
   byHand`see ${quorate("status")}`,
 ];
 

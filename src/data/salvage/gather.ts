@@ -2,7 +2,7 @@
 import { rename } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
-import { byHand, quorate, withFile, withoutFile } from "../../base/errors/advice.js";
+import { quorate, repeating, withFile, withoutFile } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { withBoltFile } from "../../adapters/etcd/database/bolt-file.js";
 import { headBytes, metaIn } from "../../adapters/etcd/database/bolt-meta.js";
@@ -99,8 +99,8 @@ export async function copyAtRest(
     await pause(1_000);
   }
   const remedies = [
-    withFile(byHand`run ${quorate("stop")}, and the same command again`),
-    withoutFile(byHand`stop all members, and run the same command again`),
+    withFile(repeating`run ${quorate("stop")}, and the same command again`),
+    withoutFile(repeating`stop all members, and run the same command again`),
   ];
   throw new QuorateError("E_CHANGED", "the database keeps changing while it is copied", { remedies });
 }

@@ -31,11 +31,11 @@ export async function explainFailure(error: unknown, spec: Spec, world: World): 
 function withWaysOut(error: QuorateError, spec: Spec): QuorateError {
   const member = spec.members.find(({ name }) => name === error.details.where);
   const isFormer = spec.former.some(({ name }) => name === error.details.where);
-  if (member === undefined) return isFormer ? error.changed(error.message, adviceFor(spec, again)) : error;
+  if (member === undefined) return isFormer ? error.changed(error.parts, adviceFor(spec, again)) : error;
   const { name } = member;
   const mend: Remedy =
     error.code === "E_NO_SPACE" ? { kind: "free-space", members: [name], bytes: dataRoom } : remount(name, "its disk");
-  return error.changed(error.message, adviceFor(spec, mend, again, ...orAnotherHost(spec, member)));
+  return error.changed(error.parts, adviceFor(spec, mend, again, ...orAnotherHost(spec, member)));
 }
 
 /** What a run brings about by itself on its way. */

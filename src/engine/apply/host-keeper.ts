@@ -1,6 +1,7 @@
 /** With a cluster file, a run locks the hosts, copies its journal to them, and records the members. */
 import type { Host, HostObservation } from "../../adapters/host/host.js";
 import { QuorateError } from "../../base/errors/errors.js";
+import { adviceOf } from "../../base/errors/advised.js";
 import { everyPlace, memberNamed } from "../../cluster-file/spec.js";
 import type { HostSite } from "../../world/upkeep-world.js";
 import type { Observation } from "../observe/observation.js";
@@ -120,5 +121,5 @@ async function observeLocked(
 function unreachableBefore(plan: Plan, name: string): QuorateError {
   const problem = plan.problems.find(({ member }) => member === name);
   const message = problem?.message ?? `the host of ${name} was unreachable when the plan was made`;
-  return new QuorateError("E_HOST_UNREACHABLE", message, { where: name, next: problem?.next });
+  return new QuorateError("E_HOST_UNREACHABLE", message, { where: name, ...(problem && adviceOf(problem)) });
 }

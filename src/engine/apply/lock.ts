@@ -6,6 +6,7 @@
 import { hostname } from "node:os";
 import { userName } from "../../base/files/user-name.js";
 import { QuorateError } from "../../base/errors/errors.js";
+import { again, byHand } from "../../base/errors/advice.js";
 import { awaitedLater } from "../../base/files/write-stream.js";
 import type { Host, LockHolder } from "../../adapters/host/host.js";
 
@@ -73,7 +74,7 @@ export async function takeLock(hosts: readonly Host[], holder: LockHolder, optio
 const withNoHostLocked = ({ code, message, details }: QuorateError): QuorateError =>
   new QuorateError(code, `no host can be written, and a run needs the lock of at least one; ${message}`, {
     where: details.where,
-    next: "on one of the hosts, free some space or remount the disk read-write, and run the same command again",
+    remedies: [byHand`on one of the hosts, free some space or remount the disk read-write`, again],
   });
 
 /** @param at milliseconds since 1970 */

@@ -106,7 +106,7 @@ async function performMember(
         member,
         expected: kindOf(step).title(step),
         found: error.message,
-        next: error.next,
+        ...error.advice,
       });
     }
     return;

@@ -5,9 +5,11 @@
 import { byHand, command, joined, onlyIf, quorate, withFile } from "../../base/errors/advice.js";
 import { catalogue } from "../../base/errors/catalogue.js";
 import type { ErrorCode, QuorateError } from "../../base/errors/errors.js";
-import type { Instructions, Remedy } from "../../base/errors/remedy.js";
+import type { Spoken } from "../../base/errors/instructions.js";
+import type { Advised, Instructions, Remedy } from "../../base/errors/remedy.js";
+import { adviceOf, remediesOf, withAdvice } from "../../base/errors/advised.js";
 import { hasClusterFile, type Connection } from "../../cluster-file/connection.js";
-import { adviceFor } from "../../platforms/of-cluster.js";
+import { adviceFor, partsFor } from "../../platforms/of-cluster.js";
 import type { Deviation } from "../conformance/deviation.js";
 import { isHostDown } from "../plan/hazards/reach.js";
 import { refused, type Plan, type Problem } from "../plan/plan.js";
@@ -53,46 +55,61 @@ export const continuation = (spec: Connection): RestOfRepair => ({
   ...adviceFor(spec, byHand`run ${quorate("restore", "--continue")}`),
 });
 
-type Advised = Partial<Omit<Instructions, "next">> & { readonly next?: string | undefined };
+/** The words after `quorate` of each of its commands. */
+const verbsIn = ({ words = [] }: Spoken): (readonly string[])[] =>
+  words.flatMap((word) => (typeof word === "object" && word.argv[0] === "quorate" ? [word.argv.slice(1)] : []));
 
-/** Most advice is a sentence, so there is no value that would show this. */
-const mayReplaceData =
-  /\bsame command\b|\bcommand again\b|\bsame call\b|\bquorate restore\b(?! --continue)|--anew|--start-over/;
+const givesUpData = (args: readonly string[]): boolean =>
+  args[0] === "restore" ? !args.includes("--continue") : args[0] === "destroy" || args.includes("--start-over");
 
-const isSafe = ({ next }: Advised, code: ErrorCode): boolean => !mayReplaceData.test(next ?? catalogue[code].next);
+/** A platform may restore with commands of its own, so the kind counts too. */
+const mayReplaceData = (spec: Connection, remedy: Remedy): boolean =>
+  remedy.kind === "restore" ||
+  partsFor(spec, remedy).some((part) => part.kind === "repeat" || verbsIn(part).some(givesUpData));
 
 /** These two commands are refused until the repair is finished. */
-const fitsUnfinished = (advised: Advised, code: ErrorCode): boolean =>
-  isSafe(advised, code) && !/\bquorate (?:plan|up)\b/.test(advised.next ?? "");
+const needsFinished = (spec: Connection, remedy: Remedy): boolean =>
+  partsFor(spec, remedy).some((part) => verbsIn(part).some(([verb]) => verb === "plan" || verb === "up"));
+
+const fitsUnfinished = (spec: Connection, remedy: Remedy): boolean =>
+  !mayReplaceData(spec, remedy) && !needsFinished(spec, remedy);
+
+/** A sentence without remedies is safe: test/repo/remedies.test.ts lets none name a command or repeat the run. */
+const remediesIn = (advised: Advised, code: ErrorCode): readonly Remedy[] =>
+  remediesOf(advised) ?? remediesOf(catalogue[code]) ?? [];
+
+const isSafe = (spec: Connection, advised: Advised, code: ErrorCode): boolean =>
+  !remediesIn(advised, code).some((remedy) => mayReplaceData(spec, remedy));
 
 /** What removes the cause, without a command that repeats the run. */
-function corrections(advised: Advised, code: ErrorCode): readonly Remedy[] {
-  if (fitsUnfinished(advised, code)) return advised.remedies ?? [byHand`${advised.next ?? catalogue[code].next}`];
+function corrections(spec: Connection, advised: Advised, code: ErrorCode): readonly Remedy[] {
+  const all = remediesIn(advised, code).filter((remedy) => partsFor(spec, remedy).length > 0);
+  const fits = all.map((remedy) => fitsUnfinished(spec, remedy));
+  if (!fits.includes(false)) return all;
   if (isHostDown(code)) return [byHand`bring the host back if you can`];
-  if (code === "E_RESTORE_CHECK" || code === "E_RECOVERY_CHECK")
-    return [byHand`check the host and the disk of each member that differs or does not answer`];
-  const clauses = (advised.next ?? catalogue[code].next).split(/; (?:then )?|,? and (?:then )?(?=run |the same )/);
-  const kept = clauses.filter((next) => fitsUnfinished({ next }, code));
-  return [byHand`${kept.length === 0 ? "correct the cause" : kept.join("; ")}`];
+  if (isFailedCheck(code)) return [byHand`check the host and the disk of each member that differs or does not answer`];
+  // A joint such as ", or " belongs to the remedy before it.
+  const kept = all.flatMap((remedy, at) => (!fits[at] ? [] : fits[at - 1] === false ? joined("; ", remedy) : remedy));
+  return kept.length === 0 ? [byHand`correct the cause`] : kept;
 }
+
+const isFailedCheck = (code: ErrorCode): boolean => code === "E_RESTORE_CHECK" || code === "E_RECOVERY_CHECK";
 
 /** Where the data is really wrong, only the operator can decide to give up the writes to it. */
 const lastResorts = (code: ErrorCode): Remedy[] =>
-  code === "E_RESTORE_CHECK" || code === "E_RECOVERY_CHECK"
-    ? [onlyIf("the check fails again", byHand`see ${command("quorate", "explain", code)}`)]
-    : [];
+  isFailedCheck(code) ? [onlyIf("the check fails again", byHand`see ${command("quorate", "explain", code)}`)] : [];
 
 function adviceWith(spec: Connection, rest: RestOfRepair, advised: Advised, code: ErrorCode): Instructions {
   const done = byHand`the data is ${rest.data}, so do not repeat this run`;
-  const [first = done, ...others] = corrections(advised, code);
+  const [first = done, ...others] = corrections(spec, advised, code);
   return adviceFor(spec, done, joined("; ", first), ...others, ...rest.remedies, ...lastResorts(code));
 }
 
 /** A step's failure names no command, since the run may yet return to the old data. */
 export function ofFailedStep(spec: Connection, failure: Failure): Failure {
-  if (fitsUnfinished(failure, failure.code)) return failure;
-  const { remedies: _remedies, steps: _steps, commands: _commands, ...seen } = failure;
-  return { ...seen, next: adviceFor(spec, ...corrections(failure, failure.code), ...lastResorts(failure.code)).next };
+  const { code } = failure;
+  if (remediesIn(failure, code).every((remedy) => fitsUnfinished(spec, remedy))) return failure;
+  return withAdvice(failure, adviceOf(adviceFor(spec, ...corrections(spec, failure, code), ...lastResorts(code))));
 }
 
 export const ofFailedRun = (spec: Connection, rest: RestOfRepair, failure: Failure): Failure => ({
@@ -101,12 +118,15 @@ export const ofFailedRun = (spec: Connection, rest: RestOfRepair, failure: Failu
 });
 
 export const ofThrown = (spec: Connection, rest: RestOfRepair, error: QuorateError): QuorateError =>
-  error.changed(error.message, adviceWith(spec, rest, { next: error.next }, error.code));
+  error.changed(error.parts, adviceWith(spec, rest, error.instructions, error.code));
 
 export const ofDeviation = (spec: Connection, rest: RestOfRepair, deviation: Deviation): Deviation =>
-  isSafe(deviation, "E_NOT_AS_WANTED")
+  isSafe(spec, deviation, "E_NOT_AS_WANTED")
     ? deviation
     : { ...deviation, ...adviceWith(spec, rest, deviation, "E_NOT_AS_WANTED") };
+
+export const ofProblem = (spec: Connection, rest: RestOfRepair, problem: Problem): Problem =>
+  isSafe(spec, problem, problem.code) ? problem : { ...problem, ...adviceWith(spec, rest, problem, problem.code) };
 
 /** @param rest by default, what is left after the last stage */
 export function withProblemsAfter(
@@ -114,8 +134,5 @@ export function withProblemsAfter(
   plan: Plan,
   rest: RestOfRepair | undefined = restOfRepair(spec, plan, plan.stages.length),
 ): Plan {
-  if (rest === undefined) return plan;
-  const reworded = (problem: Problem): Problem =>
-    isSafe(problem, problem.code) ? problem : { ...problem, ...adviceWith(spec, rest, problem, problem.code) };
-  return { ...plan, problems: plan.problems.map(reworded) };
+  return rest === undefined ? plan : { ...plan, problems: plan.problems.map((one) => ofProblem(spec, rest, one)) };
 }

@@ -24,8 +24,7 @@ export function emitDone({ id, step, since }: Begun, { emit, world }: RunContext
   });
 }
 
-export function failureOf({ code, message, next, instructions, details: { found } }: QuorateError): Failure {
-  const advice = instructions.commands.length > 0 ? instructions : { next };
+export function failureOf({ code, message, advice, details: { found } }: QuorateError): Failure {
   return { code, message, ...advice, ...(found !== undefined && found !== "" && { log: found.split("\n") }) };
 }
 

@@ -2,6 +2,7 @@
 import { count } from "../../base/errors/count.js";
 import { specBehind } from "../../cluster-file/connection.js";
 import { QuorateError } from "../../base/errors/errors.js";
+import { adviceOf } from "../../base/errors/advised.js";
 import { hasHosts } from "../../world/upkeep-world.js";
 import { failureIn } from "../diagnosis/etcd-failure.js";
 import { equal, type Facts } from "../observe/facts.js";
@@ -184,9 +185,9 @@ function throwIfGivenUp(member: string, watcher: Watcher): void {
       ? `etcd on ${member} exited right after its start`
       : `etcd on ${member} was restarted ${count(restarts, "time")}`;
   const found = logOf(member, watcher);
-  const { cause, next } = failureIn(found.split("\n"), spec, member) ?? {};
-  const message = cause === undefined ? what : `${what}: ${cause}`;
-  throw new QuorateError("E_MEMBER_FAILED", message, { where: member, found, ...(next !== undefined && { next }) });
+  const failure = failureIn(found.split("\n"), spec, member);
+  const message = failure === undefined ? what : `${what}: ${failure.cause}`;
+  throw new QuorateError("E_MEMBER_FAILED", message, { where: member, found, ...(failure && adviceOf(failure)) });
 }
 
 const logOf = (member: string, watcher: Watcher): string =>

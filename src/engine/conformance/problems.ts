@@ -1,6 +1,7 @@
 /** Deviations as the problems of a plan that has no steps. */
 import { isOverride, type Plan, type Problem } from "../plan/plan.js";
 import { isByDropIn, type Deviation } from "./deviation.js";
+import { adviceOf } from "../../base/errors/advised.js";
 
 /** @param planned problems of a plan without steps; they replace deviations of the same member */
 export function problemsOf(deviations: readonly Deviation[], planned: readonly Problem[]): Problem[] {
@@ -44,12 +45,7 @@ export const problemOf = (deviation: Deviation): Problem => ({
   member: deviation.member,
   severity: "degraded",
   ...(deviation.transient === true && { passing: true as const }),
-  ...(deviation.next !== undefined && { next: deviation.next }),
-  ...(deviation.remedies !== undefined && {
-    remedies: deviation.remedies,
-    steps: deviation.steps,
-    commands: deviation.commands,
-  }),
+  ...adviceOf(deviation),
 });
 
 function subjectOf(deviation: Deviation): Pick<Problem, "code" | "message" | "expected" | "found"> {

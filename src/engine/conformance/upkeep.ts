@@ -1,6 +1,7 @@
 /** The expected results of renewing certificates and maintaining the database. */
-import { byHand, joined, quorate, withBlank, withFile } from "../../base/errors/advice.js";
+import { again, byHand, joined, quorate, repeating, withBlank, withFile } from "../../base/errors/advice.js";
 import type { Remedy } from "../../base/errors/remedy.js";
+import { generally } from "../../base/errors/instructions.js";
 import type { Connection } from "../../cluster-file/connection.js";
 import { type Observation, servingIn } from "../observe/observation.js";
 import { deviates, notSeen, type Deviation, transient } from "./deviation.js";
@@ -40,7 +41,10 @@ export function keyDeviations({ unwritten = [] }: Pick<Evidence, "unwritten">): 
   if (unwritten.length === 0) return [];
   const found = `${unwritten.length} with another value or lease, or expired: ${unwritten.slice(0, 3).join(", ")}`;
   return [
-    { ...deviates(undefined, "the written keys", found), next: "run the same command again to see each difference" },
+    {
+      ...deviates(undefined, "the written keys", found),
+      ...generally(repeating`run the same command again to see each difference`),
+    },
   ];
 }
 
@@ -67,7 +71,7 @@ export const fragmentDeviations = ({ threshold }: Expectation<Connection>, { etc
 export const unseenFileDeviations = ({ unseen = {} }: Observation): Deviation[] =>
   Object.keys(unseen).map((name) => ({
     ...notSeen(name, "a database file that is mostly in use", "no endpoint leads to it"),
-    next: "name an endpoint of this member, and run the same command again",
+    ...generally(byHand`name an endpoint of this member`, again),
   }));
 
 /** What the operator can do about an alarm, by kind. */

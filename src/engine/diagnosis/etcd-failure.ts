@@ -1,5 +1,6 @@
 /** Asks the judges why etcd ended, for messages about one member. The exit status does not show the cause. */
 import type { Instructions, Remedy } from "../../base/errors/remedy.js";
+import { again } from "../../base/errors/advice.js";
 import { everyone, type MemberSpec, type Spec } from "../../cluster-file/spec.js";
 import { instructionsFor } from "../../platforms/instructions.js";
 import { deniedTo } from "./judges/ending/permission-denied.js";
@@ -22,7 +23,6 @@ export interface FailureContext {
   readonly start?: Remedy;
 }
 
-const again: Remedy = { kind: "repeat" };
 const nothingObserved: Observed["observation"] = { at: 0, hosts: {}, etcd: {} };
 
 /** @param lines the end of the member's log @returns undefined when they show no known cause */

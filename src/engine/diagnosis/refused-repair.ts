@@ -1,6 +1,5 @@
 /** doctor advises no command whose plan is refused, and names the obstacle in its place. Pure. */
 import { byHand, quorate, withBlank } from "../../base/errors/advice.js";
-import { catalogue } from "../../base/errors/catalogue.js";
 import type { ByHand, Remedy } from "../../base/errors/remedy.js";
 import type { ClusterEvidence, RefusalEvidence } from "./evidence/cluster-evidence.js";
 
@@ -27,9 +26,8 @@ export function withoutRefused(remedies: readonly Remedy[], { refusal }: Cluster
 }
 
 /** doctor looks only at the usual backup locations, and the operator may have others. */
-function wayPast({ code, message, next }: RefusalEvidence): ByHand {
-  if (code !== "E_BACKUP_ABSENT" || next !== catalogue[code].next)
-    return byHand`first remove the obstacle to the repair (${message}): ${next}`;
+function wayPast({ foundNoBackup, message, next }: RefusalEvidence): ByHand {
+  if (foundNoBackup !== true) return byHand`first remove the obstacle to the repair (${message}): ${next}`;
   const restore = withBlank(quorate("restore", "--snapshot", "FILE"));
   return byHand`name a backup, since quorate has found none: run ${restore}, or give --vault with its location`;
 }

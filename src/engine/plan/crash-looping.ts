@@ -1,5 +1,8 @@
 /** Members that keep failing and that no step repairs: while there is one, a plan must not report "nothing to do". */
 import { count } from "../../base/errors/count.js";
+import { again, byHand } from "../../base/errors/advice.js";
+import { generally } from "../../base/errors/instructions.js";
+import { adviceOf } from "../../base/errors/advised.js";
 import { failureIn } from "../diagnosis/etcd-failure.js";
 import { worstLines } from "../diagnosis/evidence/log/etcd-log.js";
 import { reachableHost, type Observation } from "../observe/observation.js";
@@ -17,8 +20,8 @@ export function crashLoopingMembers(spec: Spec, observation: Observation, plan: 
   return spec.members.flatMap(({ name }): Problem[] => {
     const { restarts = 0, logTail = [] } = reachableHost(observation, name)?.service ?? {};
     if (plan.before.members[name]?.serving !== "no" || restarts < restartsTolerated || isTouched(plan, name)) return [];
-    const usual = "read its log, resolve the cause, and run the same command again";
-    const { cause = "its configuration matches the cluster file", next = usual } = failureIn(logTail, spec, name) ?? {};
+    const failure = failureIn(logTail, spec, name);
+    const cause = failure?.cause ?? "its configuration matches the cluster file";
     const message = `etcd on ${name} keeps failing: it was restarted ${count(restarts, "time")}, and ${cause}`;
     return [
       {
@@ -28,7 +31,7 @@ export function crashLoopingMembers(spec: Spec, observation: Observation, plan: 
         severity: "degraded",
         passing: true, // The cause may have been resolved.
         ...(logTail.length > 0 && { found: worstLines(logTail).join("\n") }),
-        next,
+        ...adviceOf(failure ?? generally(byHand`read its log, resolve the cause`, again)),
       },
     ];
   });

@@ -75,7 +75,7 @@ export const refuse = (
   code: ErrorCode,
   member: string | undefined,
   message: string,
-  next?: string | Instructions,
+  next?: string | Partial<Instructions>,
 ): Problem => ({
   code,
   member,

@@ -1,6 +1,7 @@
 /** What a finished plan does not reach of the state in the cluster file, with the reasons. */
-import { byHand, namesText, onlyIf, quorate, withBlank } from "../../base/errors/advice.js";
+import { again, byHand, namesText, onlyIf, quorate, repeating, withBlank } from "../../base/errors/advice.js";
 import type { Instructions, Remedy } from "../../base/errors/remedy.js";
+import { generally } from "../../base/errors/instructions.js";
 import { adviceFor } from "../../platforms/of-cluster.js";
 import { factsAbout, type Facts, type MemberFacts } from "../observe/facts.js";
 import { canAgree, formatQuorum, isLive, isVoter, quorum, reliableQuorum } from "../observe/quorum.js";
@@ -37,9 +38,7 @@ export function unmetGoals(request: PlanRequest, after: Facts, begun: boolean, b
     // Otherwise a hazard has reported the missing data.
     if (facts.listed === "started" && facts.data === "absent" && !isLive(facts) && isGivenUp(request, member.name)) {
       const message = `the data of ${member.name} is missing, and ${member.name} cannot be replaced yet: ${formatQuorum(reliableQuorum(after))}`;
-      return [
-        problem("E_DATA_LOST", member.name, message, "bring the other members back, and run the same command again"),
-      ];
+      return [problem("E_DATA_LOST", member.name, message, generally(byHand`bring the other members back`, again))];
     }
     return [];
   });
@@ -91,7 +90,7 @@ function wayToQuorum({ spec }: PlanRequest, after: Facts): Instructions | undefi
   if (canAgree(after) || lost.length === 0) return undefined;
   const gone = lost.map(([name]) => name);
   const recover: Remedy = { kind: "recover", gone };
-  const bringBack = byHand`bring ${namesText(gone)} back, and run the same command again`;
+  const bringBack = repeating`bring ${namesText(gone)} back, and run the same command again`;
   const [they, are] = gone.length === 1 ? ["it", "is"] : ["they", "are"];
   return lost.every(([, { membership }]) => membership === "former")
     ? adviceFor(spec, recover, onlyIf(`${they} can still run with the old data`, bringBack))
@@ -111,9 +110,7 @@ function rolling(request: PlanRequest, after: Facts, problem: typeof refuse): Pr
   }
   const name = unsettledMember(request, after) ?? "";
   const message = `${what}, which needs every member: ${name} ${describeUnsettled(after.members[name])}`;
-  return [
-    problem("E_NO_SPARE", name, message, "bring it back, or take it out of the file, and run the same command again"),
-  ];
+  return [problem("E_NO_SPARE", name, message, generally(byHand`bring it back, or take it out of the file`, again))];
 }
 
 const anyoneRuns = (now: Facts): boolean =>

@@ -1,4 +1,5 @@
 import { QuorateError } from "../../base/errors/errors.js";
+import { again, byHand, joined } from "../../base/errors/advice.js";
 import { asEtcdError, type Member } from "../../adapters/etcd/cluster.js";
 import { withFindings } from "../observe/facts.js";
 import type { StepBase, StepKind } from "./step.js";
@@ -27,10 +28,9 @@ export const bumpRevision: StepKind<BumpRevision> = {
   effect: (_step, now) => withFindings(now, { bumped: true }),
   run: ({ member, to }, context) =>
     advance(context.world.cluster.member(context.urlOf(member)), BigInt(to)).catch((error: unknown) => {
-      const next = "run the same command again; with an alarm that rejects writes, add --bump-revision 0";
       throw new QuorateError("E_CHANGE_REFUSED", `the revision was not advanced: ${asEtcdError(error).message}`, {
         where: member,
-        next,
+        remedies: [again, joined("; ", byHand`with an alarm that rejects writes, add --bump-revision 0`)],
       });
     }),
 };

@@ -1,4 +1,5 @@
 import { QuorateError } from "../../base/errors/errors.js";
+import { again, byHand } from "../../base/errors/advice.js";
 import { compareVersions } from "../../base/versions/versions.js";
 import { withFindings } from "../observe/facts.js";
 import type { StepBase, StepKind } from "./step.js";
@@ -38,7 +39,7 @@ export const checkV2Store: StepKind<CheckV2Store> = {
     if (said === "missing")
       throw new QuorateError("E_V2_CONTENT", `${etcdutl} is missing on ${member}, so its v2 store cannot be checked`, {
         where: member,
-        next: "give a release that has etcdutl, and run the same command again",
+        remedies: [byHand`give a release that has etcdutl`, again],
       });
     throw new QuorateError("E_V2_CONTENT", `etcd 3.6 would not start on the data of ${member} in ${data}`, {
       where: member,

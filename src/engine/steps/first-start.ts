@@ -6,6 +6,7 @@ import type { ListedMember } from "../../adapters/etcd/cluster.js";
 import type { OwnersProgram } from "../../adapters/host/places/supervisor.js";
 import { supervisorOf } from "../../adapters/host/places/supervisors.js";
 import { QuorateError } from "../../base/errors/errors.js";
+import { again, byHand } from "../../base/errors/advice.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import { machinePlaceOf } from "../../cluster-file/target.js";
 import { throwAwayUnit } from "../../cluster-file/throw-away-unit.js";
@@ -70,6 +71,6 @@ export async function startOnce(
   throw new QuorateError("E_MEMBER_FAILED", `etcd on ${member.name} did not catch up with the others`, {
     where: member.name,
     found: log,
-    next: "correct what its log shows, and run the same command again",
+    remedies: [byHand`correct what its log shows`, again],
   });
 }

@@ -1,5 +1,7 @@
 import { memberNamed, type MemberSpec } from "../../cluster-file/spec.js";
 import { QuorateError } from "../../base/errors/errors.js";
+import { again, byHand, joined } from "../../base/errors/advice.js";
+import type { Remedy } from "../../base/errors/remedy.js";
 import type { HostAction, OwnedPath, Owner, Reachable } from "../../adapters/host/host.js";
 import { failureIn } from "../diagnosis/etcd-failure.js";
 import { withFindings } from "../observe/facts.js";
@@ -71,7 +73,7 @@ async function changeTrust(step: TrustStep, context: StepContext): Promise<void>
     : trustCas.run(step, context, undefined);
 }
 
-const otherwise = "run the same command again; if this check is wrong, add --skip-host-checks";
+const againOrSkip: readonly Remedy[] = [again, joined("; ", byHand`if this check is wrong, add --skip-host-checks`)];
 
 async function demandReady({ member, unit }: TryHost, { spec, world }: StepContext): Promise<void> {
   let log: string | undefined;
@@ -81,7 +83,7 @@ async function demandReady({ member, unit }: TryHost, { spec, world }: StepConte
   throw new QuorateError("E_RESTORE_TRIAL", `etcd does not start on ${member} with its new unit: ${cause}`, {
     where: member,
     found: log,
-    next: `correct the cause, and ${otherwise}`,
+    remedies: [byHand`correct the cause`, ...againOrSkip],
   });
 }
 
@@ -94,7 +96,7 @@ async function demandAccepted(step: TryHost, context: StepContext): Promise<void
     if (obstacle !== undefined)
       throw new QuorateError("E_RESTORE_TRIAL", obstacle.message, {
         where: member,
-        next: `${obstacle.next}, and ${otherwise}`,
+        remedies: [obstacle.remedy, ...againOrSkip],
       });
     if (route.isNamed === undefined || route.connection === undefined)
       context.warn(`the way to ${route.peer.name} could not be checked in full; that needs ip, getent and bash`);
@@ -106,7 +108,7 @@ function obstacleOn(
   member: string,
   names: readonly string[],
   { spec, hostOf }: StepContext,
-): { readonly message: string; readonly next: string } | undefined {
+): { readonly message: string; readonly remedy: Remedy } | undefined {
   const other = hostOf(peer.name);
   // Where no old member listens yet, a refusal shows that the packets arrive.
   const listens = other?.reach === "reachable" && listensAsBefore(other, memberNamed(spec, peer.name));
@@ -114,12 +116,12 @@ function obstacleOn(
   if (connection !== undefined && !passes)
     return {
       message: `${member} cannot connect to port ${peer.port} of ${peer.name} at ${peer.address}: ${connection}`,
-      next: "check the firewalls and routes of both hosts",
+      remedy: byHand`check the firewalls and routes of both hosts`,
     };
   if (isNamed !== false) return undefined;
   return {
     message: `${peer.name} would refuse ${member}, which dials from ${source}: its peer certificate will name only ${names.join(", ")}`,
-    next: howToName(spec, member, source),
+    remedy: byHand`${howToName(spec, member, source)}`,
   };
 }
 

@@ -2,6 +2,7 @@
 import { existsSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { QuorateError } from "../../base/errors/errors.js";
+import { repeating } from "../../base/errors/advice.js";
 import { createFile, demandNoFile } from "../../cluster-file/write-file.js";
 import { askAt } from "../../engine/observe/settings/routes.js";
 import { clientCredentialsOf } from "../connect/discovery/member-certificates.js";
@@ -72,7 +73,7 @@ async function onlyMemberHere(unit: string | undefined): Promise<FoundHere> {
     });
   if (!here.observed.root)
     throw new QuorateError("E_NOT_ROOT", "only root can read how etcd was started", {
-      next: "run the same command with sudo",
+      remedies: [repeating`run the same command with sudo`],
     });
   return here;
 }

@@ -2,6 +2,7 @@
 import { EtcdError, ifEtcdFails, type Member } from "../../adapters/etcd/cluster.js";
 import type { Host } from "../../adapters/host/host.js";
 import { QuorateError } from "../../base/errors/errors.js";
+import { again, byHand } from "../../base/errors/advice.js";
 import { endpointAfter } from "../../engine/observe/failed-request.js";
 import type { World } from "../../world/world.js";
 import { nameOf, type AskedMember, type DiscoveredMember } from "../connect/discovery/discovered-member.js";
@@ -27,7 +28,7 @@ export async function askMember(
     const file = line === undefined ? path : `${path}:${line}`;
     throw new QuorateError("E_ADOPT_LAYOUT", `${file}, the configuration of etcd on ${where}, ${what}`, {
       where,
-      next: "correct that file, and run the same command again",
+      remedies: [byHand`correct that file`, again],
     });
   }
   if (found.process === undefined && Object.keys(found.flags).length === 0)

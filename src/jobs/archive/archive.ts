@@ -1,6 +1,7 @@
 /** Archives every change between backups. It only reads from the cluster, so it needs neither a plan nor the lock. */
 import { EtcdError, type Member, type MemberStatus } from "../../adapters/etcd/cluster.js";
 import { QuorateError, QuorateErrors } from "../../base/errors/errors.js";
+import { repeating } from "../../base/errors/advice.js";
 import { compareVersions } from "../../base/versions/versions.js";
 import type { Connection } from "../../cluster-file/connection.js";
 import { catchUp, farBehind } from "../../data/archive/catch-up.js";
@@ -171,7 +172,7 @@ function demandArchivable(store: Writer["store"], { clusterId, version }: Member
   demandSameCluster(store, clusterId);
   if (compareVersions(version, "3.4.0") >= 0) return;
   throw new QuorateError("E_USAGE", `the archive needs etcd 3.4 or later, and the cluster runs ${version}`, {
-    next: "take backups instead: run the same command with `backup` in place of `archive`",
+    remedies: [repeating`take backups instead: run the same command with \`backup\` in place of \`archive\``],
   });
 }
 

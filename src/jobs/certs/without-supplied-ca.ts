@@ -3,6 +3,7 @@ import { dirname, relative } from "node:path";
 import { isMap, isScalar, parseDocument, visit } from "yaml";
 import { allowedPeerName } from "../../adapters/pki/names.js";
 import { QuorateError } from "../../base/errors/errors.js";
+import { again, byHand } from "../../base/errors/advice.js";
 import { withLineFeeds } from "../../base/files/user-text.js";
 import type { Spec, SuppliedPair } from "../../cluster-file/spec.js";
 
@@ -64,5 +65,5 @@ const isPath = (value: unknown): boolean => isScalar(value) && String(value.valu
 const notEditable = ({ file }: Spec): QuorateError =>
   new QuorateError("E_CA_GIVEN", `${file}: \`tls\` shares values by YAML anchors, so quorate cannot take the CA out`, {
     where: file,
-    next: "write these values out, and run the same command again",
+    remedies: [byHand`write these values out`, again],
   });

@@ -3,6 +3,7 @@ import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { asHealed } from "../../adapters/records/healing.js";
 import { QuorateError } from "../../base/errors/errors.js";
+import { byHand, joined } from "../../base/errors/advice.js";
 import { specBehind, type Connection } from "../../cluster-file/connection.js";
 import { readConnectionFile, type ConnectionReading } from "../../cluster-file/load-connection.js";
 import { needsHosts } from "../../cluster-file/needs-hosts.js";
@@ -87,8 +88,8 @@ function namedBy({ connect, fileWins, find, isForRepair }: Access): NonNullable<
 
 function withOtherWay(error: unknown): unknown {
   if (!(error instanceof QuorateError) || error.code !== "E_NO_FILE") return error;
-  const next = `${error.next}; any running etcd can be named with --endpoints`;
-  return error.changed(error.message, { next });
+  const otherWay = joined("; ", byHand`any running etcd can be named with --endpoints`);
+  return error.changed(error.parts, { remedies: [...error.instructions.remedies, otherWay] });
 }
 
 const onlyEndpoints = (file: string): QuorateError =>

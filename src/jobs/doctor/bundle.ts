@@ -1,6 +1,7 @@
 /** The evidence in a file, so that it can be judged elsewhere. */
-import { adviceWord } from "../../base/errors/advice.js";
+import { byHand, withoutCluster } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
+import type { Remedy } from "../../base/errors/remedy.js";
 import { mebibyte, readBounded, whyUnreadable } from "../../base/files/bounded-file.js";
 import { parseRecord, recordText } from "../../base/files/record-format.js";
 import type { ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
@@ -15,7 +16,10 @@ export const bundleText = (evidence: ClusterEvidence): string => recordText(kind
 export async function readBundle(path: string): Promise<ClusterEvidence> {
   const text = textOf(path);
   if (!/"kind":\s*"bundle of doctor"/.test(text))
-    throw new QuorateError("E_BUNDLE", `${path} is not a bundle of doctor`, { where: path, next: otherFlag(path) });
+    throw new QuorateError("E_BUNDLE", `${path} is not a bundle of doctor`, {
+      where: path,
+      remedies: [otherFlag(path)],
+    });
   const { value } = parseRecord(kind, text, path);
   if (value === undefined) throw damagedBundle(path, "it is cut, or not JSON");
   const { evidence } = value as { readonly evidence?: unknown };
@@ -35,15 +39,19 @@ function withPlatform(evidence: ClusterEvidence): ClusterEvidence {
 export const damagedBundle = (path: string, found: string): QuorateError =>
   new QuorateError("E_BUNDLE", `${path} is damaged`, { where: path, found, next: "copy it again, or save a new one" });
 
-const otherFlag = (path: string): string => `if it is a log, run \`quorate doctor --logs ${adviceWord(path)}\``;
+const otherFlag = (path: string): Remedy => byHand`if it is a log, run ${withoutCluster("doctor", "--logs", path)}`;
 
 function textOf(path: string): string {
   try {
     return readBounded(path, mostBytes).toString();
   } catch (cause) {
     const why = whyUnreadable(cause);
-    const ofFolder = `if it is a data directory, run \`quorate doctor --data-dir ${adviceWord(path)}\``;
-    const next = why === "EISDIR" ? ofFolder : /^E[A-Z]+$/.test(why) ? "check the path" : otherFlag(path);
-    throw new QuorateError("E_BUNDLE", `${path} cannot be read as a bundle: ${why}`, { where: path, next, cause });
+    const ofFolder = byHand`if it is a data directory, run ${withoutCluster("doctor", "--data-dir", path)}`;
+    const remedy = why === "EISDIR" ? ofFolder : /^E[A-Z]+$/.test(why) ? byHand`check the path` : otherFlag(path);
+    throw new QuorateError("E_BUNDLE", `${path} cannot be read as a bundle: ${why}`, {
+      where: path,
+      remedies: [remedy],
+      cause,
+    });
   }
 }

@@ -75,7 +75,7 @@ function withClientDeadline(world: World, deadlineMs: number): World {
 
 /** Other kinds of remedy could make `doctor --fix` take the finding for a fault of a member. */
 function asEvidence({ client, code, message, expected, next, remedies }: ClientProblem): ListedClientEvidence {
-  const isByHand = remedies?.every((remedy) => remedy.kind === "by-hand") === true;
+  const isByHand = remedies?.every((remedy) => remedy.kind === "by-hand" || remedy.kind === "repeat") === true;
   return {
     client,
     code,

@@ -142,8 +142,8 @@ async function givesNoAnswer(name: string, { asking }: Examining): Promise<boole
 /** @returns why, in a clause */
 function failureOf(error: unknown): string {
   if (!(error instanceof QuorateError)) throw error;
-  const { code, message, next, details } = error;
-  if (code === "E_CONTAINER_DENIED" || details.next !== undefined) return `${message}; ${next}`;
+  const { code, message, next, details, hasOwnAdvice } = error;
+  if (code === "E_CONTAINER_DENIED" || hasOwnAdvice) return `${message}; ${next}`;
   return details.found ?? message;
 }
 

@@ -145,7 +145,8 @@ function refusalIn(result: ChangeResult | QuorateError, repair: string, { signal
     result instanceof QuorateError ? result : result.problems.find(({ severity }) => severity === "refuse");
   if (obstacle === undefined || signal?.aborted === true) return undefined;
   const { code, message, next = catalogue[code].next } = obstacle;
-  return { repair, code, message, next };
+  const hasOwnAdvice = obstacle instanceof QuorateError ? obstacle.hasOwnAdvice : obstacle.next !== undefined;
+  return { repair, code, message, next, ...(code === "E_BACKUP_ABSENT" && !hasOwnAdvice && { foundNoBackup: true }) };
 }
 
 /** No certificate is issued in the worlds of this context, and no warning speaks of a repair that is only planned. */

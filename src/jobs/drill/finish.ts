@@ -1,6 +1,7 @@
 /** Ends what the last drill has left, if it was killed or its repair has failed. */
 import type { DrillReport, Loss } from "../../adapters/records/drill-report.js";
 import { QuorateError } from "../../base/errors/errors.js";
+import { again, byHand } from "../../base/errors/advice.js";
 import { runName } from "../../engine/apply/apply.js";
 import { holderOf, takeLock } from "../../engine/apply/lock.js";
 import { firstOf } from "../../engine/plan/rules/reliable-members.js";
@@ -93,7 +94,7 @@ async function finishRepair(
   const healed = await repairLoss(context, site, { ...options, loss, action });
   if (healed.outcome !== "repaired" || healed.result === undefined)
     throw new QuorateError("E_DRILL", `the repair is not finished: ${healed.text}`, {
-      next: "resolve the cause, and run the same command again",
+      remedies: [byHand`resolve the cause`, again],
     });
   const drill = finishedReport(last, healed);
   await recordDrill(world.ledger, drill);

@@ -1,6 +1,7 @@
 /** Healing's part in lose-data and lose-host. */
 import type { Loss } from "../../adapters/records/drill-report.js";
 import { QuorateError, QuorateErrors } from "../../base/errors/errors.js";
+import { again, byHand } from "../../base/errors/advice.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import { errorOf } from "../../data/backup/failure.js";
 import type { HostSite } from "../../world/upkeep-world.js";
@@ -45,7 +46,7 @@ export class DrillHealing implements Healing {
     for (const spare of spares) await this.#trySpare(spare, member, false);
     if (spares.some(({ name }) => this.#spares[name]?.why === undefined)) return undefined;
     throw new QuorateError("E_DRILL", `no spare has passed the rehearsal: ${this.#faultsOfSpares()}`, {
-      next: "resolve that, and run the same command again",
+      remedies: [byHand`resolve that`, again],
     });
   }
 

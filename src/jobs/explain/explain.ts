@@ -1,6 +1,7 @@
 /** What an error code means and what to do about it, from the reference that comes with the package. */
 import { catalogue } from "../../base/errors/catalogue.js";
 import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
+import { byHand, withoutCluster } from "../../base/errors/advice.js";
 import { packageText } from "../../base/files/package-file.js";
 
 export interface Explanation {
@@ -16,8 +17,8 @@ export interface Explanation {
 export function explain(asked: string): Explanation {
   const code = asked.toUpperCase();
   if (!isCode(code)) {
-    const next = "see `quorate explain` for all of them";
-    throw new QuorateError("E_USAGE", `there is no error code ${asked}`, { found: asked, next });
+    const remedies = [byHand`see ${withoutCluster("explain")} for all of them`];
+    throw new QuorateError("E_USAGE", `there is no error code ${asked}`, { found: asked, remedies });
   }
   const page = packageText("docs", "reference", "errors.md");
   const { title, next } = catalogue[code];

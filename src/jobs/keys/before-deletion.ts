@@ -1,6 +1,6 @@
 /** The keys from just before a deletion, as the source of a restore. */
 import { keepHistory, savePossibleValues } from "../../adapters/records/saved-histories.js";
-import { adviceWord, byHand } from "../../base/errors/advice.js";
+import { adviceWord, byHand, repeating } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { hasClusterFile } from "../../cluster-file/connection.js";
 import type { KeyOrigin, KeySet } from "../../data/keys/key-set.js";
@@ -108,7 +108,9 @@ async function noChoice(
       ? `there are ${open.length} deletions ${what}`
       : `there is no deletion ${JSON.stringify(absent)} ${what}`;
   return new QuorateError("E_WHICH_DELETION", message, {
-    next: `choose one by its ID: run the same command with, for example, \`--deletion ${adviceWord(example)}\``,
+    remedies: [
+      repeating`choose one by its ID: run the same command with, for example, \`--deletion ${adviceWord(example)}\``,
+    ],
   });
 }
 

@@ -5,6 +5,7 @@
 import { asEtcdError, type Member } from "../../adapters/etcd/cluster.js";
 import { saveHistory, type SavedHistories } from "../../adapters/records/saved-histories.js";
 import { QuorateError } from "../../base/errors/errors.js";
+import { again, byHand, joined } from "../../base/errors/advice.js";
 import type { Connection } from "../../cluster-file/connection.js";
 import { stopIfAborted } from "../../data/backup/failure.js";
 import type { Transfer } from "../../data/backup/fetch.js";
@@ -38,7 +39,7 @@ export async function readHistoryOf<T>(
     stopIfAborted(transfer.signal);
     if (error instanceof QuorateError) throw error;
     throw new QuorateError("E_KEYS_READ", `etcd's history cannot be saved: ${asEtcdError(error).message}`, {
-      next: "run the same command again; with authentication, a snapshot needs a user with the role root",
+      remedies: [again, joined("; ", byHand`with authentication, a snapshot needs a user with the role root`)],
     });
   }
 }

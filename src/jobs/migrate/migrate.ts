@@ -1,5 +1,6 @@
 import { resolve } from "node:path";
 import { QuorateError, QuorateErrors } from "../../base/errors/errors.js";
+import { again, byHand, joined } from "../../base/errors/advice.js";
 import { lineOf } from "../../base/versions/versions.js";
 import { containerIn, program } from "../../platforms/bitnami/migration/translate.js";
 import { openUpkeep } from "../../world/open-upkeep.js";
@@ -97,7 +98,11 @@ async function testedBackup({ connection, world }: ConnectedSite, options: JobOp
   if (verified !== undefined && verified.proven.length > 0) return verified.name;
   throw new QuorateError("E_MIGRATE", "the test restore of the backup has not worked; nothing was changed", {
     found: problems.map(({ code, message }) => `${message} (${code})`).join("\n"),
-    next: "correct that, and run the same command again; a test restore needs etcd on PATH, or a way to download it",
+    remedies: [
+      byHand`correct that`,
+      again,
+      joined("; ", byHand`a test restore needs etcd on PATH, or a way to download it`),
+    ],
   });
 }
 

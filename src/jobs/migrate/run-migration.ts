@@ -2,7 +2,8 @@
 import { randomUUID } from "node:crypto";
 import { ifEtcdFails } from "../../adapters/etcd/cluster.js";
 import { QuorateError } from "../../base/errors/errors.js";
-import { quorateText } from "../../base/errors/instructions.js";
+import { again, byHand, joined, quorate } from "../../base/errors/advice.js";
+import { adviceFor } from "../../platforms/of-cluster.js";
 import { LeaseLock } from "../../engine/apply/lease-lock.js";
 import { holderOf } from "../../engine/apply/lock.js";
 import { healthDeadline } from "../../engine/observe/health.js";
@@ -145,9 +146,13 @@ class Mover {
   #stopped(why: string): QuorateError {
     const { connection } = this.site;
     const undo =
-      this.run.goal.direction === "forward" ? `, or go back with ${quorateText(connection, "migrate", "--undo")}` : "";
-    return new QuorateError("E_MIGRATE", `no further pod is replaced: ${why}`, {
-      next: `find the cause with ${quorateText(connection, "doctor")}; then run the same command again${undo}`,
-    });
+      this.run.goal.direction === "forward"
+        ? [joined(", or ", byHand`go back with ${quorate("migrate", "--undo")}`)]
+        : [];
+    return new QuorateError(
+      "E_MIGRATE",
+      `no further pod is replaced: ${why}`,
+      adviceFor(connection, byHand`find the cause with ${quorate("doctor")}`, joined("; then ", again), ...undo),
+    );
   }
 }

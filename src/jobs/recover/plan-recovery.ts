@@ -1,5 +1,6 @@
 /** Diagnose a cluster, and plan the change that its case needs. */
 import { ifQuorateError } from "../../base/errors/errors.js";
+import { adviceOf, withAdvice } from "../../base/errors/advised.js";
 import { memberNamed, type Spec } from "../../cluster-file/spec.js";
 import type { NewData } from "../../data/salvage/order.js";
 import { gatherEvidence } from "../../engine/diagnosis/evidence/gather.js";
@@ -137,8 +138,8 @@ function withFolders(diagnosis: Diagnosis, { spec, observation }: Survey): Diagn
   return { ...diagnosis, folders: restoreFolders(survivor, reachableHost(observation, survivor.name), token) };
 }
 
-const lacksCause = ({ code, next }: Objection): boolean =>
-  (code === "E_QUORUM_ALIVE" || code === "E_MAY_SERVE") && next === undefined;
+const lacksCause = (objection: Objection): boolean =>
+  ["E_QUORUM_ALIVE", "E_MAY_SERVE"].includes(objection.code) && objection.next === undefined;
 
 /** Adds the cause to a recovery that is refused because members run, but cannot be asked or cannot reach each other. */
 async function explainRefusal(diagnosed: Diagnosed, spec: Spec, world: World): Promise<Diagnosed> {
@@ -161,9 +162,10 @@ export function withCauses(objection: Objection, all: readonly Cause[], first: s
   const own = all.filter(({ members }) => member === undefined || members.length === 0 || members.includes(member));
   const causes = own.filter((cause) => !isForRecover(cause));
   if (causes.length === 0 && own.length > 0 && code === "E_QUORUM_ALIVE") return objection;
-  const { text, next } = explainCauses(causes, member ?? first);
+  const { text, ...advice } = explainCauses(causes, member ?? first);
   // A known cause does not end by itself, so there is nothing to wait for.
-  return { ...(causes.length === 0 ? objection : { code, member }), message: `${message}. ${text}`, next };
+  const kept: Objection = causes.length === 0 ? objection : { code, member, message };
+  return { ...withAdvice(kept, adviceOf(advice)), message: `${message}. ${text}` };
 }
 
 /** @returns the step whose data is to be made now, if there is one */

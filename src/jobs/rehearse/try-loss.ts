@@ -1,5 +1,6 @@
 /** Chooses the member list and makes the plan again, from what the loss of some members' data would leave. */
 import { QuorateError } from "../../base/errors/errors.js";
+import { adviceOf } from "../../base/errors/advised.js";
 import type { MemberList } from "../../cluster-file/member-list.js";
 import type { MemberSpec } from "../../cluster-file/spec.js";
 import { wasFound } from "../../cluster-file/target.js";
@@ -30,9 +31,11 @@ export function lossTrials(planned: Planned, stored: readonly MemberList[]): Tri
     const { problems } = planOf(left, { goal: plan.goal, replaceData });
     const refusal = problems.find(({ severity }) => severity === "refuse");
     if (refusal === undefined) return undefined;
-    throw new QuorateError(refusal.code, `after the loss of ${names.join(", ")}: ${refusal.message}`, {
-      next: refusal.next,
-    });
+    throw new QuorateError(
+      refusal.code,
+      `after the loss of ${names.join(", ")}: ${refusal.message}`,
+      adviceOf(refusal),
+    );
   }
   const found = wasFound(spec) ? victims.filter(({ name }) => reachableHost(observation, name)) : [];
   return [

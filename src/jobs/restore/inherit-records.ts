@@ -4,6 +4,7 @@ import { mkdir, rename, rm } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { pkiFolder } from "../../adapters/pki/files.js";
 import { QuorateError } from "../../base/errors/errors.js";
+import { repeating, withoutCluster } from "../../base/errors/advice.js";
 import { makeRecordsFolder, syncFolder, writeNew } from "../../base/files/durable-file.js";
 import { inspectFile, type FileState } from "../../cluster-file/file-context.js";
 import { loadSpec } from "../../cluster-file/load.js";
@@ -41,7 +42,7 @@ export async function inheritRecords(context: Context, options: BackupChoice & J
       if (clusterFile === "")
         throw new QuorateError("E_NO_FILE", `backup ${backup.name} has no cluster file`, {
           where: file,
-          next: "write one with `quorate init`, and restore again",
+          remedies: [repeating`write one with ${withoutCluster("init")}, and restore again`],
         });
       createFile(cwd, file, clusterFile);
       options.onEvent?.({ type: "file-inherited", backup: backup.name });

@@ -1,7 +1,7 @@
 /** Decides who the users of a restored cluster are, so that old data never switches authentication off. */
 import { join } from "node:path";
 import type { Hidden } from "../../adapters/pki/passwords.js";
-import { byHand, otherwise, quorate, withFile } from "../../base/errors/advice.js";
+import { byHand, otherwise, quorate, repeating, withFile } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { inWorkFolder } from "../../base/files/work-folder.js";
 import type { AuthSpec } from "../../cluster-file/auth-spec.js";
@@ -81,7 +81,7 @@ function wouldSwitchOff(present: PresentAuth | undefined, { fetched, words }: Au
   return new QuorateError("E_AUTH_OFF", `${fetched.title} has no authentication, but ${sign}`, {
     found: "the present users and roles cannot be read; nothing was changed",
     remedies: [
-      withFile(byHand`name the users and roles under \`auth\` in the cluster file, and run the same command again`),
+      withFile(repeating`name the users and roles under \`auth\` in the cluster file, and run the same command again`),
       otherwise(byHand`to give every client full access, add --accept-no-auth, as in ${accepting}`),
     ],
   });

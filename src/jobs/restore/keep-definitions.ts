@@ -1,6 +1,7 @@
 /** Gives a restore the present `config` and `initialize` of Patroni, where the old cluster still serves them. */
 import { ifEtcdFails, type Member, type MemberStatus } from "../../adapters/etcd/cluster.js";
 import { QuorateError } from "../../base/errors/errors.js";
+import { again, byHand, joined } from "../../base/errors/advice.js";
 import { sha256Of } from "../../base/files/digest.js";
 import { everyone } from "../../cluster-file/spec.js";
 import { liveIdentity } from "../../data/backup/live-lineage.js";
@@ -59,7 +60,7 @@ export async function demandSameDefinitions(surveyed: Survey, world: World, prep
   if ((await answersTo(read.names, surveyed, world)).every(({ digest }) => digest === read.digest)) return;
   throw new QuorateError("E_REFUSED", "Patroni's `config` or `initialize` has changed since the restore was planned", {
     where: surveyed.spec.name,
-    next: "run the same command again; no data was replaced",
+    remedies: [again, joined("; ", byHand`no data was replaced`)],
   });
 }
 

@@ -1,5 +1,5 @@
 /** Adds to a survey what a restore needs: continues the one that the hosts record, or prepares a new one. */
-import { byHand, quorate } from "../../base/errors/advice.js";
+import { byHand, quorate, repeating } from "../../base/errors/advice.js";
 import { everyone, type MemberSpec } from "../../cluster-file/spec.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { factsOf } from "../../engine/observe/facts-of.js";
@@ -134,7 +134,7 @@ function toContinue(
   if (isSame) return record;
   return new QuorateError("E_UNFINISHED", `the restore of ${record.source} is unfinished`, {
     remedies: [
-      byHand`to continue the unfinished restore, run ${quorate("restore")}; to abandon it and begin the restore that you asked for, add --anew`,
+      repeating`to continue the unfinished restore, run ${quorate("restore")}; to abandon it and begin the restore that you asked for, add --anew`,
     ],
   });
 }

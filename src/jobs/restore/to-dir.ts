@@ -1,5 +1,6 @@
 import { resolve } from "node:path";
 import { QuorateError } from "../../base/errors/errors.js";
+import { repeating } from "../../base/errors/advice.js";
 import { inWorkFolder } from "../../base/files/work-folder.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { asFailure } from "../../data/backup/failure.js";
@@ -67,7 +68,9 @@ async function demandKeptAuth(fetched: FetchedSnapshot, spec: Spec | undefined):
   if (witness === undefined) return;
   throw new QuorateError("E_AUTH_OFF", `${fetched.title} has no authentication, but ${witness} has it enabled`, {
     found: "data directories get only the users of their backup; nothing was written",
-    next: "to give every client full access, run the same command with --accept-no-auth; or name a later backup",
+    remedies: [
+      repeating`to give every client full access, run the same command with --accept-no-auth; or name a later backup`,
+    ],
   });
 }
 

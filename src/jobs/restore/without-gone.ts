@@ -1,6 +1,7 @@
 /** A restore without a cluster file makes a cluster of the members that were found, once the others are gone. */
 import { EtcdError, type Cluster } from "../../adapters/etcd/cluster.js";
 import { QuorateError } from "../../base/errors/errors.js";
+import { again, byHand } from "../../base/errors/advice.js";
 import type { MemberAddresses } from "../../cluster-file/machines.js";
 import { hasSuccessor } from "../../cluster-file/replaced-member.js";
 import { wasFound } from "../../cluster-file/target.js";
@@ -42,7 +43,7 @@ async function demandNoAnswer({ name, clientUrl, peerUrl }: MemberAddresses, clu
   ]);
   if (answers.includes(true))
     throw new QuorateError("E_OLD_MEMBER", `${name} is not gone: it answers, and quorate cannot stop it`, {
-      next: "stop its etcd for good, and run the same command again",
+      remedies: [byHand`stop its etcd for good`, again],
     });
 }
 

@@ -1,7 +1,8 @@
 /** How a job that changes a cluster has ended. */
-import { byHand, quorate } from "../../base/errors/advice.js";
+import { byHand, quorate, repeating } from "../../base/errors/advice.js";
 import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
 import type { Instructions } from "../../base/errors/remedy.js";
+import { generally } from "../../base/errors/instructions.js";
 import type { Report } from "../../engine/apply/apply.js";
 import type { Outcome } from "../../engine/apply/events.js";
 import type { Health } from "../../engine/observe/health.js";
@@ -52,7 +53,7 @@ export function demandSuccess(result: ChangeResult): void {
   if (refusal !== undefined) throw new ChangeError(refusal, result);
   if (outcome === "interrupted") {
     const message = "stopped after the current stage";
-    const advice = report?.rest ?? { next: "make the same call again to continue" };
+    const advice = report?.rest ?? generally(repeating`make the same call again to continue`);
     throw new ChangeError({ code: "E_INTERRUPTED", message, ...advice }, result);
   }
   if (outcome === "failed")

@@ -90,7 +90,7 @@ async function supplyOf(
   const fetched = await world.release.fetch(step.version, step.arch, progress).catch(asFailure);
   if (!(fetched instanceof QuorateError)) return { kind: "release" };
   if (isLastResort && absent.includes(fetched.code)) return { kind: "own", step, programs };
-  return { kind: "missing", problem: refuse(fetched.code, step.member, fetched.message, fetched.next) };
+  return { kind: "missing", problem: refuse(fetched.code, step.member, fetched.message, fetched.advice) };
 }
 
 const elfMagic = Buffer.from("\u007FELF");

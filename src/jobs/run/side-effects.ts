@@ -30,8 +30,8 @@ export async function unreadyPods(
   const kubectl = ["kubectl", ...contextOf(siteOfCluster(connection)), "-n", first.namespace];
   const wait = command(...kubectl, "wait", "--for=condition=Ready", `pod/${first.pod}`, `--timeout=${seconds + 60}s`);
   const message = `etcd serves, but clients that connect through a Service must wait up to ${seconds} s more, until the readiness probe of a pod has passed`;
-  const { next } = adviceFor(connection, byHand`nothing is wrong; ${wait} returns when they can connect`);
-  return [{ code: "E_STOP_EFFECT", member: undefined, severity: "warn", message, next }];
+  const advice = adviceFor(connection, byHand`nothing is wrong; ${wait} returns when they can connect`);
+  return [{ code: "E_STOP_EFFECT", member: undefined, severity: "warn", message, ...advice }];
 }
 
 /**

@@ -2,13 +2,20 @@
 import type { Connection } from "../../cluster-file/connection.js";
 import type { Plan } from "../../engine/plan/plan.js";
 import { usualAdvice } from "../../platforms/of-cluster.js";
+import type { Remedy } from "../../base/errors/remedy.js";
+import { catalogue } from "../../base/errors/catalogue.js";
 
-/** Gives each problem without advice the catalogue's remedies, where that has any. */
+function dependsOnCluster(remedy: Remedy): boolean {
+  if (remedy.access !== undefined || (remedy.kind !== "by-hand" && remedy.kind !== "repeat")) return true;
+  return remedy.words?.some((word) => typeof word === "object" && word.flags !== "none") === true;
+}
+
+/** Gives each problem without advice the catalogue's remedies, where their words depend on the cluster. */
 export function withUsualRemedies(spec: Connection, plan: Plan): Plan {
   const problems = plan.problems.map((problem) => {
     if (problem.next !== undefined) return problem;
-    const advice = usualAdvice(spec, problem.code);
-    return advice.remedies === undefined ? problem : { ...problem, ...advice };
+    const isOfCluster = catalogue[problem.code].remedies?.some(dependsOnCluster) === true;
+    return isOfCluster ? { ...problem, ...usualAdvice(spec, problem.code) } : problem;
   });
   return { ...plan, problems };
 }

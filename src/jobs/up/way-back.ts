@@ -3,7 +3,7 @@
  * plan leads from the present state to that file, so it keeps the quorum like any other.
  */
 import type { RevokedCertificate } from "../../adapters/pki/authority.js";
-import { byHand, quorate, withBlank } from "../../base/errors/advice.js";
+import { again, byHand, joined, quorate, withBlank } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { Remedy } from "../../base/errors/remedy.js";
 import { differingSections, withSections } from "../../cluster-file/text/sections.js";
@@ -57,7 +57,9 @@ export function earlierFile({ past, last }: WayBack, present: string, where: str
       where,
       found: `edits of ${unapplied.join(", ")}`,
       remedies: [
-        byHand`take these edits out, and run the same command again; or change the cluster file by hand, and see ${quorate("plan")}`,
+        byHand`take these edits out`,
+        again,
+        joined("; ", byHand`or change the cluster file by hand, and see ${quorate("plan")}`),
       ],
     },
   );

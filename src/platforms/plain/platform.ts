@@ -1,6 +1,6 @@
 /** etcd that is run by something unknown. Its way is that of every platform, as far as that has none of its own. */
 import { command, etcdctl, namesText, quorate, withBlank } from "../../base/errors/advice.js";
-import { repeatText } from "../../base/errors/instructions.js";
+import type { Spoken } from "../../base/errors/instructions.js";
 import type { ByHand, Command, Remedy, RemedyOf } from "../../base/errors/remedy.js";
 import { size } from "../../base/files/size-text.js";
 import type { Platform } from "../platform.js";
@@ -15,7 +15,7 @@ import { addVolumeByBackup } from "./volume.js";
 
 export const plain: Platform = { id: "plain", name: "plain etcd", recognizes: () => true, translate: () => undefined };
 
-export function plainWay(remedy: Exclude<Remedy, ByHand>, site: Site): readonly Remedy[] {
+export function plainWay(remedy: Exclude<Remedy, Spoken>, site: Site): readonly Remedy[] {
   switch (remedy.kind) {
     case "start":
     case "stop":
@@ -88,8 +88,6 @@ export function plainWay(remedy: Exclude<Remedy, ByHand>, site: Site): readonly 
     case "by-platform":
       if (remedy.change !== undefined) return [{ kind: "change-settings", members: [], change: remedy.change }];
       return remedy.usual ?? [say`see to the ${remedy.topic} with the tool that has set the cluster up`];
-    case "repeat":
-      return [say`${repeatText}`];
     case "replace-ca":
       return renewCa(site);
   }

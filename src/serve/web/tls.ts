@@ -38,7 +38,7 @@ export async function tlsOf(config: ServeConfig, now = Date.now()): Promise<{ ce
       where: files.cert,
       expected: "a certificate and its key, as PEM",
       found: (cause as Error).message,
-      next: cause instanceof QuorateError ? cause.details.next : undefined,
+      ...(cause instanceof QuorateError && cause.hasOwnAdvice && cause.advice),
       cause,
     });
   }

@@ -51,9 +51,15 @@ function commandsIn(text: string): string[][] {
   return [...text.matchAll(/`(quorate [^`]+)`/g)].map(([, command = ""]) => command.split(" "));
 }
 
+/** Such steps only separate a correction from the repetition of the run. */
+const onlyRepeat = (steps: readonly AdvisedStep[]): boolean =>
+  steps.length > 1 &&
+  steps.some(({ text }) => /\bsame command\b/.test(text)) &&
+  steps.every((step) => step.if === undefined && step.commands.length === 0);
+
 /** A report without steps has its advice as prose, in which a sentence may begin with its condition. */
 function stepsOf({ steps, next = "" }: Report): readonly AdvisedStep[] {
-  if (steps !== undefined && steps.length > 0) return steps;
+  if (steps !== undefined && steps.length > 0 && !onlyRepeat(steps)) return steps;
   const sentences = next.split(/(?<=[.;])\s+/).filter(Boolean);
   return sentences.map((sentence) => {
     const [, condition, text = sentence] = /^(?:or,? )?if (.+?)[,:] (.*)$/i.exec(sentence) ?? [];

@@ -15,7 +15,7 @@ export function failureOf(name: string, command: Pick<Command, "intent">, answer
   const words = answer.stderr.trim().slice(-4_000);
   const found = words === "" ? `exit status ${answer.status}` : words;
   const fail = (code: ErrorCode, why = lastLine(found)): QuorateError =>
-    new QuorateError(code, `${name}: could not ${command.intent}: ${why}`, { where: name, found });
+    new QuorateError(code, { subject: name, text: `could not ${command.intent}: ${why}` }, { where: name, found });
   const { digestMismatch, inTheWay, link, denied, cannotDrill } = scriptStatus;
   if (answer.status === digestMismatch) return fail("E_HOST_DIGEST", "the content arrived changed or incomplete");
   if (answer.status === inTheWay) return fail("E_HOST_IN_THE_WAY");
@@ -39,5 +39,5 @@ const lost = ["E_HOST_LOST", "the connection was lost before the host had answer
 export function lostShell(name: string, ending: Ending): QuorateError {
   const details = { where: name, ...(ending.stderr === "" ? {} : { found: ending.stderr }), cause: ending.cause };
   const [code, message] = endings[ending.reason] ?? lost;
-  return new QuorateError(code, `${name}: ${message}`, details);
+  return new QuorateError(code, { subject: name, text: message }, details);
 }

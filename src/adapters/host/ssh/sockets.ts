@@ -25,12 +25,16 @@ export function privateFolder(): string {
 /** The kernel accepts only a short path for a socket. @throws QuorateError E_SOCKET_PATH */
 export function refuseLongPath(name: string, path: string): void {
   if (Buffer.byteLength(path) <= mostBytes) return;
-  throw new QuorateError("E_SOCKET_PATH", `${name}: the path of a socket for a tunnel is too long`, {
-    where: name,
-    expected: `at most ${mostBytes} bytes`,
-    found: `${Buffer.byteLength(path)} bytes: ${path}`,
-    next: "set TMPDIR to a directory with a shorter path",
-  });
+  throw new QuorateError(
+    "E_SOCKET_PATH",
+    { subject: name, text: "the path of a socket for a tunnel is too long" },
+    {
+      where: name,
+      expected: `at most ${mostBytes} bytes`,
+      found: `${Buffer.byteLength(path)} bytes: ${path}`,
+      next: "set TMPDIR to a directory with a shorter path",
+    },
+  );
 }
 
 /** A control socket is named "c", and ssh first creates it with a suffix of 17 characters. */

@@ -3,7 +3,9 @@
  * of its own, so its messages (in the C locale) decide which error it was.
  */
 import { commandText } from "../../../base/errors/instructions.js";
-import { QuorateError, type ErrorCode } from "../../../base/errors/errors.js";
+import { QuorateError, type ErrorCode, type ErrorDetails } from "../../../base/errors/errors.js";
+import { again, byHand, joined, repeating } from "../../../base/errors/advice.js";
+import type { Remedy } from "../../../base/errors/remedy.js";
 import { lostShell } from "../commands/command-failure.js";
 import type { Ending } from "../shell.js";
 import { hasRecentLogin } from "./recent-logins.js";
@@ -96,15 +98,19 @@ export async function explainSsh(
   const fail = (
     code: ErrorCode,
     message: string,
-    details: { found?: string; expected?: string; next?: string } = {},
+    details: Pick<ErrorDetails, "found" | "expected" | "next" | "remedies"> = {},
   ): QuorateError =>
-    new QuorateError(code, `${name}: ${message}`, {
-      where: target.host,
-      found: words === "" ? `exit status ${ending.status}` : words,
-      cause: ending.cause,
-      next: withDestination(code, target, options),
-      ...details,
-    });
+    new QuorateError(
+      code,
+      { subject: name, text: message },
+      {
+        where: target.host,
+        found: words === "" ? `exit status ${ending.status}` : words,
+        cause: ending.cause,
+        remedies: withDestination(code, target, options),
+        ...details,
+      },
+    );
 
   switch (ending.reason) {
     case "spawn":
@@ -146,7 +152,13 @@ export async function explainSsh(
     return fail(code, message, await hostKeyDetails(code, target, options, words));
   if (code === "E_SSH_REFUSED" && hasRecentLogin(target, options))
     return fail(code, "the host refuses a connection, right after it has accepted a login", {
-      next: "wait a minute, and run the same command again: a firewall may limit the rate of logins, as `ufw limit` does",
+      remedies: [
+        byHand`wait a minute`,
+        joined(
+          ", and ",
+          repeating`run the same command again: a firewall may limit the rate of logins, as \`ufw limit\` does`,
+        ),
+      ],
     });
   if (code === "E_SSH_DENIED") {
     const { encrypted, ...details } = await deniedDetails(target, options, words);
@@ -158,15 +170,15 @@ export async function explainSsh(
 }
 
 /** @returns undefined where the catalogue's next step has no command for this host */
-function withDestination(code: ErrorCode, target: SshTarget, { environment }: SshOptions): string | undefined {
+function withDestination(code: ErrorCode, target: SshTarget, { environment }: SshOptions): Remedy[] | undefined {
   const destination = sshDestination(target, environment).filter((word) => word !== "--");
   const ssh = (...words: readonly string[]): string => commandText({ argv: ["ssh", ...words] });
   if (code === "E_HOST_UNREACHABLE")
-    return `check that ${ssh(...destination, "true")} works from this machine, then run the same command again`;
+    return [byHand`check that ${ssh(...destination, "true")} works from this machine`, joined(", then ", again)];
   if (code === "E_SSH_CONFIG")
-    return `correct what ssh names; ${ssh("-G", ...destination)} shows the effective configuration`;
+    return [byHand`correct what ssh names; ${ssh("-G", ...destination)} shows the effective configuration`];
   if (code === "E_SSH_ALGORITHMS")
-    return `update the older of the two; ${ssh("-v", ...destination)} shows what each offers`;
+    return [byHand`update the older of the two; ${ssh("-v", ...destination)} shows what each offers`];
   return undefined;
 }
 

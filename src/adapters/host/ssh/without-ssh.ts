@@ -3,6 +3,7 @@ import { spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { hostname } from "node:os";
 import { QuorateError } from "../../../base/errors/errors.js";
+import { byHand, repeating, withBlank, withoutCluster } from "../../../base/errors/advice.js";
 import { lostShell } from "../commands/command-failure.js";
 import { remoteCommand } from "../shell-loop.js";
 import { Shell, type Ending } from "../shell.js";
@@ -14,10 +15,16 @@ export const isThisMachine = ({ machine }: SshTarget): boolean => machine === ho
 export function shellWithoutSsh(name: string, target: SshTarget, options: SshOptions): Shell | undefined {
   if (isThisMachine(target)) return openShellHere(name, target, options);
   if (target.isOff !== true) return undefined;
-  throw new QuorateError("E_HOST_UNREACHABLE", `${name}: the cluster file has no SSH for its host`, {
-    where: name,
-    next: "run quorate on that host, or adopt the cluster with `quorate adopt HOST...`",
-  });
+  throw new QuorateError(
+    "E_HOST_UNREACHABLE",
+    { subject: name, text: "the cluster file has no SSH for its host" },
+    {
+      where: name,
+      remedies: [
+        byHand`run quorate on that host, or adopt the cluster with ${withBlank(withoutCluster("adopt", "HOST..."))}`,
+      ],
+    },
+  );
 }
 
 function openShellHere(name: string, { become }: SshTarget, options: SshOptions): Shell {
@@ -36,5 +43,5 @@ const notRoot = (name: string, { stderr, reason }: Ending): QuorateError =>
   new QuorateError("E_NOT_ROOT", `${name} is on this machine, where no shell could be started as root`, {
     where: name,
     found: stderr.trim() || reason,
-    next: "run the same command with sudo",
+    remedies: [repeating`run the same command with sudo`],
   });

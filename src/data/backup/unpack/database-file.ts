@@ -11,6 +11,8 @@ import { digestBytes } from "../../../base/files/snapshot-digest.js";
 import { writeStream } from "../../../base/files/write-stream.js";
 import { withinRoom } from "./extract.js";
 import { readHead, Unusable, type FoundFile } from "./found-file.js";
+import { again, byHand } from "../../../base/errors/advice.js";
+import { generally } from "../../../base/errors/instructions.js";
 
 export interface CheckedDatabase {
   readonly file: FoundFile;
@@ -115,5 +117,5 @@ export async function makeSnapshot({ file, meta }: CheckedDatabase, folder: stri
 /** A running etcd reuses pages, so a copy could mix several states. @throws Unusable */
 export async function demandUnchanged({ path }: FoundFile, { transaction }: BoltMeta): Promise<void> {
   if (metaIn(await readHead(path)).transaction === transaction) return;
-  throw new Unusable("has changed while it was read", "stop the etcd that uses it, and run the same command again");
+  throw new Unusable("has changed while it was read", generally(byHand`stop the etcd that uses it`, again));
 }

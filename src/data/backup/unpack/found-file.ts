@@ -1,6 +1,7 @@
 /** The files of a folder or an archive that may hold etcd's data. */
 import { open } from "node:fs/promises";
 import { QuorateError, type ErrorCode } from "../../../base/errors/errors.js";
+import type { Advised } from "../../../base/errors/remedy.js";
 import { formBytes, type Form } from "./form.js";
 
 export interface FoundFile {
@@ -23,16 +24,16 @@ export const hasEtcdName = (name: string): boolean => databaseName.test(name) ||
 
 /** Why the input gives no snapshot. The entry adds the name of the input. */
 export class Unusable extends Error {
-  readonly next: string | undefined;
+  readonly advice: Advised;
 
   /** @param predicate continues a sentence that begins with the name of the input */
-  constructor(predicate: string, next?: string) {
+  constructor(predicate: string, next?: string | Advised) {
     super(predicate);
-    this.next = next;
+    this.advice = typeof next === "object" ? next : { next };
   }
 
   about(input: string, code: ErrorCode): QuorateError {
-    return new QuorateError(code, `${input} ${this.message}`, { where: input, next: this.next });
+    return new QuorateError(code, `${input} ${this.message}`, { where: input, ...this.advice });
   }
 }
 

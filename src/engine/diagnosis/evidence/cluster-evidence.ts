@@ -100,6 +100,8 @@ export interface RefusalEvidence {
   readonly message: string;
   /** What removes the obstacle, as a clause. */
   readonly next: string;
+  /** No backup was found, and nothing shows where one is. */
+  readonly foundNoBackup?: true | undefined;
   /** The plan has supposed that the hosts which were not reached are gone. Other repairs may still work. */
   readonly isIfGone?: true | undefined;
 }

@@ -5,6 +5,7 @@ import { byHand, joined, namesText, onlyIf, quorate, withBlank } from "../../../
 import { catalogue } from "../../../base/errors/catalogue.js";
 import type { ErrorCode } from "../../../base/errors/errors.js";
 import type { Remedy } from "../../../base/errors/remedy.js";
+import { remediesOf } from "../../../base/errors/advised.js";
 import { isTimeout } from "../../observe/observation.js";
 import { userFlags } from "../evidence/access.js";
 import type { Silence } from "../evidence/api-evidence.js";
@@ -61,7 +62,7 @@ const sshLogin = judgeBySight({
       if (affected.length === 0) return [];
       const members = namesIn(affected);
       const what = `the SSH login fails, through which quorate reaches ${namesText(members)}`;
-      const remedies = [byHand`${catalogue[code].next}`];
+      const remedies = remediesOf(catalogue[code]) ?? [];
       return [{ members, what, evidence: firstWhy(affected), remedies, onlyQuorate: true }];
     }),
 });

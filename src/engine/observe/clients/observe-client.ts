@@ -62,7 +62,7 @@ export async function observeClient(
     return await see(client, site, memberUrls);
   } catch (error) {
     if (!(error instanceof QuorateError)) throw error;
-    return { state: "unknown", why: error.message.replace(`${client.name}: `, "") };
+    return { state: "unknown", why: error.about(client.name) };
   }
 }
 

@@ -1,4 +1,4 @@
-import { byHand, quorate } from "../../../base/errors/advice.js";
+import { byHand, quorate, repeating } from "../../../base/errors/advice.js";
 import { isCut, roleFor } from "../../../cluster-file/drill.js";
 import { adviceFor } from "../../../platforms/of-cluster.js";
 import { factsAbout } from "../../observe/facts.js";
@@ -23,7 +23,7 @@ export const onlyFault: HazardCheck = ({ spec, facts }) => {
         "E_NO_SPARE",
         unfit,
         message,
-        adviceFor(spec, byHand`run ${quorate("up")}, and then the same command again`),
+        adviceFor(spec, repeating`run ${quorate("up")}, and then the same command again`),
       ),
     ];
   }

@@ -1,6 +1,6 @@
 import type { DataFact } from "../../../adapters/host/host.js";
-import { byHand, joined, quorate, withFile } from "../../../base/errors/advice.js";
-import { quorateText } from "../../../base/errors/instructions.js";
+import { again, byHand, joined, quorate, repeating, withBlank, withFile } from "../../../base/errors/advice.js";
+import { generally } from "../../../base/errors/instructions.js";
 import type { Remedy } from "../../../base/errors/remedy.js";
 import { hasClusterFile } from "../../../cluster-file/connection.js";
 import { adviceFor } from "../../../platforms/of-cluster.js";
@@ -15,10 +15,10 @@ import { type Problem, refuse } from "../plan.js";
 import { relocationOf } from "../rules/move-data.js";
 import { isGivenUp } from "../rules/remove-members.js";
 import { misplacedData } from "./misplaced.js";
-import { markerAdvice } from "./ownership.js";
+import { writeMarker } from "./ownership.js";
 import { elsewhere } from "./places.js";
 import { supervisorOf } from "../../../adapters/host/places/supervisors.js";
-import type { Invocation } from "../../../base/errors/advised-command.js";
+import { adviceOf } from "../../../base/errors/advised.js";
 
 /** A member is never started on data that is not its own, and never without data that it had before. */
 export const dataHazards: HazardCheck = (context) =>
@@ -38,8 +38,13 @@ export const dataHazards: HazardCheck = (context) =>
 function unreadableData({ spec, observation }: HazardContext, member: MemberSpec): Problem[] {
   const data = reachableHost(observation, member.name)?.data;
   if (data?.kind !== "denied") return [];
-  const { cause, next } = denied(spec, member, data.path);
-  return [{ ...refuse("E_PERMISSION", member.name, `the data of ${member.name} cannot be read: ${cause}`), next }];
+  const { cause, ...advice } = denied(spec, member, data.path);
+  return [
+    {
+      ...refuse("E_PERMISSION", member.name, `the data of ${member.name} cannot be read: ${cause}`),
+      ...adviceOf(advice),
+    },
+  ];
 }
 
 function foreignData(context: HazardContext, member: MemberSpec, now: MemberFacts): Problem[] {
@@ -87,7 +92,7 @@ export function isDiskMounted(
   const before = readMarker(reachableHost(observation, name)?.marker)?.mount;
   const message = `the data of ${name} is missing in ${paths.data}; is its disk mounted?`;
   const givingUp = hasClusterFile(spec) ? quorate("up", "--replace-data", name) : quorate("rebuild", name);
-  const remedy = byHand`mount the disk and run the same command again; if the data is gone for good, run ${givingUp}`;
+  const remedy = repeating`mount the disk and run the same command again; if the data is gone for good, run ${givingUp}`;
   const moved = before !== undefined && mount !== undefined && before !== mount;
   return {
     ...refuse("E_DATA_LOST", member.name, message),
@@ -104,20 +109,25 @@ const isLeftAlone = (facts: Facts): boolean => facts.formed !== "no" && canServe
 
 /** If the others can serve without the member, they start first, and can then list whether it had started. */
 function leaveAlone({ spec, facts }: HazardContext, problem: Problem): Problem {
-  if (isLeftAlone(facts)) return { ...problem, severity: "degraded", next: mountFirst };
+  if (isLeftAlone(facts)) return { ...problem, severity: "degraded", ...generally(...mountFirst) };
   const isAllLost = Object.values(facts.members).every(({ data, move }) => data === "absent" && move === undefined);
-  return isAllLost ? { ...problem, ...adviceFor(spec, ...beginAnew(spec)) } : problem;
+  return isAllLost ? { ...problem, ...adviceFor(spec, ...beginAnew) } : problem;
 }
 
-const mountFirst = "if its disk is not mounted, mount it; then run the same command again when the other members serve";
+const mountFirst = [
+  byHand`if its disk is not mounted, mount it`,
+  repeating`run the same command again when the other members serve`,
+];
 
-/** `destroy` is only text, so that a program which runs `commands` in order does not destroy what it has restored. */
-const beginAnew = (invocation: Invocation): Remedy[] => [
-  byHand`mount the disk and run the same command again; if the data is gone for good, ${quorate("restore")} brings a backup back`,
+/** `destroy` counts as incomplete, so that a program which runs `commands` in order does not destroy what it has restored. */
+const beginAnew: readonly Remedy[] = [
+  byHand`mount the disk`,
+  joined(" and ", again),
+  joined("; ", byHand`if the data is gone for good, ${quorate("restore")} brings a backup back`),
   withFile(
     joined(
       ", or ",
-      byHand`${quorateText(invocation, "destroy")} and then ${quorateText(invocation, "up")} make an empty cluster`,
+      byHand`${withBlank(quorate("destroy"))} and then ${withBlank(quorate("up"))} make an empty cluster`,
     ),
   ),
 ];
@@ -165,9 +175,11 @@ export const changeHazards: HazardCheck = (context) =>
     const now = context.facts.members[member.name];
     if (context.adopts === true || now?.reachable !== "yes" || now.process !== "up" || now.config !== "") return [];
     const message = `unit ${member.unit} runs, but quorate did not start it`;
-    const next =
+    const remedies =
       now.data === "ours" && now.marker !== "yes"
-        ? `if it is this cluster's member, ${markerAdvice(context, member)}`
-        : `if you want to stop that etcd, run \`${supervisorOf(context.spec).advice.stop(member)}\` on its host, and the same command again`;
-    return [refuse("E_FOREIGN_ETCD", member.name, message, next)];
+        ? [byHand`if it is this cluster's member, ${writeMarker(context, member)}`, again]
+        : [
+            repeating`if you want to stop that etcd, run \`${supervisorOf(context.spec).advice.stop(member)}\` on its host, and the same command again`,
+          ];
+    return [refuse("E_FOREIGN_ETCD", member.name, message, generally(...remedies))];
   });

@@ -1,5 +1,5 @@
 /** What the drop-ins of quorate's units mean for a plan. Only the operator changes them. */
-import { byHand } from "../../../base/errors/advice.js";
+import { repeating } from "../../../base/errors/advice.js";
 import { isFenced } from "../../../cluster-file/fence.js";
 import type { MemberSpec } from "../../../cluster-file/spec.js";
 import { adviceFor } from "../../../platforms/of-cluster.js";
@@ -123,7 +123,7 @@ const pathsText = (overrides: readonly Override[]): string => `${pathsOf(overrid
 
 function blocked({ context, member }: Subject, overrides: readonly Override[], what: string): Problem {
   const message = `${what}: ${differencesText(overrides)}`;
-  const remedy = byHand`${removalText(member.name, overrides)}; then run the same command again`;
+  const remedy = repeating`${removalText(member.name, overrides)}; then run the same command again`;
   return refuse("E_DROP_IN_BLOCKS", member.name, message, adviceFor(context.spec, remedy));
 }
 

@@ -1,5 +1,5 @@
 /** Expired certificates make a cluster look broken in many ways. Each goal either replaces them or names the command. */
-import { byHand, joined, quorate, withBlank } from "../../../base/errors/advice.js";
+import { byHand, joined, quorate, repeating, withBlank } from "../../../base/errors/advice.js";
 import type { Remedy } from "../../../base/errors/remedy.js";
 import { adviceFor, platformKeeps } from "../../../platforms/of-cluster.js";
 import { reachableHost, servingIn } from "../../observe/observation.js";
@@ -78,7 +78,7 @@ function expiredLeaves({ spec, observation }: HazardContext): Problem[] {
   const message = `the certificates of ${expired.map(({ name }) => name).join(", ")} have expired, those of ${first.name} on ${first.notAfter}`;
   if (platformKeeps(spec, "certificates"))
     return [refuse("E_CERT_EXPIRED", undefined, message, adviceFor(spec, { kind: "renew-certificates", members: [] }))];
-  const renew = byHand`run ${quorate("certs", "renew")}, and then this command again`;
+  const renew = repeating`run ${quorate("certs", "renew")}, and then this command again`;
   const missing = spec.tls?.supplied === undefined ? "put the CA's key in place" : "replace the supplied files";
   const remedies = first.renewable === false ? [byHand`${missing}`, joined("; ", renew)] : [renew];
   return [refuse("E_CERT_EXPIRED", undefined, message, adviceFor(spec, ...remedies))];

@@ -5,6 +5,8 @@ import { reachableHost } from "../../observe/observation.js";
 import { joinsOnSnapshot } from "../../steps/first-log.js";
 import type { HazardContext } from "../hazards.js";
 import { refuse, type Plan, type Problem } from "../plan.js";
+import { again, byHand, joined } from "../../../base/errors/advice.js";
+import { generally } from "../../../base/errors/instructions.js";
 
 export function firstLogHazards({ spec, observation }: HazardContext, { stages }: Plan): Problem[] {
   const joiner = stages
@@ -21,6 +23,10 @@ export function firstLogHazards({ spec, observation }: HazardContext, { stages }
     return [refuse("E_START_SCRIPT", joiner, why, "let the script look for the directory `member` instead")];
   }
   const message = `${joiner} could not join: ${flag} does not show it the way to the leader, and a snapshot would lack the keys of the v2 API`;
-  const next = `set ${flag} to each member's listed peer URL, restart the members one at a time, and run the same command again; expect a short outage at each restart while another member is down`;
-  return [refuse("E_ADOPT_LAYOUT", joiner, message, next)];
+  const advice = generally(
+    byHand`set ${flag} to each member's listed peer URL, restart the members one at a time`,
+    again,
+    joined("; ", byHand`expect a short outage at each restart while another member is down`),
+  );
+  return [refuse("E_ADOPT_LAYOUT", joiner, message, advice)];
 }

@@ -1,5 +1,6 @@
 /** What speaks against removing the members that the operator has called gone. */
 import { adviceWord } from "../../../base/errors/advice.js";
+import { withAdvice } from "../../../base/errors/advised.js";
 import type { ListedMember } from "../../../adapters/etcd/cluster.js";
 import type { Connection } from "../../../cluster-file/connection.js";
 import type { Facts } from "../../observe/facts.js";
@@ -35,7 +36,7 @@ function withWayToQuorum(problem: Problem): Problem {
   if (problem.code !== "E_NO_QUORUM") return problem;
   const next =
     "etcd removes a member only with a quorum: bring enough members back, or name the hosts that are left with --ssh, --kube or --container in place of the endpoints";
-  return { ...problem, next };
+  return withAdvice(problem, { next });
 }
 
 const entryText = ({ id, name, peerUrls }: ListedMember): string =>

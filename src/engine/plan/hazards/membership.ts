@@ -1,4 +1,5 @@
-import { adviceWord, byHand, namesText, quorate } from "../../../base/errors/advice.js";
+import { adviceWord, byHand, namesText, quorate, repeating } from "../../../base/errors/advice.js";
+import { generally } from "../../../base/errors/instructions.js";
 import { adviceFor } from "../../../platforms/of-cluster.js";
 import type { Facts } from "../../observe/facts.js";
 import { readListing } from "../../observe/member-list.js";
@@ -53,7 +54,14 @@ export const removedHazards: HazardCheck = ({ request, facts }) =>
       return [{ ...problem, message: `--remove ${name}: it has been removed already`, severity: "warn" }];
     if (!isListed(facts)) {
       const message = `--remove ${name}: no member serves, so the member list is unknown`;
-      return [{ ...problem, message, severity: "warn", next: "run the same command again when the cluster serves" }];
+      return [
+        {
+          ...problem,
+          message,
+          severity: "warn",
+          ...generally(repeating`run the same command again when the cluster serves`),
+        },
+      ];
     }
     const message = `--remove ${name}: there is no such member or former member`;
     const possible = Object.keys(facts.members).filter((other) => facts.members[other]?.membership !== "desired");

@@ -1,7 +1,7 @@
 /** Whether the directories to which a plan moves data can take it. All are checked before any member stops. */
 import { dirname, relative } from "node:path";
 import type { Reachable } from "../../../adapters/host/host.js";
-import { byHand } from "../../../base/errors/advice.js";
+import { repeating } from "../../../base/errors/advice.js";
 import { memberNamed, type MemberSpec } from "../../../cluster-file/spec.js";
 import { adviceFor } from "../../../platforms/of-cluster.js";
 import { isWithin, movingParts, significantNames, type DataPart } from "../../observe/data-layout.js";
@@ -86,7 +86,7 @@ function unfitTarget({ spec }: HazardContext, copy: Copy, all: readonly Copy[]):
   const found = foreignNames(copy);
   if (found.length === 0) return undefined;
   const message = `${intent}, which is not empty: it has ${found.slice(0, 5).join(", ")}`;
-  const remedy = byHand`check what the directory holds: an earlier copy of the member's data would be out of date. Move the content away, or name another directory, and run the same command again`;
+  const remedy = repeating`check what the directory holds: an earlier copy of the member's data would be out of date. Move the content away, or name another directory, and run the same command again`;
   return refuse("E_DATA_ELSEWHERE", name, message, adviceFor(spec, remedy));
 }
 

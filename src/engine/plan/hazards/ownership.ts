@@ -1,8 +1,20 @@
 /** quorate changes a host only where the member is its own, or where nothing is. `hazards` applies this to every goal. */
 import { basename } from "node:path";
-import { quorateText } from "../../../base/errors/instructions.js";
 import { everyone, type MemberSpec } from "../../../cluster-file/spec.js";
-import { adviceWord, byHand, quorate, withFile, withoutFile } from "../../../base/errors/advice.js";
+import {
+  adviceWord,
+  again,
+  byHand,
+  joined,
+  quorate,
+  repeating,
+  withBlank,
+  withFile,
+  withoutCluster,
+  withoutFile,
+} from "../../../base/errors/advice.js";
+import type { Remedy } from "../../../base/errors/remedy.js";
+import { adviceOf } from "../../../base/errors/advised.js";
 import { markerPath, type DataUser, type Reachable } from "../../../adapters/host/host.js";
 import { adviceFor } from "../../../platforms/of-cluster.js";
 import { isInPlace } from "../../observe/in-place.js";
@@ -48,7 +60,7 @@ export function otherFilesHazards(context: HazardContext, goal: GoalKind, report
       context.spec,
       byHand`check what it is`,
       withFile(byHand`${quorate("up", "--move-aside", name)} renames the data`),
-      withoutFile(byHand`move it away, and run the same command again`),
+      withoutFile(repeating`move it away, and run the same command again`),
     );
     return [refuse("E_DATA_FOREIGN", name, message, advice)];
   });
@@ -91,7 +103,7 @@ function otherClusterRefusal(place: Place, { name: other, has }: OtherCluster): 
   return foreign(
     place,
     `${what} on the host of ${name} belongs to quorate's cluster ${other}, not to ${place.context.spec.name}`,
-    `if this file describes ${other}, write \`name: ${other}\`. A second cluster needs other hosts, or its own \`service.unit\`, \`paths.data\` and ports`,
+    byHand`if this file describes ${other}, write \`name: ${other}\`. A second cluster needs other hosts, or its own \`service.unit\`, \`paths.data\` and ports`,
   );
 }
 
@@ -133,8 +145,8 @@ function isManaged(context: HazardContext): boolean {
   return [recordedClusterId, ...marked].some((id) => id !== undefined && clusterIdsOf(context).includes(id));
 }
 
-const foreign = ({ member }: Place, message: string, next: string): Problem =>
-  refuse("E_FOREIGN_ETCD", member.name, message, next);
+const foreign = ({ member, context }: Place, message: string, ...remedies: readonly Remedy[]): Problem =>
+  refuse("E_FOREIGN_ETCD", member.name, message, adviceOf(adviceFor(context.spec, ...remedies)));
 
 function podRefusal(place: Place, manifest: string, user: DataUser | undefined): Problem {
   const { name, paths } = place.member;
@@ -143,12 +155,12 @@ function podRefusal(place: Place, manifest: string, user: DataUser | undefined):
   const rival = place.host.service.enabled
     ? `, and run \`${supervisorOf(place.context.spec).advice.keepStopped(place.member)}\` there, since that unit competes with the pod`
     : "";
-  const next = `leave this member to the tool that wrote the pod, such as kubeadm${rival}. If you want to stop the pod, ${endPod(manifest)}`;
-  return foreign(place, message, next);
+  const leave = byHand`leave this member to the tool that wrote the pod, such as kubeadm${rival}. If you want to stop the pod, ${endPod(manifest)}`;
+  return foreign(place, message, leave, again);
 }
 
 const endPod = (manifest: string): string =>
-  `run \`mv ${adviceWord(manifest)} ${adviceWord(`/root/${basename(manifest)}`)}\` there, wait for its etcd to end, and run the same command again`;
+  `run \`mv ${adviceWord(manifest)} ${adviceWord(`/root/${basename(manifest)}`)}\` there, wait for its etcd to end`;
 
 function portRefusal(place: Place): Problem | undefined {
   const { member, host } = place;
@@ -158,7 +170,8 @@ function portRefusal(place: Place): Problem | undefined {
   return foreign(
     place,
     message,
-    `give ${member.name} other ports. If you want to stop the pod, ${endPod(pod.manifest)}`,
+    byHand`give ${member.name} other ports. If you want to stop the pod, ${endPod(pod.manifest)}`,
+    again,
   );
 }
 
@@ -169,7 +182,7 @@ function processRefusal(place: Place, { pid, controlGroup }: DataUser): Problem 
     return foreign(
       place,
       `${seen}, and quorate has no record of it`,
-      `run \`kill ${adviceWord(String(pid))}\`, and the same command again`,
+      repeating`run \`kill ${adviceWord(String(pid))}\`, and the same command again`,
     );
   const unit = /^\/system\.slice\/(?:[^/]+\.slice\/)*([^/]+)\.service$/.exec(controlGroup)?.[1];
   const message = `${seen}, outside of unit ${ownUnit} (control group ${controlGroup || "unknown"})`;
@@ -180,7 +193,7 @@ function processRefusal(place: Place, { pid, controlGroup }: DataUser): Problem 
   return foreign(
     place,
     message,
-    `check the host and \`paths.data\` in the cluster file. If that etcd is to end, ${end}`,
+    byHand`check the host and \`paths.data\` in the cluster file. If that etcd is to end, ${end}`,
   );
 }
 
@@ -190,32 +203,40 @@ function unitRefusal(place: Place, runs: boolean): Problem {
   const message = `unit ${unit} ${runs ? "runs" : "exists"} on the host of ${name}; quorate did not write it, and ${paths.state} has no record that it is a member of this cluster`;
   if (hasClustersData(context, host)) {
     if (isManaged(context))
-      return foreign(place, message, `if it is this cluster's member, ${markerAdvice(place.context, place.member)}`);
-    const adopt = `adopt the cluster with \`quorate -f NEW.yaml adopt ${adviceWord(member.address)} --name ${adviceWord(context.spec.name)}\` and its options for the login and the certificates`;
-    return foreign(
-      place,
-      message,
-      runs ? adopt : `start it and ${adopt}; if it cannot start, ${markerAdvice(place.context, place.member)}`,
-    );
+      return foreign(place, message, byHand`if it is this cluster's member, ${writeMarker(context, member)}`, again);
+    const verb = withBlank(withoutCluster("-f", "NEW.yaml", "adopt", member.address, "--name", context.spec.name));
+    const adopt = byHand`adopt the cluster with ${verb} and its options for the login and the certificates`;
+    if (runs) return foreign(place, message, adopt);
+    const ifDown = byHand`if it cannot start, ${writeMarker(context, member)}`;
+    return foreign(place, message, byHand`start it`, joined(" and ", adopt), joined("; ", ifDown), again);
   }
   const option = goal.goal === "recovered" && !hasFiles(host) ? "--replace-data" : "--move-aside";
-  const verb = goal.fences === true ? "the same command" : quorateText(context.spec, "up");
-  const next = `check the host and \`service.unit\` in the cluster file. To replace that unit, run \`${supervisorOf(context.spec).advice.stop(member)}\` there, and ${verb} with ${option} ${adviceWord(name)}`;
-  return foreign(place, message, next);
+  // Without the option, `up` is no command for a program to run.
+  const replace =
+    goal.fences === true
+      ? repeating`the same command with ${option} ${adviceWord(name)}`
+      : byHand`${withBlank(quorate("up"))} with ${option} ${adviceWord(name)}`;
+  const stop = byHand`check the host and \`service.unit\` in the cluster file. To replace that unit, run \`${supervisorOf(context.spec).advice.stop(member)}\` there`;
+  return foreign(place, message, stop, joined(", and ", replace));
 }
 
 function dataRefusal(place: Place): Problem {
   const { name, paths } = place.member;
   const message = `${paths.data} on the host of ${name} has etcd's data, and no member marker, unit or record shows that it is quorate's`;
-  return foreign(place, message, `if nothing else starts etcd on it, ${markerAdvice(place.context, place.member)}`);
+  return foreign(
+    place,
+    message,
+    byHand`if nothing else starts etcd on it, ${writeMarker(place.context, place.member)}`,
+    again,
+  );
 }
 
 /** The advice for a member that the operator knows to be quorate's. */
-export function markerAdvice(context: HazardContext, member: MemberSpec): string {
+export function writeMarker(context: HazardContext, member: MemberSpec): string {
   const { state } = member.paths;
   const data = reachableHost(context.observation, member.name)?.data;
   const clusterId = data?.kind === "member" ? data.clusterId : context.clusterId;
   const text = markerText({ member: member.name, clusterId }).trim();
   const command = `mkdir -p ${adviceWord(state)} && echo ${adviceWord(text)} > ${adviceWord(markerPath(state))}`;
-  return `write the marker with \`${command}\` as root on its host, and run the same command again`;
+  return `write the marker with \`${command}\` as root on its host`;
 }

@@ -1,7 +1,17 @@
 /** Data, units and owners that differ from the cluster file: a member started as the file says would not find its data. */
 import { join } from "node:path";
 import type { DataFact, Reachable } from "../../../adapters/host/host.js";
-import { adviceWord, byHand, command, joined, quorate, withFile, withoutFile } from "../../../base/errors/advice.js";
+import {
+  adviceWord,
+  byHand,
+  command,
+  joined,
+  quorate,
+  repeating,
+  withFile,
+  withoutFile,
+} from "../../../base/errors/advice.js";
+import { generally } from "../../../base/errors/instructions.js";
 import { adviceFor } from "../../../platforms/of-cluster.js";
 import { isWithin, snapOf, walOf } from "../../observe/data-layout.js";
 import { readMarker } from "../../observe/member-marker.js";
@@ -110,8 +120,16 @@ export const closedHazards: HazardCheck = ({ spec, request, observation, facts }
     if (folders.length === 0 || !supervisorOf(spec).switchesUser) return [];
     const starts = factsAbout(facts, member).process !== "up" || isBehind(request, facts, member);
     const message = `etcd on ${member.name} is to run as ${spec.service.user} without capabilities, and may not enter ${folders.join(", ")}`;
-    const next = `run \`chmod a+x ${folders.map(adviceWord).join(" ")}\` as root on its host, and the same command again`;
-    return [{ code: "E_PERMISSION", member: member.name, message, severity: starts ? "refuse" : "warn", next }];
+    const remedy = repeating`run \`chmod a+x ${folders.map(adviceWord).join(" ")}\` as root on its host, and the same command again`;
+    return [
+      {
+        code: "E_PERMISSION",
+        member: member.name,
+        message,
+        severity: starts ? "refuse" : "warn",
+        ...generally(remedy),
+      },
+    ];
   });
 
 /** Compares the folders of the cluster file with those that the process has open, or else with those in the unit. */
@@ -154,7 +172,7 @@ export function elsewhere(context: HazardContext, member: MemberSpec, now: Membe
     context.spec,
     withFile(
       isGone
-        ? byHand`neither directory has the complete data of ${name}: mount the data's disk, or finish moving the data, and run the same command again; if the data is gone for good, run ${quorate(request.goal === "recovered" ? "recover" : "up", "--replace-data", name)}`
+        ? repeating`neither directory has the complete data of ${name}: mount the data's disk, or finish moving the data, and run the same command again; if the data is gone for good, run ${quorate(request.goal === "recovered" ? "recover" : "up", "--replace-data", name)}`
         : byHand`undo the change of that path in the cluster file, or of the symbolic link on the host; or run ${quorate("stop")}, move the directory on each host (a copy from before the stop is out of date), and run ${quorate("up")}`,
     ),
     withoutFile(byHand`start ${name} with the directory that has its data`),

@@ -2,7 +2,9 @@ import type { Observation } from "../../observe/observation.js";
 import { everyone, everyPlace, type MemberSpec } from "../../../cluster-file/spec.js";
 import { hasPlace } from "../../../cluster-file/target.js";
 import type { ErrorCode } from "../../../base/errors/errors.js";
-import { adviceWord } from "../../../base/errors/advice.js";
+import { adviceWord, again, byHand, joined } from "../../../base/errors/advice.js";
+import { adviceOf, remediesOf, withAdvice } from "../../../base/errors/advised.js";
+import { adviceFor } from "../../../platforms/of-cluster.js";
 import { quorumOf } from "../../observe/quorum.js";
 import type { HazardCheck, HazardContext } from "../hazards.js";
 import type { Problem } from "../plan.js";
@@ -62,16 +64,14 @@ export const reachEveryPlace: HazardCheck = ({ spec, observation, facts, request
     const name = problem.member ?? "";
     if (remove.includes(name))
       return {
-        ...problem,
+        ...withAdvice(problem, { next: "if the host ever returns, stop etcd there and remove its files" }),
         severity: "warn",
         limits: true,
-        next: "if the host ever returns, stop etcd there and remove its files",
       };
-    const next = `${problem.next ?? "run the same command again"}; if its host is gone for good, add --remove ${adviceWord(name)}`;
+    const giveUp = joined("; ", byHand`if its host is gone for good, add --remove ${adviceWord(name)}`);
     // A host that was left long ago may be inaccessible for good, so it does not prevent the plan.
     return {
-      ...problem,
-      next,
+      ...withAdvice(problem, adviceOf(adviceFor(spec, ...(remediesOf(problem) ?? [again]), giveUp))),
       severity: everyone(spec).some((one) => one.name === name) ? problem.severity : "degraded",
     };
   });
@@ -93,9 +93,9 @@ function away(members: readonly MemberSpec[], observation: Observation): Problem
     if (host?.reach !== "unreachable") continue;
     // A host that answers but refuses access (a key, a password, sudo) is not left out: the operator has to fix that.
     const severity = isHostDown(host.error.code) ? "degraded" : "refuse";
-    const { code, message, next, details } = host.error;
+    const { code, message, advice, details } = host.error;
     const { expected, found } = details;
-    problems.push({ code, member: name, message, severity, next, expected, found });
+    problems.push({ code, member: name, message, severity, ...advice, expected, found });
   }
   return problems;
 }

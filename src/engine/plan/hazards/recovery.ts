@@ -1,6 +1,7 @@
 /** What keeps a recovery from being planned, and what a recovery keeps other goals from. */
 import { byHand, quorate } from "../../../base/errors/advice.js";
 import { invariant } from "../../../base/errors/errors.js";
+import { adviceOf } from "../../../base/errors/advised.js";
 import { adviceFor } from "../../../platforms/of-cluster.js";
 import { servingIn } from "../../observe/observation.js";
 import { isLive } from "../../observe/quorum.js";
@@ -66,7 +67,12 @@ export function withDenials(diagnosis: Diagnosis, seen: Pick<HazardContext, "spe
   const denied = deniedHosts(seen);
   const others = objections.filter((objection) => !followsFromDenial(objection, denied));
   if (others.length === objections.length) return diagnosis;
-  const causes = denials(seen).map(({ code, member, message, next }): Objection => ({ code, member, message, next }));
+  const causes = denials(seen).map(({ code, member, message, ...rest }): Objection => ({
+    code,
+    member,
+    message,
+    ...adviceOf(rest),
+  }));
   return { ...diagnosis, objections: [...causes, ...others] };
 }
 

@@ -1,5 +1,6 @@
 /** What keeps a restore from building the new cluster. */
-import { byHand, quorate, withFile, withoutFile } from "../../../base/errors/advice.js";
+import { quorate, repeating, withFile, withoutFile } from "../../../base/errors/advice.js";
+import { withAdvice } from "../../../base/errors/advised.js";
 import { adviceFor } from "../../../platforms/of-cluster.js";
 import { plannedClusterId } from "../../observe/facts-of.js";
 import { servingIn } from "../../observe/observation.js";
@@ -14,7 +15,7 @@ export const everyHostHazards: HazardCheck = (context) =>
   reachHazards(context).map((problem): Problem => {
     if (restorationOf(context.request).isChecked || problem.severity === "refuse") return problem;
     const next = "a restore needs every host of the cluster file: bring this one back, or name another one there";
-    return { ...problem, severity: "refuse", next };
+    return { ...withAdvice(problem, { next }), severity: "refuse" };
   });
 
 /** The hosts record it, so a run that continues the restore ends in the same way. */
@@ -32,8 +33,8 @@ export const continuationHazards: HazardCheck = ({ spec, request, observation, f
   if (latest !== undefined && latest.token !== record.token && latest.number >= record.number) {
     const advice = adviceFor(
       spec,
-      withFile(byHand`see ${quorate("log", "--hosts")} and ${quorate("status")} before you restore again`),
-      withoutFile(byHand`see ${quorate("status")} before you restore again`),
+      withFile(repeating`see ${quorate("log", "--hosts")} and ${quorate("status")} before you restore again`),
+      withoutFile(repeating`see ${quorate("status")} before you restore again`),
     );
     return [refuse("E_CHANGED", undefined, `another run has begun to restore ${latest.source} meanwhile`, advice)];
   }
@@ -57,6 +58,6 @@ export const continuationHazards: HazardCheck = ({ spec, request, observation, f
   ].filter((reason) => reason !== false);
   const message = `the restore of ${record.source} cannot continue: ${reasons.join("; ")}`;
   // Without the source of the first command, --anew would restore the newest backup.
-  const advice = adviceFor(spec, byHand`repeat the command that began it, with --anew; all data is kept`);
+  const advice = adviceFor(spec, repeating`repeat the command that began it, with --anew; all data is kept`);
   return reasons.length === 0 ? [] : [refuse("E_UNFINISHED", undefined, message, advice)];
 };

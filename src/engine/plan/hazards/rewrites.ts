@@ -2,6 +2,8 @@
 import type { Connection } from "../../../cluster-file/connection.js";
 import { hazardNamed } from "../../../base/versions/hazards.js";
 import { withNewRevision } from "../../../base/errors/new-revision.js";
+import { byHand, joined, repeating } from "../../../base/errors/advice.js";
+import { generally } from "../../../base/errors/instructions.js";
 import { adviceFor } from "../../../platforms/of-cluster.js";
 import type { HazardCheck } from "../hazards.js";
 import { refuse } from "../plan.js";
@@ -20,7 +22,7 @@ export const rewriteHazards: HazardCheck<Connection> = (context) => {
   const danger = `${text} (${source})`;
   if (why !== undefined) {
     const message = `revision ${BigInt(wanted) - BigInt(count)} could not be read (${why}); ${danger}`;
-    const asReader = "run the same command again, as a user who may read all keys";
+    const asReader = repeating`run the same command again, as a user who may read all keys`;
     if (compactTo !== "")
       return [
         {
@@ -28,7 +30,7 @@ export const rewriteHazards: HazardCheck<Connection> = (context) => {
           member: undefined,
           message,
           severity: "warn",
-          next: `--force accepts this risk; to rule it out, ${asReader}`,
+          ...generally(byHand`--force accepts this risk; to rule it out`, joined(", ", asReader)),
         },
       ];
     return [
@@ -36,7 +38,9 @@ export const rewriteHazards: HazardCheck<Connection> = (context) => {
         "E_COMPACT",
         undefined,
         message,
-        goal === "compacted" ? `${asReader}, or accept this risk with --force` : asReader,
+        goal === "compacted"
+          ? generally(asReader, joined(", or ", byHand`accept this risk with --force`))
+          : generally(asReader),
       ),
     ];
   }

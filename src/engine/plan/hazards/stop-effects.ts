@@ -49,8 +49,8 @@ export function effectProblems(
   return [...new Map(consequences.map((one) => [one.message, one])).values()].map(problemOf);
 }
 
-function problemOf({ answer, member, message, next }: Consequence): Problem {
+function problemOf({ answer, member, message, ...advice }: Consequence): Problem {
   const severity = answer === "refuse" ? "refuse" : "warn";
-  const problem: Problem = { code: "E_STOP_EFFECT", member, severity, message, next };
+  const problem: Problem = { code: "E_STOP_EFFECT", member, severity, message, ...advice };
   return answer === "ask" ? { ...problem, needsPerson: true } : problem;
 }

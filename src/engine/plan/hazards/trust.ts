@@ -83,7 +83,7 @@ export function isPeerCaChanged(
   const peerCaFile = settingOf(member, reachableHost(observation, member.name), "peer-trusted-ca-file");
   return spec.tls?.peerCa === undefined
     ? peerCaFile?.endsWith("/peer-ca.pem") === true
-    : observation.trust[member.name]?.reasons.some((reason) => reason.startsWith("peer-ca")) === true;
+    : observation.trust[member.name]?.hasWrongPeerCa === true;
 }
 
 /** A running member that trusts another CA, and certificates that expire and that quorate cannot renew. */

@@ -1,5 +1,6 @@
 /** These hazards are about what quorate cannot see of members that may well work. */
-import { byHand, namesText, quorate } from "../../../base/errors/advice.js";
+import { again, byHand, namesText, quorate } from "../../../base/errors/advice.js";
+import { generally } from "../../../base/errors/instructions.js";
 import type { Connection } from "../../../cluster-file/connection.js";
 import { adviceFor } from "../../../platforms/of-cluster.js";
 import { tlsRefusalOf } from "../../observe/failed-request.js";
@@ -23,8 +24,8 @@ export function unreadMetricsHazards({ facts, observation }: HazardContext, plan
     return [{ code: "E_METRICS_UNREAD", member: undefined, message, severity: "warn", next }];
   }
   const message = `${stopped} serves, and it is unknown whether the others stay connected without it: ${lack}`;
-  const otherwise = plan.goal === "rebuilt" ? `; or stop ${stopped} yourself, and run the same command again` : "";
-  return [{ ...refuse("E_METRICS_UNREAD", stopped, message, `${next}${otherwise}`), passing: true }];
+  const advice = plan.goal === "rebuilt" ? generally(byHand`${next}; or stop ${stopped} yourself`, again) : next;
+  return [{ ...refuse("E_METRICS_UNREAD", stopped, message, advice), passing: true }];
 }
 
 function stopsServingVoter(step: Step, { goal, before }: Plan): boolean {

@@ -1,5 +1,6 @@
 /** Preconditions for maintaining the database. */
-import { again, byHand, quorate, withFile, withoutFile } from "../../../base/errors/advice.js";
+import { again, byHand, joined, quorate, repeating, withFile, withoutFile } from "../../../base/errors/advice.js";
+import { generally } from "../../../base/errors/instructions.js";
 import { specBehind, type Connection } from "../../../cluster-file/connection.js";
 import { adviceFor, usualAdvice } from "../../../platforms/of-cluster.js";
 import type { Facts, MemberFacts } from "../../observe/facts.js";
@@ -58,7 +59,7 @@ export const soundHazards: HazardCheck<Connection> = (context) => {
   if (fitMembers(spec, facts).length === 0) return [refuse("E_NO_QUORUM", undefined, nobodyFit)];
   if (facts.alarms.includes("UNKNOWN")) {
     const unlisted = "a member reports an alarm, and no member lists the alarms; one of them may be CORRUPT";
-    return [{ ...refuse("E_CORRUPT", undefined, unlisted, "run the same command again"), passing: true }];
+    return [{ ...refuse("E_CORRUPT", undefined, unlisted, generally(again)), passing: true }];
   }
   const suspect = facts.alarms.filter((alarm) => alarm.startsWith("CORRUPT "));
   if (suspect.length === 0) return [];
@@ -134,7 +135,7 @@ export const pauseHazards: HazardCheck<Connection> = ({ spec, request, facts }) 
         message,
         adviceFor(
           spec,
-          withFile(byHand`run ${quorate("up")}, and then the same command again`),
+          withFile(repeating`run ${quorate("up")}, and then the same command again`),
           withoutFile(byHand`see ${quorate("status")}`),
           withoutFile(again),
         ),
@@ -154,9 +155,9 @@ export const pauseHazards: HazardCheck<Connection> = ({ spec, request, facts }) 
   const unhealthy = members.find(([name]) => !isFit(facts, name));
   if (unhealthy !== undefined) {
     const message = `${unhealthy[0]} does not serve or lags behind; a member that pauses needs all the others`;
-    const otherwise = quorum(facts).spare < 1 ? "; or give --accept-downtime" : "";
-    const next = `bring it back, and run the same command again${otherwise}`;
-    return [...unsafe, refuse("E_NO_SPARE", unhealthy[0], message, next)];
+    const otherwise = quorum(facts).spare < 1 ? [joined("; ", byHand`or give --accept-downtime`)] : [];
+    const advice = generally(byHand`bring it back`, again, ...otherwise);
+    return [...unsafe, refuse("E_NO_SPARE", unhealthy[0], message, advice)];
   }
   if (quorum(facts).spare >= 1) return unsafe;
   const message = "no voter can be spared while it pauses";
@@ -186,7 +187,7 @@ export const rebuildHazards: HazardCheck = (context) => {
     const host = context.observation.hosts[rebuild];
     const message = `the host of ${rebuild} cannot be reached, so it cannot be rebuilt there`;
     return [
-      refuse("E_HOST_UNREACHABLE", rebuild, message, host?.reach === "unreachable" ? host.error.next : undefined),
+      refuse("E_HOST_UNREACHABLE", rebuild, message, host?.reach === "unreachable" ? host.error.advice : undefined),
     ];
   }
   const unasked = canRemove(context.facts, rebuild) ? [] : unaskedHazards(context);

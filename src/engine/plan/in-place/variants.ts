@@ -1,5 +1,6 @@
 /** How the goals in place differ between the kinds of place: in how a member joins, and in what must hold before. */
-import { byHand, quorate } from "../../../base/errors/advice.js";
+import { again, byHand, quorate } from "../../../base/errors/advice.js";
+import { generally } from "../../../base/errors/instructions.js";
 import { wasFound } from "../../../cluster-file/target.js";
 import { adviceFor } from "../../../platforms/of-cluster.js";
 import { reachableHost } from "../../observe/observation.js";
@@ -70,8 +71,8 @@ const rivalRestore: HazardCheck = ({ spec, goal, request }) => {
   const startsWithoutQuorum = goal === "restored" || (goal === "recovered" && request.diagnosis?.case !== "healthy");
   if (variable === undefined || spec.members.length === 1 || !startsWithoutQuorum) return [];
   const message = `with ${variable}, a member that starts without a quorum replaces its data by the chart's own snapshot`;
-  const next = `turn ${variable} off (disasterRecovery.enabled in the chart), and run the same command again`;
-  return [refuse("E_CONTAINER", undefined, message, next)];
+  const advice = generally(byHand`turn ${variable} off (disasterRecovery.enabled in the chart)`, again);
+  return [refuse("E_CONTAINER", undefined, message, advice)];
 };
 
 /** A script may start etcd on another directory than its settings show. */

@@ -2,8 +2,19 @@
 import { basename } from "node:path";
 import type { Reachable } from "../../../adapters/host/host.js";
 import type { NodeFact } from "../../../adapters/host/node.js";
-import { adviceWord, byHand, command, joined, quorate, withFile } from "../../../base/errors/advice.js";
+import {
+  adviceWord,
+  byHand,
+  command,
+  joined,
+  quorate,
+  repeating,
+  withBlank,
+  withFile,
+  withoutCluster,
+} from "../../../base/errors/advice.js";
 import { generally } from "../../../base/errors/instructions.js";
+import { remediesOf, withAdvice } from "../../../base/errors/advised.js";
 import { tidy, type MemberSpec, type Spec } from "../../../cluster-file/spec.js";
 import { wasFound } from "../../../cluster-file/target.js";
 import { ways } from "../../../platforms/kubeadm/ways.js";
@@ -55,7 +66,7 @@ const copyProblems = (spec: Spec, { member, host, node }: Node): Problem[] =>
 export function secondManifest(member: string, copy: string, spec?: Spec): Problem {
   const message = `${copy} on ${member} describes a pod a second time: kubelet reads every file in that directory, and either may win`;
   const move = command("mv", copy, `/root/${basename(copy)}`);
-  const remedy = byHand`run ${move} there; ${moveOneAtATime}. Then run the same command again; ${quorate("doctor")} and ${quorate("backup")} work meanwhile`;
+  const remedy = repeating`run ${move} there; ${moveOneAtATime}. Then run the same command again; ${quorate("doctor")} and ${quorate("backup")} work meanwhile`;
   return refuse("E_STATIC_POD", member, message, spec === undefined ? generally(remedy) : adviceFor(spec, remedy));
 }
 
@@ -90,9 +101,10 @@ export const kubeletHazards =
           return [refuse("E_STATIC_POD", name, `there is no ${paths.unit} on ${name}`, advice)];
         }
         if (node.hasKubelet) return [];
-        const next =
-          "run `systemctl start kubelet` there, and the same command again; `journalctl -u kubelet` shows why it exits";
-        return [refuse("E_STATIC_POD", name, `kubelet does not run on ${name}, so nothing starts its pod`, next)];
+        const start = repeating`run \`systemctl start kubelet\` there, and the same command again; \`journalctl -u kubelet\` shows why it exits`;
+        return [
+          refuse("E_STATIC_POD", name, `kubelet does not run on ${name}, so nothing starts its pod`, generally(start)),
+        ];
       });
 
 /** quorate repairs a cluster of kubeadm, and never founds one. */
@@ -104,7 +116,9 @@ export const formedHazards: HazardCheck = ({ facts, observation }) =>
           "E_KUBEADM",
           undefined,
           "no member serves, and neither a node nor this machine has a record of the cluster",
-          "run `quorate adopt HOST` for a cluster that exists, or `kubeadm init` for a new one",
+          generally(
+            byHand`run ${withBlank(withoutCluster("adopt", "HOST"))} for a cluster that exists, or \`kubeadm init\` for a new one`,
+          ),
         ),
       ];
 
@@ -115,8 +129,8 @@ export const nodeReachHazards: HazardCheck = (context) =>
     if (context.request.remove.includes(name)) return { ...problem, severity: "warn" };
     if (problem.severity === "refuse" || context.facts.members[name]?.listedPeerUrl === "") return problem;
     const stale = byHand`if the node is gone for good, ${quorate("up", "--remove", name)} removes its stale member, so that \`kubeadm join\` works again`;
-    const bringBack = byHand`${problem.next ?? "bring it back"}`;
-    return { ...problem, ...adviceFor(context.spec, bringBack, withFile(joined("; ", stale))) };
+    const bringBack = remediesOf(problem) ?? [byHand`bring it back`];
+    return { ...problem, ...adviceFor(context.spec, ...bringBack, withFile(joined("; ", stale))) };
   });
 
 /** `--remove` may name a member of the file too, since its node usually joins again under the same name. */
@@ -190,7 +204,7 @@ export const replacedDataHazards: HazardCheck = (context) => {
     if (allowed.includes(name)) return [];
     const place = wasFound(spec) ? "that you have named the right host" : "the node in the cluster file";
     const next = `check ${place}; to replace its data, add --move-aside ${adviceWord(name)}`;
-    return [{ ...problem, code: "E_DATA_FOREIGN", next }];
+    return [{ ...withAdvice(problem, { next }), code: "E_DATA_FOREIGN" }];
   });
 };
 

@@ -2,7 +2,7 @@
 import { posix } from "node:path";
 import { commonNameOf } from "../../../adapters/pki/pem.js";
 import { backDatedMilliseconds } from "../../../adapters/pki/validity.js";
-import { byHand, quorate } from "../../../base/errors/advice.js";
+import { again, byHand, quorate, repeating } from "../../../base/errors/advice.js";
 import { QuorateError } from "../../../base/errors/errors.js";
 import { kubeadmCertificates } from "../../connect/discovery/pods.js";
 import { hasOwnUnit } from "../../connect/machines/on-machine.js";
@@ -28,7 +28,7 @@ export function refusalByKeeper(host: HostSurvey): QuorateError | undefined {
     });
   if (hasOwnUnit(member))
     return new QuorateError("E_NEEDS_HOSTS", `quorate has installed the certificates on ${name} from a cluster file`, {
-      next: "run the same command with that file, and without --ssh",
+      remedies: [repeating`run the same command with that file, and without --ssh`],
     });
   return undefined;
 }
@@ -61,7 +61,7 @@ export function demandKnownRevocations({ name, crls }: HostSurvey): void {
   if (unread === undefined) return;
   throw new QuorateError("E_TLS_FILE", "this CRL cannot be read, so any of the certificates may be revoked", {
     where: `${name}:${unread.path}`,
-    next: "put the CA's current CRL there, and run the same command again",
+    remedies: [byHand`put the CA's current CRL there`, again],
   });
 }
 
@@ -71,6 +71,6 @@ export function demandTimelyClock({ name, found }: HostSurvey): void {
   if (behindMs < backDatedMilliseconds) return;
   const message = `the clock of ${name} is ${Math.round(behindMs / 60_000)} minutes behind this machine's`;
   throw new QuorateError("E_CERT_NOT_YET_VALID", `${message}, so it would reject a new certificate`, {
-    next: "correct the clock that is wrong, and run the same command again",
+    remedies: [byHand`correct the clock that is wrong`, again],
   });
 }

@@ -1,5 +1,6 @@
 /** What the parts of a renewal on named hosts share. */
 import { QuorateError } from "../../../base/errors/errors.js";
+import { again } from "../../../base/errors/advice.js";
 import type { CaKeys } from "./ca-keys.js";
 import type { Decision, RenewalChoice } from "./decide.js";
 import type { RenewalEvent } from "./report.js";
@@ -33,5 +34,5 @@ export interface RenewalRun {
 /** @throws QuorateError E_INTERRUPTED */
 export function demandNotAborted({ options }: RenewalRun): void {
   if (options.signal?.aborted !== true) return;
-  throw new QuorateError("E_INTERRUPTED", "the renewal was stopped", { next: "run the same command again" });
+  throw new QuorateError("E_INTERRUPTED", "the renewal was stopped", { remedies: [again] });
 }

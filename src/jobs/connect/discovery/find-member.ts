@@ -7,7 +7,7 @@ import type {
   ProcessFact,
   Reachable,
 } from "../../../adapters/host/host.js";
-import { namesText } from "../../../base/errors/advice.js";
+import { again, byHand, namesText } from "../../../base/errors/advice.js";
 import { QuorateError } from "../../../base/errors/errors.js";
 import type { Flags } from "../../../engine/observe/flags.js";
 import { valueOf, type Chosen, type DiscoveredMember } from "./discovered-member.js";
@@ -37,9 +37,12 @@ export async function findMember(host: Host, target: Target, unit: string | unde
     return await findAmong(runners, host, target);
   } catch (error) {
     if (runners.cut === undefined || !(error instanceof QuorateError) || error.code !== "E_ADOPT_NONE") throw error;
-    const message = `${host.name}: a time limit has cut off the list of its ${namesText(runners.cut)}, so etcd was not found`;
-    const next = "see why systemd or the container engine is slow there, and run the same command again";
-    throw new QuorateError("E_HOST_COMMAND", message, { where: host.name, next, cause: error });
+    const message = {
+      subject: host.name,
+      text: `a time limit has cut off the list of its ${namesText(runners.cut)}, so etcd was not found`,
+    };
+    const remedies = [byHand`see why systemd or the container engine is slow there`, again];
+    throw new QuorateError("E_HOST_COMMAND", message, { where: host.name, remedies, cause: error });
   }
 }
 

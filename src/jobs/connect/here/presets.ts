@@ -6,6 +6,7 @@ import { readdirSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
 import * as z from "zod/mini";
 import { QuorateError } from "../../../base/errors/errors.js";
+import { repeating } from "../../../base/errors/advice.js";
 import { mebibyte, readBounded, whyUnreadable } from "../../../base/files/bounded-file.js";
 import { firstYamlIn, yamlIn } from "../../../base/files/yaml.js";
 import { stoppedManifest } from "../../../adapters/host/places/supervisors.js";
@@ -198,9 +199,11 @@ function reading<T>(path: string, work: () => T): T {
     return work();
   } catch (cause) {
     const isDenied = (cause as NodeJS.ErrnoException).code === "EACCES";
-    const asOwner = path.includes(talosSecrets) ? `run it ${inTalosPod}` : "run the same command with sudo";
+    const asOwner = path.includes(talosSecrets)
+      ? repeating`run it ${inTalosPod}`
+      : repeating`run the same command with sudo`;
     throw new QuorateError("E_DISCOVERY", `${path} cannot be read (${whyUnreadable(cause)})`, {
-      next: isDenied ? asOwner : undefined,
+      remedies: isDenied ? [asOwner] : undefined,
       cause,
     });
   }

@@ -66,7 +66,7 @@ function tooLate(name: string, limitMs: number, hasAnswered: boolean): QuorateEr
   const why = hasAnswered
     ? `its host answers, but reading it was cut off after ${limit}`
     : `its host has not answered within ${limit}`;
-  return new QuorateError("E_HOST_SILENT", `${name}: ${why}`, { where: name });
+  return new QuorateError("E_HOST_SILENT", { subject: name, text: why }, { where: name });
 }
 
 /** A person needs time to type sudo's password. */

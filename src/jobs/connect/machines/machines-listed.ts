@@ -1,5 +1,6 @@
 /** Completes the members that were found on machines from the member list: their peer URLs, and the other members. */
 import { QuorateError } from "../../../base/errors/errors.js";
+import { again, byHand } from "../../../base/errors/advice.js";
 import type { Connection } from "../../../cluster-file/connection.js";
 import { memberOnMachine, specOfMachines } from "../../../cluster-file/machines-spec.js";
 import type { MachineMember, Machines } from "../../../cluster-file/machines.js";
@@ -96,7 +97,7 @@ function listed(
     "E_ADOPT_LAYOUT",
     `neither its settings nor the member list have a peer URL of ${member.name}`,
     {
-      next: "set --initial-advertise-peer-urls in its settings, and run the same command again",
+      remedies: [byHand`set --initial-advertise-peer-urls in its settings`, again],
     },
   );
 }

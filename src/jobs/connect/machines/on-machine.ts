@@ -109,21 +109,20 @@ const root = { user: "root", group: "root" } as const;
 interface LayoutFault {
   /** A clause about the member. */
   readonly what: string;
-  readonly next: string;
+  /** A clause, after which the run can be repeated. */
+  readonly correction: string;
 }
-
-const again = "and run the same command again";
 
 /** What would keep a member from starting again after a repair has stopped it and moved its data. */
 function faultOfSettings({ configurationFault, flags, written, moved }: DiscoveredMember): LayoutFault | undefined {
   if (configurationFault !== undefined)
-    return { what: `${configurationFault.path} ${configurationFault.what}`, next: `correct that file, ${again}` };
+    return { what: `${configurationFault.path} ${configurationFault.what}`, correction: "correct that file" };
   if (valueOf(written ?? flags, "force-new-cluster") === "true")
     return {
       what: "with force-new-cluster in its settings, each start makes it a cluster of its own",
-      next: `remove that setting, ${again}`,
+      correction: "remove that setting",
     };
-  return moved === undefined ? undefined : { what: moved, next: `${afterMove}, ${again}` };
+  return moved === undefined ? undefined : { what: moved, correction: afterMove };
 }
 
 const isWithin = (path: string, directory: string): boolean => `${path}/`.startsWith(`${directory}/`);
@@ -136,18 +135,18 @@ function faultOfDirectories(found: DiscoveredMember, data: string, walDir?: stri
   const { flags, sources, binary } = found;
   const shared = [data, walDir].find((path) => path !== undefined && protectedFolders.has(path));
   if (shared !== undefined)
-    return { what: `its data is directly in ${shared}`, next: `move it to a directory of its own, ${again}` };
+    return { what: `its data is directly in ${shared}`, correction: "move it to a directory of its own" };
   if (walDir !== undefined && isWithin(data, walDir))
     return {
       what: `its data directory ${data} lies in its WAL directory ${walDir}`,
-      next: `stop it, move the WAL to ${data}/member/wal, remove wal-dir from its settings, ${again}`,
+      correction: `stop it, move the WAL to ${data}/member/wal, remove wal-dir from its settings`,
     };
   const ofFlags = Object.entries(flags).flatMap(([name, { value }]) => (name.endsWith("-file") ? [value] : []));
   const ofData = [data, dataFolderOf(flags) ?? data].map((path) => `${path}/member`);
   const directories = [...ofData, walDir, walFolderOf(flags)].filter((path) => path !== undefined);
   const needed = [...sources, ...ofFlags, binary ?? ""].find((path) => directories.some((one) => isWithin(path, one)));
   if (needed === undefined) return undefined;
-  return { what: `it needs ${needed}, which is in the directory of its data`, next: `move that file out, ${again}` };
+  return { what: `it needs ${needed}, which is in the directory of its data`, correction: "move that file out" };
 }
 
 export interface FoundOnMachine {

@@ -1,6 +1,6 @@
 /** Members that were found on machines → the connection whose spec repairs them. Changes nothing. */
 import { readFile } from "node:fs/promises";
-import { byHand, quorate } from "../../../base/errors/advice.js";
+import { again, byHand, quorate, repeating } from "../../../base/errors/advice.js";
 import { QuorateError } from "../../../base/errors/errors.js";
 import { isLoopback } from "../../../cluster-file/address.js";
 import type { Connection } from "../../../cluster-file/connection.js";
@@ -68,12 +68,12 @@ export function obstacleError(obstacle: Obstacle, title: string): QuorateError {
   const remedies = [byHand`run ${quorate("doctor")}, which prints the steps`];
   if (typeof obstacle === "object")
     return new QuorateError("E_ADOPT_LAYOUT", `${title} cannot be repaired as it is: ${obstacle.what}`, {
-      next: obstacle.next,
+      remedies: [byHand`${obstacle.correction}`, again],
     });
   switch (obstacle) {
     case "managed":
       return new QuorateError("E_NEEDS_HOSTS", `quorate has written the unit of ${title} from a cluster file`, {
-        next: "run the same command with that file",
+        remedies: [repeating`run the same command with that file`],
       });
     case "settings":
       return new QuorateError("E_NEEDS_HOSTS", `nothing shows the data directory and the client URL of ${title}`, {

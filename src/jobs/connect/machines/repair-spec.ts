@@ -1,5 +1,6 @@
 /** The spec with which the members of a target are repaired. */
 import { QuorateError } from "../../../base/errors/errors.js";
+import { repeating } from "../../../base/errors/advice.js";
 import type { Connection } from "../../../cluster-file/connection.js";
 import { specOfMachines } from "../../../cluster-file/machines-spec.js";
 import { needsHosts } from "../../../cluster-file/needs-hosts.js";
@@ -29,7 +30,7 @@ async function specOfThisMachine(connection: Connection, id: string, env: NodeJS
   const obstacle = obstacleToRepair(here);
   if (obstacle === "root")
     throw new QuorateError("E_NOT_ROOT", `only root can repair ${titleOfFound(here)}`, {
-      next: "run the same command with sudo",
+      remedies: [repeating`run the same command with sudo`],
     });
   if (obstacle !== undefined) throw obstacleError(obstacle, titleOfFound(here));
   const found = await onThisMachine((host) =>

@@ -1,8 +1,8 @@
 import type { QuorateError } from "../../../base/errors/errors.js";
 
 /** The error's message as a clause about a host whose name stands before it already. */
-export function whyOf({ code, message }: QuorateError, name: string): string {
-  const why = message.startsWith(`${name}: `) ? message.slice(name.length + 2) : message;
-  if (code !== "E_SUDO_PASSWORD_NEEDED") return why;
+export function whyOf(error: QuorateError, name: string): string {
+  const why = error.about(name);
+  if (error.code !== "E_SUDO_PASSWORD_NEEDED") return why;
   return `${why}; to be asked for it, add \`--become sudo-password\` to --ssh, or set \`ssh.become\` in the cluster file`;
 }

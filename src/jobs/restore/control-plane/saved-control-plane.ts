@@ -1,5 +1,5 @@
 /** Chooses the backup whose control-plane files a restore uses. */
-import { byHand, joined, quorate, withBlank } from "../../../base/errors/advice.js";
+import { byHand, joined, quorate, repeating, withBlank, withoutCluster } from "../../../base/errors/advice.js";
 import { QuorateError } from "../../../base/errors/errors.js";
 import type { Remedy } from "../../../base/errors/remedy.js";
 import { isUsable, type Backup } from "../../../data/backup/backup.js";
@@ -19,7 +19,7 @@ export interface SavedControlPlane {
 export const withoutFilesAdvice: readonly Remedy[] = [
   byHand`put back a manifest that was moved`,
   byHand`If a member serves, run ${withBlank(quorate("up", "--remove", "MEMBER"))} and \`kubeadm join --control-plane\` for each lost node. You can also remove the nodes that have no etcd manifest from the cluster file, restore, and then join these nodes again`,
-  byHand`If no node is left, copy your own /etc/kubernetes/pki and encryption configuration to one host, run \`kubeadm init\` there, \`quorate adopt HOST\`, and restore again`,
+  repeating`If no node is left, copy your own /etc/kubernetes/pki and encryption configuration to one host, run \`kubeadm init\` there, ${withBlank(withoutCluster("adopt", "HOST"))}, and restore again`,
   byHand`\`backup.control-plane: true\` saves these files from then on`,
 ].map((sentence) => joined(". ", sentence));
 

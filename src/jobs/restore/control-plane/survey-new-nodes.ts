@@ -64,8 +64,8 @@ async function problemsOn(
   const { name } = member;
   const differences = await differencesOn(world.host(name), part);
   if (differences.identity.length > 0) {
-    const { code, message, next } = otherCa(name, differences);
-    return [refuse(code, name, message, next)];
+    const { code, message, advice } = otherCa(name, differences);
+    return [refuse(code, name, message, advice)];
   }
   const problems = differences.others.map((path) =>
     warning(name, `${name} keeps its own ${path}, which differs from the backup's`, "make it the same on all nodes"),

@@ -4,6 +4,8 @@ import tls from "node:tls";
 import { leafIn, readableCertificates } from "../../../adapters/pki/leaf-certificate.js";
 import { fingerprintsOf } from "../../../adapters/pki/pem.js";
 import { QuorateError } from "../../../base/errors/errors.js";
+import { again, byHand } from "../../../base/errors/advice.js";
+import type { Remedy } from "../../../base/errors/remedy.js";
 import { canDial, obstacleText, type Dial, type Obstacle } from "../../../base/tls/can-dial.js";
 import { clientSide, memberSide, type Settings } from "../../../base/tls/side.js";
 import type { Connection } from "../../../cluster-file/connection.js";
@@ -43,13 +45,13 @@ export function handshakeTrial({ name, client }: MemberSpec, spec: Connection, w
   return [{ what: "the certificates for the client port", member: name, run }];
 }
 
-const nameCertificate = "name a client certificate that it accepts, with --cert and --key";
+const nameCertificate = [byHand`name a client certificate that it accepts, with --cert and --key`];
 
 /** @returns undefined unless an obstacle is known */
 export function refusalOf(handshake: Handshake, now: number): QuorateError | undefined {
   const dial = dialOf(handshake, now);
-  const refusal = (why: string, next: string): QuorateError =>
-    new QuorateError("E_CANNOT_ASK", `${handshake.member} could not be asked after the repair: ${why}`, { next });
+  const refusal = (why: string, remedies: readonly Remedy[]): QuorateError =>
+    new QuorateError("E_CANNOT_ASK", `${handshake.member} could not be asked after the repair: ${why}`, { remedies });
   if (dial.listener.verifiesDiallers && handshake.own?.cert === undefined)
     return refusal("it demands a client certificate, and none could be read", nameCertificate);
   const obstacle = canDial(dial, now).obstacles.find((one) => handshake.verifiesMember || !isOfVerification(one));
@@ -59,11 +61,11 @@ export function refusalOf(handshake: Handshake, now: number): QuorateError | und
 const isOfVerification = ({ certificateOf, kind }: Obstacle): boolean =>
   certificateOf === "listener" && kind !== "key-type";
 
-function nextStepFor(obstacle: Obstacle): string {
+function nextStepFor(obstacle: Obstacle): readonly Remedy[] {
   if (obstacle.certificateOf === "dialler") return nameCertificate;
-  if (!isOfVerification(obstacle)) return "correct its settings, and run the same command again";
-  if (obstacle.kind === "issuer") return "name the CA that has issued it, with --cacert";
-  return "replace that certificate, or accept it with --insecure-skip-tls-verify";
+  if (!isOfVerification(obstacle)) return [byHand`correct its settings`, again];
+  if (obstacle.kind === "issuer") return [byHand`name the CA that has issued it, with --cacert`];
+  return [byHand`replace that certificate, or accept it with --insecure-skip-tls-verify`];
 }
 
 function dialOf({ member, settings, files, own, host }: Handshake, now: number): Dial {

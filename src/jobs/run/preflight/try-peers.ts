@@ -1,5 +1,6 @@
 /** Whether a member that is to get new data can dial the peer port of one that it needs, and be dialled by it. */
 import { QuorateError } from "../../../base/errors/errors.js";
+import { again, byHand } from "../../../base/errors/advice.js";
 import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
 import { machinePlaceOf } from "../../../cluster-file/target.js";
 import { observePeerRoutes } from "../../../engine/observe/peer-routes.js";
@@ -32,7 +33,7 @@ export function peerTrials(planned: Planned, world: World): Trial[] {
       if (ways.includes("unknown") || typeof first !== "object")
         return "that needs a shell with bash in the members' own network";
       throw new QuorateError("E_NOT_CONNECTED", first.obstacle, {
-        next: "check the firewalls and routes of both hosts, and run the same command again",
+        remedies: [byHand`check the firewalls and routes of both hosts`, again],
       });
     }
     return [{ what: "the way to the peer ports", member: member.name, run }];

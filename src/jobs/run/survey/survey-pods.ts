@@ -5,6 +5,7 @@ import type { Spec } from "../../../cluster-file/spec.js";
 import { hasPlace } from "../../../cluster-file/target.js";
 import { oldestFirst } from "../../../base/versions/versions.js";
 import { QuorateError } from "../../../base/errors/errors.js";
+import { again, byHand, joined } from "../../../base/errors/advice.js";
 import { dataAgeOn } from "../../../engine/observe/in-place.js";
 import { reachableHost, servingIn, type Observation } from "../../../engine/observe/observation.js";
 import { settingsIn } from "../../../engine/observe/settings-in-force.js";
@@ -80,14 +81,17 @@ function withoutVersion(spec: Spec, { hosts }: Observation): QuorateError {
   if (failures[0] !== undefined) return failures[0];
   if (workload !== undefined)
     return new QuorateError("E_CONTAINER", "no member serves, and no image, log or backup names a version of etcd", {
-      next: "give the image a tag with its whole version, such as 3.5.21, and run the same command again",
+      remedies: [byHand`give the image a tag with its whole version, such as 3.5.21`, again],
     });
   if (machines?.members[0].place.definition !== undefined)
     return new QuorateError(
       "E_ADOPT_LAYOUT",
       "no member serves, and no program or image's tag names a version of etcd",
       {
-        next: "go back to the image of etcd that the cluster last ran, or use an image tag with the full version; then run the same command again",
+        remedies: [
+          byHand`go back to the image of etcd that the cluster last ran, or use an image tag with the full version`,
+          joined("; then ", again),
+        ],
       },
     );
   return new QuorateError("E_STATIC_POD", "no member serves, and no manifest names a version of etcd", {

@@ -1,4 +1,5 @@
 /** The version to upgrade to, the cluster file with that version, and the path to it through versions on offer. */
+import type { Advice } from "../../../base/errors/advised.js";
 import { adviceFor } from "../../../platforms/of-cluster.js";
 import { parseDocument } from "yaml";
 import { QuorateError } from "../../../base/errors/errors.js";
@@ -7,6 +8,7 @@ import { observe } from "../../../engine/observe/observe.js";
 import { targetOf, hopsBetween } from "../../../base/versions/hops.js";
 import type { Spec } from "../../../cluster-file/spec.js";
 import type { World } from "../../../world/world.js";
+import type { Hazard } from "../../../base/versions/known-hazards.js";
 import { hazardNamed, isNeverWritten } from "../../../base/versions/hazards.js";
 import type { Problem } from "../../../engine/plan/plan.js";
 import { lineOf } from "../../../base/versions/versions.js";
@@ -42,7 +44,7 @@ export interface UpgradePath {
   /** The versions on the path, the target last. */
   readonly hops: readonly string[];
   /** Why there is no path, and what to do. */
-  readonly blocked: { readonly message: string; readonly next: string } | undefined;
+  readonly blocked: ({ readonly message: string } & Advice) | undefined;
   /** Hazards that do not forbid the path, and how long each hop can be reverted. */
   readonly pathWarnings: readonly Problem[];
 }
@@ -62,16 +64,16 @@ export async function findUpgradePath(
   const { versions, unasked } = await release.offers(arch);
   const offered = [...new Set([...versions, to])];
   const found = hopsBetween(running, to, offered, { accept: spec.etcd.accept, arch });
+  const adviceOn = (hazard: Hazard, next = hazard.next): Advice =>
+    hazard.remedy === undefined ? { next } : adviceFor(spec, hazard.remedy);
   if (found.kind === "refused") {
     const message = [found.message, ...(found.lacksRelease === true ? unasked : [])].join("; ");
-    const { remedy } = found.hazard;
-    const { next } = remedy === undefined ? found : adviceFor(spec, remedy);
-    return { hops: [to], blocked: { message, next }, pathWarnings: [] };
+    return { hops: [to], blocked: { message, ...adviceOn(found.hazard, found.next) }, pathWarnings: [] };
   }
   const unwritten = hazardNamed("never-written-on-3.4");
   if (isNeverWritten(running, revision) && found.hops.some((hop) => lineOf(hop) !== "3.4")) {
     const message = `${unwritten.text} (${unwritten.id}; ${unwritten.source})`;
-    return { hops: [to], blocked: { message, next: unwritten.next }, pathWarnings: [] };
+    return { hops: [to], blocked: { message, ...adviceOn(unwritten) }, pathWarnings: [] };
   }
   const hasAuthHazard = found.legs.some(({ hazards }) => hazards.some(({ needsAuth }) => needsAuth));
   const mayHaveAuth = hasAuthHazard && !(await isAuthDisabled(spec, cluster));

@@ -1,6 +1,6 @@
 /** The settings and the files of a member, wherever it runs. Nothing is changed. */
 import type { Host, Reachable } from "../../../adapters/host/host.js";
-import { byHand, quorate } from "../../../base/errors/advice.js";
+import { byHand, quorate, repeating } from "../../../base/errors/advice.js";
 import type { QuorateError } from "../../../base/errors/errors.js";
 import type { HostSpec, MemberSpec, Spec } from "../../../cluster-file/spec.js";
 import { containerService, memberOf } from "../../../cluster-file/workload-spec.js";
@@ -20,9 +20,12 @@ import { settingsOf } from "../../../engine/observe/settings/values.js";
 import { tlsOnHost } from "./read-tls.js";
 import type { MemberPlace } from "./subject.js";
 
-export const lackOf = ({ message, next }: QuorateError): Lack => ({ why: message, remedies: [byHand`${next}`] });
+export const lackOf = ({ message, instructions }: QuorateError): Lack => ({
+  why: message,
+  remedies: instructions.remedies,
+});
 
-const asRoot = [byHand`run the same command as root`];
+const asRoot = [repeating`run the same command as root`];
 
 function dataAt(host: Host, place: DataPlace, { data }: Reachable): Pick<MemberPlace, "id" | "data"> {
   if (data.kind === "member")

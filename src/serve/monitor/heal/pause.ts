@@ -1,6 +1,7 @@
 /** The pause for maintenance. It is in the cluster's records, so it needs no running `quorate serve`. */
 import { recordsOf, writePause } from "../../../adapters/records/healing.js";
 import { QuorateError } from "../../../base/errors/errors.js";
+import { byHand, joined } from "../../../base/errors/advice.js";
 import type { Connection } from "../../../cluster-file/connection.js";
 import type { HealingPause } from "../state.js";
 import { howToWriteFile } from "../../../cluster-file/file-advice.js";
@@ -14,7 +15,11 @@ export async function setPause(connection: Connection, pause: HealingPause | und
   const records = recordsOf(connection);
   if (records === undefined)
     throw new QuorateError("E_USAGE", "only a cluster with a file can heal itself, so there is nothing to pause", {
-      next: `if you want self-healing, it needs a file: ${howToWriteFile(connection)}, and add \`heal\` to that file`,
+      remedies: [
+        byHand`if you want self-healing, it needs a file`,
+        joined(": ", howToWriteFile(connection)),
+        joined(", and ", byHand`add \`heal\` to that file`),
+      ],
     });
   await writePause(records, pause);
   return records;

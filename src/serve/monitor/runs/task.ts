@@ -3,6 +3,7 @@ import type { Report } from "../../../engine/apply/apply.js";
 import type { Listener } from "../../../engine/apply/events.js";
 import type { Connection } from "../../../cluster-file/connection.js";
 import { invariant, QuorateError } from "../../../base/errors/errors.js";
+import { adviceOf } from "../../../base/errors/advised.js";
 import { withAccess } from "../../../world/access.js";
 import { openCluster, type OpenCluster } from "../../../jobs/watch/open-cluster.js";
 import type { JobResult, Prepared } from "../state.js";
@@ -97,7 +98,7 @@ export function runTask(watched: Watched, task: Task, command: string, hooks: Ho
     hooks.consent?.(planned);
     const { problems, stages, summary } = planned.plan;
     const [refusal, rest] = ["refuse", "degraded"].map((kind) => problems.find(({ severity }) => severity === kind));
-    if (refusal !== undefined) throw new QuorateError("E_REFUSED", refusal.message, { next: refusal.next });
+    if (refusal !== undefined) throw new QuorateError("E_REFUSED", refusal.message, adviceOf(refusal));
     withoutRun = { ok: rest === undefined, message: rest?.message ?? summary };
     return stages.length > 0;
   };

@@ -2,6 +2,7 @@
 import { posix } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { QuorateError } from "../../../../base/errors/errors.js";
+import { again, byHand } from "../../../../base/errors/advice.js";
 import type { ContainerStorage, WorkloadMember } from "../../../../cluster-file/workload.js";
 import type { Host, HostAction, HostObservation, HostQuestion, LockHolder, Reachable } from "../../host.js";
 import { ShellHost, type ShellHostOptions } from "../../shell-host.js";
@@ -121,7 +122,7 @@ export class ContainerHost implements Host {
     if (actions.some(movesData) && (await this.#container.state()).state !== "stopped")
       throw new QuorateError("E_CHANGED", `${this.name} was started again, so its data is not moved`, {
         where: this.name,
-        next: "pause what has started it, and run the same command again",
+        remedies: [byHand`pause what has started it`, again],
       });
     await this.#files.act(actions, progress);
   }

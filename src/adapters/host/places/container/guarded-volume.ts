@@ -1,5 +1,6 @@
 /** Every helper starts through this guard, so no command mounts the volume of a running member without asking. */
 import { QuorateError } from "../../../../base/errors/errors.js";
+import { adviceOf } from "../../../../base/errors/advised.js";
 import type { StopEffect } from "../../host.js";
 import { setOff } from "../../set-off.js";
 import type { HelperContainer, HelperRequest, OpenedContainer } from "./runtime.js";
@@ -17,7 +18,7 @@ export function guardedHelper(member: string, container: OpenedContainer, reques
     effects = (await helper.effects?.()) ?? [];
     const refusal = setOff(member, { kind: "helper" }, effects).find(({ answer }) => answer !== "warn");
     if (refusal !== undefined && ["running", "starting"].includes((await container.state()).state))
-      throw new QuorateError("E_STOP_EFFECT", refusal.message, { where: member, next: refusal.next });
+      throw new QuorateError("E_STOP_EFFECT", refusal.message, { where: member, ...adviceOf(refusal) });
     await helper.start(user);
   }
   return { ...helper, start, mayStay: () => effects.length === 0, lastEffects: () => effects };

@@ -1,5 +1,6 @@
 /** docker or podman, on this machine or through ssh. Both have the same commands. */
 import { QuorateError } from "../../../../../base/errors/errors.js";
+import { repeating } from "../../../../../base/errors/advice.js";
 import type { EngineAccess } from "../../../../../cluster-file/workload.js";
 import { quote } from "../../../quote.js";
 import { shellScript } from "../../../shell-script.js";
@@ -65,7 +66,7 @@ export class Engine {
     if (/permission denied.*(?:socket|\.sock)/i.test(stderr))
       return new QuorateError("E_CONTAINER_DENIED", `this user may not use ${program}`, {
         ...details,
-        next: `run the same command with sudo, or add the user to the group ${program}`,
+        remedies: [repeating`run the same command with sudo, or add the user to the group ${program}`],
       });
     return new QuorateError("E_CONTAINER", `\`${program} ${verb}\` has failed`, details);
   }

@@ -25,7 +25,7 @@ export interface EngineSearch {
 /** `--container` takes no `--become`, which the usual advice names. */
 function withoutBecome(error: unknown): never {
   if (!(error instanceof QuorateError) || error.code !== "E_SUDO_PASSWORD_NEEDED") throw error;
-  throw error.changed(error.message, {
+  throw error.changed(error.parts, {
     next: "log in as a user who may use the engine, such as root, or allow the user sudo without a password",
   });
 }

@@ -1,5 +1,6 @@
 /** The members' containers of Docker or Podman. Their settings are never changed. */
 import { QuorateError } from "../../../../../base/errors/errors.js";
+import { again, byHand } from "../../../../../base/errors/advice.js";
 import type { ContainerPlace, EngineAccess, EnginePlace } from "../../../../../cluster-file/workload.js";
 import type { HostLine } from "../../../host.js";
 import { openTunnel, type Tunnel } from "../../../ssh/tunnel.js";
@@ -187,7 +188,7 @@ class EngineContainer implements OpenedContainer {
     const inspected = (await this.#reading.get(maxAgeMs)).find((one) => nameOf(one) === this.#name);
     if (inspected !== undefined) return inspected;
     throw new QuorateError("E_CONTAINER", `there is no container ${this.#name} any more`, {
-      next: "create it again with its volumes, and run the same command again",
+      remedies: [byHand`create it again with its volumes`, again],
     });
   }
 }

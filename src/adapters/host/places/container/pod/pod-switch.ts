@@ -1,5 +1,6 @@
 /** Stops and starts the etcd of one pod by its image, in a way that the cluster's admission accepts. */
 import { QuorateError } from "../../../../../base/errors/errors.js";
+import { again, byHand } from "../../../../../base/errors/advice.js";
 import { jsonIn } from "../../../../../base/files/json.js";
 import type { Kubectl } from "./kubectl.js";
 import type { Pod } from "./objects.js";
@@ -97,7 +98,7 @@ function asRefusal(error: unknown): QuorateError {
 const notAdmitted = ({ pod: { metadata } }: MemberPod, which: string, answers: readonly string[]): QuorateError =>
   new QuorateError("E_CONTAINER", `Kubernetes does not accept the image for the pod ${metadata.name} ${which}`, {
     found: answers.join("\n"),
-    next: "exempt updates of these pods from that admission policy, and run the same command again",
+    remedies: [byHand`exempt updates of these pods from that admission policy`, again],
   });
 
 /** @param node has its volumes attached, for the helper */
