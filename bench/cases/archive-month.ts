@@ -89,7 +89,17 @@ async function measureMonth(cluster: LocalCluster, s3: MockS3): Promise<Figure[]
   const store = await openBackups({}, await loadSpec(cluster.file)).backups();
   const [newer = "", older = ""] = (await readCatalogue(store)).backups.map(({ name }) => name);
   await addMerged(store, newer).finally(() => store.close());
-  const replay = await measured(cluster, s3, "backup", "cat", "/bench/counter", "--revision", "latest");
+  const replay = await measured(
+    cluster,
+    s3,
+    "keys",
+    "get",
+    "--from",
+    "latest",
+    "/bench/counter",
+    "--revision",
+    "latest",
+  );
   if (!replay.stdout.includes(`change ${segments}`)) throw new Error(`the replay ended at ${replay.stdout}`);
   const kept = [...s3.objects].filter(([key]) => key.includes(newer));
   const megabytes = kept.reduce((sum, [, { body }]) => sum + body.length, 0) / 1e6;

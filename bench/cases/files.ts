@@ -1,4 +1,4 @@
-/** `du` and `backup cat` on a snapshot file, against `etcdutl snapshot status`, which checks no SHA-256. */
+/** `du` and `keys get` on a snapshot file, against `etcdutl snapshot status`, which checks no SHA-256. */
 import { statSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { execute, type Ended } from "../../test/lab/execute.js";
@@ -65,8 +65,8 @@ export const du = caseOf("quorate du of a snapshot file", {
   isRight: (output, { keys }) => new RegExp(String.raw` ${keys} +\d+ +\(total\)`).test(output),
 });
 
-export const cat = caseOf("quorate backup cat of one key in a snapshot file", {
+export const cat = caseOf("quorate keys get of one key in a snapshot file", {
   name: "cat",
-  words: ["backup", "cat", kubernetesKey(0)],
+  words: ["keys", "get", kubernetesKey(0)],
   isRight: (output) => output.startsWith("k8s\0") && output.length === 700,
 });

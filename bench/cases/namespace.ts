@@ -1,4 +1,4 @@
-/** `backup ls` of one of Kubernetes' namespaces in a snapshot file, against `du` of that file. */
+/** `keys ls` of one of Kubernetes' namespaces in a snapshot file, against `du` of that file. */
 import { statSync } from "node:fs";
 import { dirname } from "node:path";
 import { execute, type Ended } from "../../test/lab/execute.js";
@@ -26,7 +26,7 @@ async function measure(runs: number): Promise<Figure[]> {
   const peaks: number[] = [];
   const list = async (): Promise<number> => {
     const total = new RegExp(String.raw` ${Math.ceil(keys / namespaces)} +\(total\)`);
-    const { took, stderr } = await read(path, ["backup", "ls", "--namespace", "namespace-0"], total);
+    const { took, stderr } = await read(path, ["keys", "ls", "--namespace", "namespace-0"], total);
     peaks.push(peakMegabytes(stderr));
     return took;
   };
@@ -48,7 +48,7 @@ async function measure(runs: number): Promise<Figure[]> {
 
 export const namespace: Case = {
   name: "namespace",
-  title: "quorate backup ls of one namespace in a snapshot file",
+  title: "quorate keys ls of one namespace in a snapshot file",
   needsLab: false,
   runs: 7,
   measure,

@@ -1,6 +1,4 @@
 /** Options for the login on hosts, for the verbs that write a cluster file. */
-import { existsSync } from "node:fs";
-import { dirname, resolve } from "node:path";
 import type { Command } from "commander";
 import type { Draft } from "../cluster-file/draft.js";
 import { writtenPath } from "../cluster-file/file-context.js";
@@ -30,11 +28,7 @@ export const declareLogin = (command: Command): Command =>
 /** The section `ssh` of the cluster file, with only the fields that were supplied. */
 export function loginOf(session: Session, options: LoginOptions): NonNullable<Draft["ssh"]> {
   const { sshUser, sshPort, sshIdentity, sshJump, become } = options;
-  const identity = sshIdentity && identityOf(session, sshIdentity);
+  const identity = sshIdentity && writtenPath(sshIdentity, session.terminal.cwd, session.file);
   const login = { user: sshUser, port: sshPort, identity, jump: sshJump, become };
   return Object.fromEntries(Object.entries(login).filter(([, value]) => value !== undefined));
 }
-
-/** Scripts for earlier releases give the path from the cluster file's directory, so a key there comes first. */
-const identityOf = ({ file, terminal: { cwd } }: Session, typed: string): string =>
-  existsSync(resolve(cwd, dirname(file), typed)) ? typed : writtenPath(typed, cwd, file);

@@ -4,7 +4,6 @@ import { accessFlagsOf } from "./connection/flags.js";
 import { withEtcdctlHabits } from "./connection/words.js";
 import { withCommandAccess } from "./interrupt.js";
 import { withoutWriteOut } from "./parser/etcdctl.js";
-import { sortOptions } from "./parser/ignored-options.js";
 import { withKube, withoutNamespace } from "./parser/kubectl.js";
 import { callOf, treeFor, type Act, type Tree } from "./parser/tree.js";
 import { withoutHabits } from "./parser/words.js";
@@ -28,10 +27,8 @@ export async function run(argv: readonly string[], terminal: Terminal): Promise<
       const loud = sessionOf({ access, keyWords: keyWordsOf(command) });
       const quiet = tree?.program.opts<CommonOptions>().quiet === true ? quietSession(loud) : undefined;
       const session = quiet ?? loud;
-      const { own, ignored } = sortOptions(command);
-      session.warn(...ignored.map((flag) => `! ${flag} has no effect on \`${callOf(command)}\``));
       try {
-        code = await withCommandAccess(session, () => verb.run(session, command.args, own));
+        code = await withCommandAccess(session, () => verb.run(session, command.args, command.opts()));
         if (code !== exit.done) quiet?.release();
       } catch (error) {
         quiet?.release();
@@ -56,14 +53,12 @@ export async function run(argv: readonly string[], terminal: Terminal): Promise<
 /**
  * Parse a command line without running it. Help and the version are printed to the terminal.
  * @returns the command with its values; undefined after help or the version
- * @throws CommanderError when the parser refuses it, or when one of its options would be ignored
+ * @throws CommanderError when the parser refuses it
  */
 export async function parseOnly(argv: readonly string[], terminal: Terminal): Promise<Command | undefined> {
   let parsed: Command | undefined;
   const tree = await treeOf(argv, terminal, async (_, command) => {
     parsed = command;
-    const [flag] = sortOptions(command).ignored;
-    if (flag !== undefined) command.error(`${flag} has no effect on \`${callOf(command)}\``);
   });
   await tree.program.parseAsync(tree.words, { from: "user" }).catch((error: unknown) => {
     if (!(error instanceof CommanderError && error.exitCode === 0)) throw error;

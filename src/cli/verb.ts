@@ -14,8 +14,6 @@ export interface Verb {
 
 export interface Subcommand extends Verb {
   readonly summary: string;
-  /** It is the released spelling of another command, and only `--help-all` lists it. */
-  readonly isOlder?: true;
 }
 
 /** A verb with subcommands, each with its own options and help. */
@@ -25,8 +23,6 @@ export interface VerbGroup {
   readonly subcommands: Readonly<Record<string, Subcommand>>;
   /** The subcommand that is meant when none is named. */
   readonly byDefault?: string;
-  /** An option of another subcommand is ignored with a warning, where it would be refused. */
-  readonly ignoresOptionsOfSiblings?: true;
 }
 
 /** The `run` of a module that is loaded when it is called. */
@@ -58,7 +54,6 @@ export function underHeading(command: Command, heading: string, declare: (comman
 export const headings = {
   passwords: "Passwords",
   backups: "Backup location and keys",
-  older: "Older spellings",
 } as const;
 
 const rareOptions = new WeakSet<Option>();

@@ -61,8 +61,8 @@ export interface FoundPaths {
 /** No script ever gets these. */
 const nowhere: FoundPaths = { data: "/nonexistent/data", walDir: undefined, state: "/nonexistent/state" };
 
-/** Released programs take every host that is not local for one of ssh. `placeOf` says where the member is. */
-const releasedHost: HostSpec = {
+/** A placeholder, since every member has a host. `placeOf` says where the member is. */
+const noHost: HostSpec = {
   kind: "ssh",
   host: "",
   user: undefined,
@@ -88,7 +88,7 @@ export function foundMember({ name, clientUrl, peerUrl }: MemberAddresses, paths
     address: peer.address,
     client: endpointAt(clientUrl),
     peer,
-    host: releasedHost,
+    host: noHost,
     unit,
     paths: {
       data,

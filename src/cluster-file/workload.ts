@@ -102,8 +102,6 @@ export interface ContainerListener {
 export interface ContainerStorage {
   readonly data: string;
   readonly walDir: string | undefined;
-  /** @deprecated It is never set. A survey finds the notes, and puts them into `Spec.startScripts`. */
-  readonly notes?: readonly string[];
   /** The mount points that have them, that of `data` first. */
   readonly volumes: readonly [string, ...string[]];
 }

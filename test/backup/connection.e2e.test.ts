@@ -51,7 +51,7 @@ test("a variable and a vault give a proven backup, which is trusted while the cl
   expect(await desk.list(0, "--vault", "vault")).toMatchObject([row]);
   delete desk.env["ETCDCTL_ENDPOINTS"];
   await desk.ends(0, "backup", "verify", "--vault", "vault");
-  expect(await desk.ends(0, "backup", "cat", "/a", "--vault", "vault")).toContain("of single");
+  expect(await desk.ends(0, "keys", "get", "/a", "--vault", "vault")).toContain("of single");
 
   const elsewhere = new Desk(version);
   expect(await elsewhere.ends(3, "backups", "--vault", desk.at("vault"))).toContain("is signed with an unknown key");
@@ -96,8 +96,8 @@ test("clusters of one name, with one key and one vault, prune and read only thei
     await idOf(single),
     await idOf(three),
   ]);
-  expect(await desk.ends(0, "backup", "cat", "/a", "-f", "single.yaml")).toContain("of single");
-  expect(await desk.ends(0, "backup", "cat", "/a", "-f", "single.yaml", "--from", "3")).toContain("of three");
+  expect(await desk.ends(0, "keys", "get", "--from", "latest", "/a", "-f", "single.yaml")).toContain("of single");
+  expect(await desk.ends(0, "keys", "get", "/a", "-f", "single.yaml", "--from", "3")).toContain("of three");
 });
 
 test("a cluster with a new ID reads the backups of the old one by name, and they do not count for its schedule", async () => {
@@ -107,8 +107,10 @@ test("a cluster with a new ID reads the backups of the old one by name, and they
   await desk.ends(0, "backup", "--if-due");
   expect(await desk.ends(0, "backup", "--if-due")).toContain("No backup is due.");
   desk.write("cluster.yaml", { endpoints: [endpointOf(three)], backup });
-  expect(await desk.ends(1, "backup", "cat", "/a")).toMatch(/no backup is known to be of this cluster.*0001-/);
-  expect(await desk.ends(0, "backup", "cat", "/a", "--from", "1")).toContain("of single");
+  expect(await desk.ends(1, "keys", "get", "--from", "latest", "/a")).toMatch(
+    /no backup is known to be of this cluster.*0001-/,
+  );
+  expect(await desk.ends(0, "keys", "get", "/a", "--from", "1")).toContain("of single");
   expect(await desk.ends(3, "backups")).toMatch(/Backup overdue.* are not counted or pruned for it/);
   expect(await desk.ends(0, "backup", "--if-due")).toContain("Backup 0002-");
 });
@@ -133,7 +135,7 @@ test("the archive has the changes after the backup that it takes", async () => {
   onTestFinished(async () => void (await single.etcdctl("del", "/later")));
   expect(await desk.ends(0, "archive", "status")).toContain("1 revision behind");
   await desk.ends(0, "archive", "--once", "--interval", "0.05");
-  expect(await desk.ends(0, "backup", "cat", "/later", "--revision", "latest")).toContain("archived");
+  expect(await desk.ends(0, "keys", "get", "--from", "latest", "/later", "--revision", "latest")).toContain("archived");
 });
 
 test("a schedule takes a connection file, and --user still chooses the kind of unit", async () => {

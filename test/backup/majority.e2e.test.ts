@@ -25,7 +25,7 @@ test("a member with other data is reported and not used", async () => {
   const printed = await text("backup");
   expect(printed).toMatch(/^exit 0 Backup 0001-\S+ revision 2, 1 key, from etcd-[12] .* restore-tested from/);
   expect(printed).toContain("etcd-0 was not used: it has other data than etcd-1 and etcd-2 at revision 2");
-  expect((await cluster.must("backup", "cat", "balance")).stdout).toContain("right-value");
+  expect((await cluster.must("keys", "get", "--from", "latest", "balance")).stdout).toContain("right-value");
 });
 
 test("when the only two members differ, only a stale copy is taken", async () => {

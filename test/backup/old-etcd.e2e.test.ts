@@ -57,7 +57,7 @@ test("a backup of the oldest etcd restores into a new cluster, with every key as
     release: { sources: ["given"], from: etcdFolder(version) },
   });
   onTestFinished(async () => void (await desk.ends(0, "stop", "--yes")));
-  await desk.ends(0, "restore", "--from", "vault", "--yes");
+  await desk.ends(0, "restore", "--vault", "vault", "--yes");
   const get = ["get", "--prefix", "/", "-w", "json"];
   const etcdctl = join(etcdFolder(version), "etcdctl");
   const restored = execFileSync(etcdctl, [`--endpoints=127.0.0.1:${client}`, ...get], { encoding: "utf8" });

@@ -40,7 +40,6 @@ test.each([
   "latest",
   "Proven",
   "live",
-  "living",
   "12",
   "1e3",
   "0x1",

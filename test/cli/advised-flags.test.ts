@@ -15,7 +15,7 @@ test("--dry-run on a verb that asks first says how to see the plan", async () =>
 test("without a cluster file, the advised command names the vault, and works as it is printed", async () => {
   mkdirSync(join(cwd, "my vault"));
   const sitting = { cwd, env: { XDG_STATE_HOME: join(cwd, "state") } };
-  const failed = await quorate(["backup", "ls", "--vault", "./my vault", "--json"], sitting);
+  const failed = await quorate(["keys", "ls", "--vault", "./my vault", "--json"], sitting);
   expect(JSON.parse(failed.out).problems).toMatchObject([
     { code: "E_BACKUP_ABSENT", next: expect.stringContaining("`quorate backups --vault './my vault'`") },
   ]);
@@ -25,7 +25,7 @@ test("without a cluster file, the advised command names the vault, and works as 
 test("it also names a cluster file that is not the usual one, and is there as a list of arguments", async () => {
   mkdirSync(join(cwd, "vault"));
   await quorate(["init", "--hosts", "local", "-f", "my.yaml"], { cwd });
-  const failed = await quorate(["backup", "ls", "-f", "my.yaml", "--vault", "./vault", "--json"], { cwd });
+  const failed = await quorate(["keys", "ls", "-f", "my.yaml", "--vault", "./vault", "--json"], { cwd });
   expect(JSON.parse(failed.out).problems[0].commands).toContainEqual([
     "quorate",
     "backups",

@@ -6,7 +6,7 @@ export async function subcommandsOf(name: string): Promise<string[]> {
   return "subcommands" in verb ? Object.keys(verb.subcommands) : [];
 }
 
-/** Such as "up", "backup" and "backup ls". */
+/** Such as "up", "backup" and "keys ls". */
 export async function everyCall(): Promise<string[]> {
   const calls: string[] = [];
   for (const { name } of verbs) calls.push(name, ...(await subcommandsOf(name)).map((one) => `${name} ${one}`));

@@ -1,11 +1,9 @@
 /** What people type out of habit, or by confusing two verbs, works or names the right command. Nothing is dialled. */
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { withoutWriteOut } from "../../src/cli/parser/etcdctl.js";
-import { putBackup, storeWith } from "../backup/stores.js";
-import { databaseOf, withDigest } from "../files/sample-database.js";
 import { parse, quorate } from "./memory-terminal.js";
 
 const cwd = mkdtempSync(join(tmpdir(), "quorate-habits-"));
@@ -40,13 +38,10 @@ describe("etcdctl's -w", () => {
     expect(err).toContain("E_NO_FILE");
   });
 
-  it.each(["health -w", "health -w 5", "health -w --json", "backup cat -- -wjson"])(
-    "leaves `%s` alone",
-    async (line) => {
-      expect(withoutWriteOut(line.split(" "))).toEqual(line.split(" "));
-      await expect(parse(line.split(" "))).resolves.toBeUndefined();
-    },
-  );
+  it.each(["health -w", "health -w 5", "health -w --json", "keys get -- -wjson"])("leaves `%s` alone", async (line) => {
+    expect(withoutWriteOut(line.split(" "))).toEqual(line.split(" "));
+    await expect(parse(line.split(" "))).resolves.toBeUndefined();
+  });
 });
 
 it.each([
@@ -88,19 +83,6 @@ it("`log` with a member's name points to `logs`, and with another word does not"
   expect(await problemOf("log 1999")).toMatchObject({ code: "E_NO_RUN", message: "there is no run 1999" });
 });
 
-it("a bare `backup ls` points to `backups`, but only on a terminal", async () => {
-  const { store, folder } = await storeWith();
-  writeFileSync(join(folder, "cluster.yaml"), "name: trial\nhosts: local\nmembers: { a: {}, b: {}, c: {} }\n");
-  const writes = ["/a", "/b", "/c", "/a", "/b", "/c"].map((key): [string, string] => [key, "value"]);
-  await putBackup(store, 1, { snapshot: withDigest(await databaseOf(writes)) });
-  const atTerminal = { cwd: folder, typed: [] };
-  const listed = await quorate(["backup", "ls"], atTerminal);
-  expect(listed).toMatchObject({ code: 0, out: expect.stringContaining("/a") });
-  expect(listed.err).toContain("`quorate backups` lists the backups");
-  expect((await quorate(["backup", "ls", "/a"], atTerminal)).err).not.toContain("quorate backups");
-  expect((await quorate(["backup", "ls"], { cwd: folder })).err).not.toContain("quorate backups");
-});
-
 it("a bundle can still stand beside --data-dir", async () => {
   expect(await problemOf("doctor --data-dir a cluster.yaml")).toMatchObject({ code: "E_BUNDLE" });
 });
@@ -109,7 +91,7 @@ it.each([
   ["log", "`quorate logs MEMBER`"],
   ["logs", "`quorate log`"],
   ["backups", "`quorate keys ls --from BACKUP`"],
-  ["backup ls", "`quorate backups`"],
+  ["backup", "`quorate backups`"],
 ])("the help of `%s` names %s", async (call, other) => {
   const { out } = await quorate(["help", ...call.split(" ")]);
   expect(out.replaceAll("\n", " ")).toContain(other);

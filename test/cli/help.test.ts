@@ -40,18 +40,12 @@ describe("help", () => {
     expect((await helpOf(call)).trimEnd().split("\n").length).toBeLessThanOrEqual(60);
   });
 
-  it("leaves the older spellings to --help-all", async () => {
-    expect(await helpOf("restore")).not.toMatch(/--into-liv|--prefix/);
-    expect(await helpOf("backup")).not.toMatch(/^ {2}(ls|cat|diff|history) /m);
-    expect(await helpOf("backup", "--help-all")).toMatch(/Older spellings:\n {2}ls /);
-  });
-
   it("explains the options that name a cluster once", async () => {
     expect(await helpOf("status")).not.toContain("--cacert");
     expect((await quorate(["help", "connect"])).out).toMatch(/--endpoints <list>[^]*--cacert[^]*--kubeconfig/);
   });
 
-  it.each(["up", "backup", "backup ls"])("is the same for `help %s` as with --help", async (call) => {
+  it.each(["up", "backup", "keys ls"])("is the same for `help %s` as with --help", async (call) => {
     expect((await quorate(["help", ...call.split(" ")])).out).toBe(await helpOf(call));
   });
 
@@ -65,10 +59,6 @@ describe("help", () => {
   it.each([
     ["Restore a file", ["--snapshot", "--skip-hash-check", "--revision", "--time"]],
     ["After a restore", ["--continue", "--anew", "--undo"]],
-    [
-      "Older spellings",
-      ["--into-live", "--prefix", "--delete-extra", "--missing-only", "--drop-leases", "--overwrite", "--from"],
-    ],
     ["Write data directories", ["--to-dir", "--initial-cluster", "--initial-cluster-token", "--name"]],
   ])("of restore groups options by job: %s", async (heading, flags) => {
     const group = (await helpOf("restore", "--help-all")).split("\n\n").find((one) => one.startsWith(heading));
@@ -76,7 +66,7 @@ describe("help", () => {
   });
 
   it("of a subcommand has only its own options", async () => {
-    const [ls, issue] = await Promise.all([helpOf("backup ls"), helpOf("certs issue")]);
+    const [ls, issue] = await Promise.all([helpOf("keys ls"), helpOf("certs issue")]);
     expect(ls).toContain("--from <backup>");
     expect(ls).not.toMatch(/--if-due|--system|--prefix/);
     expect(issue).toContain("--days");

@@ -52,9 +52,3 @@ test.each([
 test.each(files)("%s names the key of --ssh-identity", async (file) => {
   expect((await written(file, "--ssh-identity", "key")).members[0]?.host).toMatchObject({ identity: at("key") });
 });
-
-test("a key beside the cluster file is still found from there", async () => {
-  writeFileSync(at("sub/own"), "", { mode: 0o600 });
-  const spec = await written("sub/cluster.yaml", "--ssh-identity", "own");
-  expect(spec.members[0]?.host).toMatchObject({ identity: at("sub/own") });
-});

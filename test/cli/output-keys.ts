@@ -127,10 +127,10 @@ export const keyAnswers = {
     largest: keyAmounts,
     mostRewritten: keyAmounts,
   }),
-  "backup ls": line({ ...key, ...state, ...optional({ ...objectKey, encryption, problem }) }),
-  "backup cat": line({ ...key, ...state, ...value }),
-  "backup diff": keyDifference,
-  "backup history": line({
+  "keys ls": line({ ...key, ...state, ...optional({ ...objectKey, encryption, problem }) }),
+  "keys get": line({ ...key, ...state, ...value }),
+  "keys diff": keyDifference,
+  "keys history": line({
     type: z.literal("key-history"),
     change: z.enum(["created", "changed", "deleted", "gone", "compacted", "end"]),
     revision: text,

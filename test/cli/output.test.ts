@@ -33,6 +33,14 @@ it("a field that is not in the schema is an error", () => {
   expect(() => demandDescribed(["logs", "a"], '{"format":1,"member":"a","lines":[],"more":1}')).toThrow("quorate logs");
 });
 
+it("a step that only old journals have is printed with its title and risk", () => {
+  const steps = [{ kind: "stage-data", member: "a", unpack: { data: "/staged" } }];
+  const event = { type: "run-started", plan: { stages: [{ title: "stage", steps }] } } as unknown as RunEvent;
+  expect(eventJson(event)).toMatchObject({
+    plan: { stages: [{ steps: [{ kind: "stage-data", title: "create the new data in /staged", risk: "none" }] }] },
+  });
+});
+
 it("an event from another version's journal, whose steps have other fields, can be printed", () => {
   const steps = [{ kind: "trust-cas", member: "a", roots: ["c1"] }];
   const event = { type: "run-started", plan: { stages: [{ title: "trust", steps }] } } as unknown as RunEvent;

@@ -114,10 +114,6 @@ const status = {
 /** Each verb that changes nothing prints one such value. */
 export const answers = {
   ...keyAnswers,
-  "keys ls": keyAnswers["backup ls"],
-  "keys get": keyAnswers["backup cat"],
-  "keys diff": keyAnswers["backup diff"],
-  "keys history": keyAnswers["backup history"],
   plan: answer({ ...plan, versionSource: text, digest: text }),
   health: answer({
     ...{ cluster: text, healthy: z.boolean(), leader: maybe, remarks: texts },

@@ -18,9 +18,9 @@ async function parsed(line: string) {
 
 describe("a subcommand", () => {
   it.each([
-    ["backup ls /a --from 3", "backup ls", ["/a"], { from: "3" }],
-    ["backup --from 3 ls /a", "backup ls", ["/a"], { from: "3" }],
-    ["-f backup backup --vault ls cat ls", "backup cat", ["ls"], { vault: ["ls"] }],
+    ["keys ls /a --from 3", "keys ls", ["/a"], { from: "3" }],
+    ["keys --from 3 ls /a", "keys ls", ["/a"], { from: "3" }],
+    ["-f keys keys --vault ls get ls", "keys get", ["ls"], { vault: ["ls"] }],
     ["backup -f cat verify", "backup verify", [], {}],
     ["backup", "backup take", [], { verify: true }],
     ["backup --vault prune --no-verify", "backup take", [], { vault: ["prune"], verify: false }],
@@ -36,10 +36,13 @@ describe("a subcommand", () => {
   it.each([
     ["backup --dry-run", "unknown option '--dry-run'"],
     ["backup prune --vault x", "unknown option '--vault'"],
+    ["certs issue app --yes", "unknown option '--yes'"],
+    ["export etcdctl --passphrase-file p", "unknown option '--passphrase-file'"],
+    ["state export --replace", "unknown option '--replace'"],
     ["backup --valut x", "Did you mean --vault?"],
     ["backup prun", "Did you mean prune?"],
-    ["backup ls a b", "too many arguments"],
-    ["backup cat", "missing required argument 'key'"],
+    ["keys ls a b", "too many arguments"],
+    ["keys get", "missing required argument 'key'"],
     ["certs export", "required option '--out <directory>'"],
     [
       "export",
@@ -54,29 +57,11 @@ describe("a subcommand", () => {
     expect(code).toBe(1);
     expect(JSON.parse(out)).toMatchObject({ problems: [{ code: "E_USAGE" }] });
   });
-
-  it.each([
-    ["certs issue app --yes", "--yes has no effect on `certs issue`"],
-    ["export etcdctl --passphrase-file p", "--passphrase-file has no effect on `export etcdctl`"],
-    ["state export --replace", "--replace has no effect on `state export`"],
-  ])("still runs in `%s`, as in the releases, with a warning", async (line, warning) => {
-    const { err } = await quorate(line.split(" "));
-    expect(err).toContain(warning);
-    expect(err).toContain("E_NO_FILE");
-  });
-});
-
-it.each([
-  ["--into-live", "--into-living", { intoLiving: true }],
-  ["--to-dir new", "--to-folder new", { toFolder: "new" }],
-  ["--to-dir=new", "--to-folder=new", { toFolder: "new" }],
-])("`restore %s` means the same as the released `%s`", async (today, released, options) => {
-  for (const words of [today, released]) expect(await parsed(`restore ${words}`)).toMatchObject({ options });
 });
 
 describe("an option that is given twice", () => {
   it.each([
-    ["restore --into-living --prefix /a --prefix /b", "'--prefix /a' and '--prefix /b'"],
+    ["keys restore --prefix /a --prefix /b", "'--prefix /a' and '--prefix /b'"],
     ["export keys --prefix=/a --prefix /b", "'--prefix /a' and '--prefix /b'"],
     ["-f a.yaml up --file b.yaml", "'--file a.yaml' and '--file b.yaml'"],
   ])("is refused in `%s`", async (line, cause) => {
@@ -87,15 +72,14 @@ describe("an option that is given twice", () => {
   });
 
   it("is accepted with the same value", async () => {
-    expect(await parsed("backup ls --from 3 --from 3")).toMatchObject({ options: { from: "3" } });
+    expect(await parsed("keys ls --from 3 --from 3")).toMatchObject({ options: { from: "3" } });
   });
 
   it("adds up where its help says so, and nowhere else", async () => {
     const repeatable: string[] = [];
     for (const call of await everyCall()) {
       const { command } = await treeFor(call.split(" "), terminal, async () => undefined);
-      for (const { long, parseArg, description, hidden } of command!.options) {
-        if (hidden) continue;
+      for (const { long, parseArg, description } of command!.options) {
         const twice = attempt(() => parseArg?.("b", parseArg<unknown>("a", undefined)));
         expect([call, long, Array.isArray(twice)]).toEqual([call, long, description.includes("repeatable")]);
         if (Array.isArray(twice)) repeatable.push(twice.join());

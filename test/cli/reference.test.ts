@@ -7,8 +7,7 @@ import { quorate } from "./memory-terminal.js";
 
 const preface = `# The command line
 
-This page has what \`quorate COMMAND --help-all\` prints. The [shared options](#shared-options) and the
-[older spellings](#older-spellings) stand once, at its end.
+This page has what \`quorate COMMAND --help-all\` prints. The [shared options](#shared-options) stand once, at its end.
 
 Options of every command, before or after it:
 
@@ -55,22 +54,6 @@ Numbers of 64 bits are strings. Warnings and unhealthy members are on standard e
 raised when a field is renamed, removed or means something else. New fields may come without that.
 `;
 
-const olderSpellings = `## Older spellings
-
-These keep their meanings and defaults.
-
-| older | now |
-|---|---|
-| \`backup ls\`, \`backup cat\` | \`keys ls\` and \`keys get\` with \`--from latest\` |
-| \`backup history\` | \`keys history\`, which also reads the running cluster |
-| \`backup diff\` | \`keys diff\` |
-| \`restore [BACKUP] --into-live\`, also \`--into-living\` | \`keys restore [--from BACKUP]\` |
-| \`restore --into-live --before-deletion\` | \`keys undelete\` |
-| \`restore --from LOCATION\` | \`restore --vault LOCATION\` |
-| \`restore --to-folder\` | \`restore --to-dir\` |
-| \`living\`, for the running cluster | \`live\` |
-`;
-
 const groupsOf = async (...call: string[]) => (await quorate([...call, "--help-all"])).out.trimEnd().split("\n\n");
 const headingOf = (group: string) => group.slice(0, group.indexOf(":\n"));
 const block = (groups: readonly string[]) => `\`\`\`text\n${groups.join("\n\n")}\n\`\`\`\n`;
@@ -81,7 +64,7 @@ const shared = [
   ...ofConnect,
   ...(await groupsOf("restore")).filter((group) => secretHeadings.includes(headingOf(group))),
 ];
-const leftOut = [...shared.map(headingOf), headings.older, "Global Options", "Commands"];
+const leftOut = [...shared.map(headingOf), "Global Options", "Commands"];
 
 async function helpOf(...call: string[]): Promise<string> {
   const groups = await groupsOf(...call);
@@ -101,12 +84,9 @@ it("docs/reference/cli.md is up to date with the help", async () => {
   for (const { name, alias, load } of verbs) {
     sections.push(`## ${alias === undefined ? name : `${name}, ${alias}`}\n\n${await helpOf(name)}`);
     const { verb } = await load();
-    for (const [subcommand, { isOlder }] of Object.entries("subcommands" in verb ? verb.subcommands : {}))
-      if (isOlder !== true) sections.push(`### ${name} ${subcommand}\n\n${await helpOf(name, subcommand)}`);
+    for (const subcommand of Object.keys("subcommands" in verb ? verb.subcommands : {}))
+      sections.push(`### ${name} ${subcommand}\n\n${await helpOf(name, subcommand)}`);
   }
-  sections.push(
-    `## Shared options\n\n\`--help-all\` shows which of these a command takes.\n\n${block(shared)}`,
-    olderSpellings,
-  );
+  sections.push(`## Shared options\n\n\`--help-all\` shows which of these a command takes.\n\n${block(shared)}`);
   await expect(`${preface}\n${sections.join("\n")}`).toMatchFileSnapshot("../../docs/reference/cli.md");
 });

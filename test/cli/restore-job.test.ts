@@ -10,47 +10,29 @@ test.each([
   [{}, "cluster"],
   [{ yes: true, name: ["c"] }, "cluster"],
   [{ undo: true, name: ["c"] }, "undo"],
-  [{ toFolder: "new", initialCluster: members, name: ["a"] }, "directories"],
-  [{ intoLiving: true, prefix: "", name: ["c"] }, "keys"],
+  [{ toDir: "new", initialCluster: members, name: ["a"] }, "directories"],
   [{ namespace: "shop", beforeDeletion: true }, "namespace"],
 ])("%j is the job %s", (flags, kind) => {
   expect(jobOf(undefined, flags).kind).toBe(kind);
 });
 
 test("--name is a member with --to-dir, and otherwise the cluster", () => {
-  const toDirectory = { toFolder: "new", initialCluster: members, name: ["a"] };
+  const toDirectory = { toDir: "new", initialCluster: members, name: ["a"] };
   expect(jobOf(undefined, toDirectory)).toMatchObject({ options: { names: ["a"] } });
   expect(jobOf(undefined, { name: ["c"] })).toMatchObject({ consent: { name: "c" } });
-});
-
-test("a flag that has no effect on a job is accepted as released, and does not reach it", () => {
-  expect(jobOf(undefined, { undo: true, fence: true, dropLeases: true, yes: true })).toEqual({
-    kind: "undo",
-    access: {},
-    consent: { yes: true },
-  });
-  const keys = jobOf("7", { intoLiving: true, prefix: "/a", dropV2: true, skipHostChecks: true, from: "/vault" });
-  expect(keys).toEqual({
-    kind: "keys",
-    access: { vault: ["/vault"] },
-    consent: {},
-    source: { backup: "7" },
-    options: { prefix: "/a" },
-  });
 });
 
 test.each([
   ["--undo --anew", "--anew cannot be used with --undo"],
   ["--undo --vault v", "--vault cannot be used with --undo"],
-  ["--undo --before-deletion", "--before-deletion cannot be used with --undo"],
+  ["--undo --before-deletion", "--undo cannot be used with --before-deletion"],
   ["--undo 7", "--undo takes no backup"],
   ["--to-dir d --dry-run", "--dry-run cannot be used with --to-dir"],
-  ["--to-dir d --into-live", "--into-live cannot be used with --to-dir"],
-  ["--into-live --prefix /a --no-fence", "--no-fence cannot be used with --into-live"],
-  ["-n shop --prefix /a", "--prefix cannot be used with --namespace"],
+  ["--to-dir d --yes", "--yes cannot be used with --to-dir"],
+  ["--undo --no-fence", "--no-fence cannot be used with --undo"],
+  ["--prefix /a", "unknown option '--prefix'"],
   ["-n shop --drop-v2", "--drop-v2 cannot be used with --namespace"],
   ["--keep-uids", "only for --namespace"],
-  ["--drop-leases", "needs both --into-live and --prefix"],
   ["--initial-cluster-token t", "needs --to-dir"],
   ["--name a --name b", "--name is the name of the cluster"],
 ])("refuses restore %s", async (line, message) => {
@@ -58,12 +40,12 @@ test.each([
   expect([code, err]).toEqual([1, expect.stringContaining(message)]);
 });
 
-test.each(["", "--undo", "--into-live --prefix /a", "-n shop"])(
-  "restore %s refuses the name of another cluster before it asks a member",
+test.each(["restore", "restore --undo", "keys restore --prefix /a", "restore -n shop"])(
+  "%s refuses the name of another cluster before it asks a member",
   async (line) => {
     const cwd = testFolder();
     expect((await quorate(["init", "--hosts", "local", "--name", "c"], { cwd })).code).toBe(0);
-    const { code, err } = await quorate(["restore", "--yes", "--name", "d", ...line.split(" ").filter(Boolean)], {
+    const { code, err } = await quorate([...line.split(" "), "--yes", "--name", "d"], {
       cwd,
     });
     expect([code, err]).toEqual([1, expect.stringContaining("describes c, not d")]);

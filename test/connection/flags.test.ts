@@ -183,7 +183,7 @@ it("advice repeats the flags, and the endpoints of the variable", async () => {
 it.each([
   ["--endpoints a:1 --cluster -f x health -w", "-f x health -w --endpoints a:1 --cluster=true"],
   ["backup --insecure-skip-tls-verify verify 1", "backup --insecure-skip-tls-verify=true verify 1"],
-  ["--user a backup cat -- --cluster", "backup cat --user a -- --cluster"],
+  ["--user a keys get -- --cluster", "keys get --user a -- --cluster"],
   ["backup schedule --user --show", "backup schedule --user --show"],
 ])("`%s` is parsed as `%s`", (typed, parsed) => {
   expect(withEtcdctlHabits(typed.split(" ")).join(" ")).toBe(parsed);

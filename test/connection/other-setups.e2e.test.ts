@@ -40,7 +40,7 @@ test("a token logs in, and is in no message", async () => {
   const client = openClient(url, { tls: async () => undefined });
   const { token } = await client.auth.authenticate("root", "pw");
   await client.close();
-  const line = `backup cat a --from living --endpoints ${url}`;
+  const line = `keys get a --endpoints ${url}`;
   expect((await run(etcd, line)).code).toBe(1);
   expect((await run(etcd, `${line} --auth-jwt-token ${token}`)).out).toBe("b");
   expect((await run(etcd, line, { ETCDCTL_AUTH_JWT_TOKEN: token })).out).toBe("b");
@@ -68,7 +68,6 @@ test("a cluster file with passwords and without TLS is backed up and restored as
   Object.assign(cluster.env, { ETCDCTL_USER: "root:first" });
   await cluster.must("backup");
   await etcdctl("put a new");
-  expect(said(await cluster.quorate("restore", "--from", "1", "--yes"))).toContain("`quorate restore 1`");
   await cluster.must("restore", "1", "--yes");
   expect(await etcdctl("get a --print-value-only")).toBe("old\n");
 

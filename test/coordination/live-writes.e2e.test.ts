@@ -11,9 +11,11 @@ const etcd = new LeasedCluster("3.6.16");
 beforeAll(() => etcd.start());
 afterAll(() => etcd.leave());
 
-const intoLive = (prefix: string): string[] => ["restore", "--into-live", "--prefix", prefix];
+const intoLive = (prefix: string): string[] => ["keys", "restore", "--prefix", prefix];
 const restore = async (prefix: string, ...flags: readonly string[]): Promise<string> =>
   (await etcd.must(...intoLive(prefix), "--yes", "--json", ...flags)).stdout;
+const undelete = async (prefix: string, ...flags: readonly string[]): Promise<string> =>
+  (await etcd.must("keys", "undelete", "--prefix", prefix, "--yes", "--json", ...flags)).stdout;
 
 /** Runs this command of etcdctl while the plan waits for consent. */
 async function restoreWithRace(options: RestoreKeysOptions, ...command: readonly string[]): Promise<unknown> {
@@ -33,7 +35,7 @@ test("an undo leaves a key under a live lease, and grants a subnet's lease again
   for (const lease of [dead, subnet]) await etcd.etcdctl("lease", "revoke", lease);
   const live = await etcd.grant();
   for (const key of ["/undo/leader", "/undo/plain"]) await etcd.etcdctl("put", key, "new", `--lease=${live}`);
-  expect(lineOfType(await restore("/undo/", "--before-deletion"), "keys-coordination")).toMatchObject({
+  expect(lineOfType(await undelete("/undo/"), "keys-coordination")).toMatchObject({
     skipped: [
       { key: "/undo/leader", cause: "live-lease" },
       { key: "/undo/nodes/old", cause: "past-holder" },
@@ -51,7 +53,7 @@ test("Patroni's dead leader returns only with --exact, whatever the prefix is", 
   await etcd.must("backup");
   await etcd.etcdctl("del", "--prefix", "/pg/");
   await etcd.etcdctl("lease", "revoke", lease);
-  await restore("/pg/", "--before-deletion");
+  await undelete("/pg/");
   await restore("/pg/leader", "--drop-leases");
   const kept = ["config", "history", "initialize", "optime/leader", "status"];
   expect(await etcd.keysBelow("/pg/")).toEqual(kept.map((name) => `/pg/${name}`));
@@ -79,9 +81,9 @@ test("an undo gives a live holder its lock back, but never without the lease", a
   const holder = await etcd.lock("/held/lock");
   await until(() => holder.key() !== "");
   await etcd.etcdctl("del", "--prefix", "/held/");
-  await restore("/held/", "--before-deletion", "--drop-leases");
+  await undelete("/held/", "--drop-leases");
   expect(await etcd.keysBelow("/held/")).toEqual([]);
-  const output = await restore("/held/", "--before-deletion");
+  const output = await undelete("/held/");
   expect(lineOfType(output, "keys-coordination")).toMatchObject({ locks: ["/held/lock"] });
   expect(await etcd.keysBelow("/held/")).toEqual([holder.key()]);
 });

@@ -99,17 +99,17 @@ test("an undo, and a restore of keys with --delete-extra, leave the leader key t
   const primary = (await patroni.key("leader")) === "p2" ? "p2" : "p3";
   await patroni.awaitLeader(primary);
   await patroni.catchUp(primary);
-  const intoLive = ["restore", "--into-live", "--prefix", "/service/"];
-  await expectToStay(patroni, primary, () => run(etcd, ...intoLive, "--deletion", deletion));
+  const prefix = ["--prefix", "/service/"];
+  await expectToStay(patroni, primary, () => run(etcd, "keys", "undelete", ...prefix, "--deletion", deletion));
   expect(await etcd.etcdctl("get", "/service/web/address")).toContain("kept");
-  await expectToStay(patroni, primary, () => run(etcd, ...intoLive, "--delete-extra"));
+  await expectToStay(patroni, primary, () => run(etcd, "keys", "restore", ...prefix, "--delete-extra"));
 });
 
 test("a primary outside of the old `sync` is elected again after an outage longer than the TTL", async () => {
   const { etcd, patroni } = await start({ ...hasty, synchronous_mode: true });
   await eventually(async () => /"p[23]"/.test(await patroni.key("sync")));
   await etcd.must("backup");
-  const oldSync = (await etcd.must("backup", "cat", "/service/pg/sync")).stdout;
+  const oldSync = (await etcd.must("keys", "get", "--from", "latest", "/service/pg/sync")).stdout;
   const primary = oldSync.includes('"p2"') ? "p3" : "p2";
   await patroni.failOver("p1", primary);
   await expectToStay(patroni, primary, async () => {

@@ -49,7 +49,7 @@ test("after a restore and a recovery, a live holder still has its lock, and flan
   const coordination = { leftOut, locks: ["/job"], leasedKeys: 3 };
   expect(lineOfType(restored.stdout, "restore")).toMatchObject({ keys: harmless.length + 2, coordination });
   expect(await etcd.keysBelow("/pg/")).toEqual(harmless);
-  expect((await etcd.must("backup", "cat", "/pg/leader")).stdout).toBe("p1");
+  expect((await etcd.must("keys", "get", "--from", "latest", "/pg/leader")).stdout).toBe("p1");
   await etcd.must("backup", "verify");
 
   await etcd.writePatroni("/pg/");

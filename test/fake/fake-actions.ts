@@ -10,7 +10,7 @@ import { kubeadmActions, clientActions } from "./fake-kubeadm.js";
 import { certificateActions } from "./fake-certificates.js";
 import type { FakeMachine } from "./fake-machine.js";
 import { moveActions } from "./fake-moves.js";
-import { exchangeData, returnData, unpackSnapshot } from "./fake-restore.js";
+import { exchangeData, returnData } from "./fake-restore.js";
 import { Killed } from "./killed.js";
 import { etcdFilesOn, receiveFile } from "./kubeadm/etcd-files.js";
 
@@ -44,7 +44,6 @@ const creating = new Set<HostAction["do"]>([
   "copy-folder",
   "make-key",
   "receive-file",
-  "unpack-snapshot",
 ]);
 const changing = new Set<HostAction["do"]>([
   "make-directory",
@@ -149,9 +148,7 @@ const actions: { readonly [K in HostAction["do"]]: Perform<K> } = {
     else machine.files.remove(place);
     if (place !== path || keepsEarlierData) machine.files.makeFolder(place, "0755", "root", "root");
   },
-  "unpack-snapshot": unpackSnapshot,
   // The fake etcd has no v2 store.
-  "replace-raft-snapshot": () => undefined,
   "exchange-data": exchangeData,
   "return-data": returnData,
   "put-note": () => undefined,
@@ -194,11 +191,6 @@ const actions: { readonly [K in HostAction["do"]]: Perform<K> } = {
   disable: ({ supervisor }) => supervisor.disable(),
   start: ({ supervisor }, { unit }) => supervisor.start(unit),
   stop: ({ supervisor }) => supervisor.stop(),
-  kill: ({ supervisor, kubelet }, { unit }) => {
-    if (kubelet !== undefined) return kubelet.crash();
-    supervisor.stop();
-    supervisor.start(unit);
-  },
   revive: ({ supervisor, kubelet }, { unit }) => (kubelet === undefined ? supervisor.start(unit) : undefined),
   append: ({ files }, { path, text }) => {
     const before = files.text(path) ?? "";
@@ -231,11 +223,6 @@ const actions: { readonly [K in HostAction["do"]]: Perform<K> } = {
   "search-files": (machine, { path, names, patterns, answer }) => {
     const texts = names.map((name) => Buffer.from(readable(machine).read(posix.join(path, name)) ?? missing(name)));
     answer(!patterns.some((pattern) => texts.some((text) => new RegExp(pattern, "s").test(text.toString("latin1")))));
-  },
-  "replace-end": ({ files }, { path, offset, bytes }) => {
-    const file = files.stat(path) ?? missing(path);
-    if (file.bytes.length < offset) throw new Error("the new file is incomplete");
-    files.write(path, Buffer.concat([file.bytes.subarray(0, offset), bytes]), file);
   },
   // Always granted: the tests of standing by use real hosts.
   lease: (machine, { state, holder, answer }) => {
@@ -281,14 +268,9 @@ export function describeAction(action: HostAction): string {
     case "enable":
     case "disable":
     case "start":
-    case "kill":
     case "revive":
     case "stop":
       return `${action.do} ${action.unit}`;
-    case "replace-raft-snapshot":
-      return `add v2 keys in ${action.data}`;
-    case "unpack-snapshot":
-      return `restore a snapshot in ${action.data}`;
     case "receive-changes":
     case "receive-file":
       return `write ${action.name} in ${action.staged}`;
@@ -297,7 +279,6 @@ export function describeAction(action: HostAction): string {
     case "prepare-node":
     case "register-node":
     case "read-pem-files":
-    case "find-api-server-files":
     case "find-client-files":
     case "replace-certificate":
     case "stop-control-plane":

@@ -5,7 +5,6 @@ function noFiles(): never {
 
 export const certificateActions = {
   "read-pem-files": noFiles,
-  "find-api-server-files": noFiles,
   "find-client-files": noFiles,
   "replace-certificate": noFiles,
 };

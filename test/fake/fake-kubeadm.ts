@@ -18,7 +18,6 @@ export const clientActions = {
   "observe-client-files": noNode,
   "read-addresses": noNode,
   "ask-endpoints": noNode,
-  "identify-etcd": noNode,
   "keep-client-files": noNode,
   "return-client-files": noNode,
   "restart-client": noNode,

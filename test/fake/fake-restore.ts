@@ -1,30 +1,15 @@
 /** The host actions of a restore on a fake machine. */
 import type { Spec } from "../../src/cluster-file/spec.js";
-import { clusterIdOf, memberIdOf } from "../../src/adapters/etcd/identity.js";
 import type { HostAction } from "../../src/adapters/host/host.js";
 import { plannedClusterId } from "../../src/engine/observe/facts-of.js";
 import type { RestoreRecord } from "../../src/engine/observe/restore-record.js";
-import { writeIdentity } from "./fake-identity.js";
 import type { FakeMachine } from "./fake-machine.js";
-import { commandLineFlags } from "../../src/engine/observe/flags.js";
 
 export const sampleRestore = (spec: Spec, token = "restore-1"): RestoreRecord => ({
   ...{ token, number: 1, clusterId: plannedClusterId({ ...spec, token }), replaces: plannedClusterId(spec) },
   ...{ asked: "", source: "a sample", revision: "1", bumpedTo: "1", keys: 0, version: spec.etcd.version ?? "", at: 0 },
   tried: true,
 });
-
-export function unpackSnapshot({ files }: FakeMachine, action: Extract<HostAction, { do: "unpack-snapshot" }>): void {
-  const flag = (name: string): string => commandLineFlags(action.flags)[name]?.value ?? "";
-  const idOf = (url: string): string => memberIdOf([url], flag("initial-cluster-token"));
-  const voters = flag("initial-cluster")
-    .split(",")
-    .map((entry) => entry.split("="))
-    .map(([name = "", peerUrl = ""]) => ({ id: idOf(peerUrl), name, peerUrl }));
-  const [clusterId, memberId] = [clusterIdOf(voters.map(({ id }) => id)), idOf(flag("initial-advertise-peer-urls"))];
-  const place = { data: `${action.data}/new`, wal: action.wal && `${action.wal}/new` };
-  writeIdentity(files, place, { clusterId, memberId, voters }, action);
-}
 
 export function exchangeData({ files }: FakeMachine, action: Extract<HostAction, { do: "exchange-data" }>): void {
   const { path, staged, aside, owner, group } = action;

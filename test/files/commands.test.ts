@@ -49,9 +49,9 @@ test.each([
 ])("every verb reads %s, and leaves it as it is", async (_, script, flag) => {
   const { run, content } = place(script);
   const before = content();
-  expect(await run("backup cat /a --snapshot in")).toMatchObject({ code: 0, out: "second" });
-  expect((await run("backup ls /fill/1 --snapshot in --json")).out.trim().split("\n")).toHaveLength(11);
-  expect(await run("backup diff --snapshot in --snapshot a")).toMatchObject({ code: 0, out: "" });
+  expect(await run("keys get /a --snapshot in")).toMatchObject({ code: 0, out: "second" });
+  expect((await run("keys ls /fill/1 --snapshot in --json")).out.trim().split("\n")).toHaveLength(11);
+  expect(await run("keys diff --snapshot in --snapshot a")).toMatchObject({ code: 0, out: "" });
   expect(JSON.parse((await run("du --snapshot in --json")).out).total).toMatchObject({ keys: 41, revisions: 42 });
   expect((await run(`export keys --snapshot in${flag}`)).out).toContain('{"type":"key","key":"/a","value":"second"}');
   expect(content()).toBe(before);
@@ -59,11 +59,11 @@ test.each([
 
 test("diff takes paths, also with a revision", async () => {
   const { run } = place();
-  expect(await run("backup diff a ./b")).toMatchObject({
+  expect(await run("keys diff a ./b")).toMatchObject({
     code: 2,
     out: expect.stringMatching(/^~ \/a .*\n\+ \/b .*\n$/),
   });
-  expect((await run("backup diff a@2 a@3")).out).toBe("~ /a  5 B, revision 2 -> 6 B, revision 3\n");
+  expect((await run("keys diff a@2 a@3")).out).toBe("~ /a  5 B, revision 2 -> 6 B, revision 3\n");
 });
 
 test("a database without a digest is only looked at, unless the operator accepts it", async () => {
@@ -75,20 +75,20 @@ test("a database without a digest is only looked at, unless the operator accepts
 
 test("a changed value is noticed, and read only on request", async () => {
   const { run } = place("", { in: edited((bytes) => bytes.write("S", bytes.indexOf("second"))) });
-  const refused = await run("backup cat /a --snapshot in");
+  const refused = await run("keys get /a --snapshot in");
   expect(refused).toMatchObject({ code: 1, out: "" });
   expect(oneLine(refused)).toContain("does not end with its SHA-256");
-  expect((await run("backup cat /a --snapshot in --skip-hash-check")).out).toBe("Second");
+  expect((await run("keys get /a --snapshot in --skip-hash-check")).out).toBe("Second");
 });
 
 test("a look at a large file says that its digest was not checked", async () => {
   const { run, cwd } = place();
   truncateSync(join(cwd, "db"), 129 << 20);
   appendFileSync(join(cwd, "db"), Buffer.alloc(32));
-  const said = await run("backup cat /a --snapshot db");
+  const said = await run("keys get /a --snapshot db");
   expect(said.out).toBe("second");
   expect(oneLine(said)).toMatch(/SHA-256 was not checked.*--check-hash/);
-  expect(oneLine(await run("backup cat /a --snapshot db --check-hash"))).toContain("does not end with its SHA-256");
+  expect(oneLine(await run("keys get /a --snapshot db --check-hash"))).toContain("does not end with its SHA-256");
 });
 
 const [branch = 0] = nodesIn(db, 1);
@@ -105,7 +105,7 @@ test.each([
   ["outside of the data", edited((bytes) => bytes.writeUInt32LE(1e9, childAt(2)))],
 ])("a bad file gets one error: %s", async (message, bytes) => {
   const { run } = place("", { in: bytes });
-  for (const line of ["du", "backup cat /a", "export keys --skip-hash-check"]) {
+  for (const line of ["du", "keys get /a", "export keys --skip-hash-check"]) {
     const said = await run(`${line} --snapshot in --json`);
     expect(said.code, line).toBe(1);
     expect(said.out.trim().split("\n").at(-1), line).toMatch(new RegExp(`E_SNAPSHOT_FILE.*${message}`));
@@ -131,7 +131,7 @@ test("a database that is written while it is read gives no result", async () => 
   await expect(reading).rejects.toThrow("has changed while it was read");
 });
 
-const toFolder = "restore --snapshot a --to-folder new --initial-cluster";
+const toFolder = "restore --snapshot a --to-dir new --initial-cluster";
 const members = "x=https://x.etcd.invalid:2380,y=https://y.etcd.invalid:2380";
 
 test("data folders are written for names that do not resolve, also after a killed run", async () => {
@@ -140,7 +140,7 @@ test("data folders are written for names that do not resolve, also after a kille
   expect(BigInt(JSON.parse(said.out).bumpedTo)).toBeGreaterThan(1_000_000_000n);
   expect(readdirSync(join(cwd, "new"))).toEqual([".gitignore", "x", "y"]);
   expect(readdirSync(join(cwd, "new/x/member"))).toEqual(["snap", "wal"]);
-  expect((await run("backup cat /a --snapshot new/y")).out).toBe("second");
+  expect((await run("keys get /a --snapshot new/y")).out).toBe("second");
 });
 
 test("separate runs write the same folders as one", async () => {
@@ -172,9 +172,9 @@ test.each([
   [`${toFolder} ${members} --name x`, "different IDs or revisions"],
   [`restore --snapshot a --initial-cluster ${members}`, "needs --to-dir"],
   ["backup verify 12 --snapshot a", "either a backup or a file"],
-  ["backup ls --snapshot a --revision 99", "has the revisions 1 to 43, but not 99"],
-  ["backup cat /none --snapshot a", "quorate keys ls --snapshot a"],
-  ["backup diff a b --snapshot a", "two sides, not 3"],
+  ["keys ls --snapshot a --revision 99", "has the revisions 1 to 43, but not 99"],
+  ["keys get /none --snapshot a", "quorate keys ls --snapshot a"],
+  ["keys diff a b --snapshot a", "two sides, not 3"],
   ["du --snapshot none", "there is no file"],
 ])("refuses `%s`", async (line, message) => {
   const said = await place().run(line);

@@ -32,9 +32,9 @@ test("is restored with consent", async () => {
 
   const run = (line: string) =>
     quorate(line.split(" "), { cwd: etcd.folder, env: { XDG_STATE_HOME: etcd.folder, PATH: etcdFolder("3.5.30") } });
-  const restore = `restore --snapshot cut.db --to-folder new --initial-cluster ${member.name}=${member.peerUrl}`;
+  const restore = `restore --snapshot cut.db --to-dir new --initial-cluster ${member.name}=${member.peerUrl}`;
   expect(await run(restore)).toMatchObject({ code: 1, err: expect.stringContaining("--skip-hash-check") });
-  expect(await run("backup cat b --snapshot cut.db --skip-hash-check")).toMatchObject({ code: 0, out: "2" });
+  expect(await run("keys get b --snapshot cut.db --skip-hash-check")).toMatchObject({ code: 0, out: "2" });
   expect(await run(`${restore} --skip-hash-check`)).toMatchObject({ code: 0, err: expect.stringContaining("is cut") });
   rmSync(member.dataDir, { recursive: true });
   renameSync(join(etcd.folder, "new", member.name), member.dataDir);

@@ -71,16 +71,16 @@ describe.each(minorVersions)("a snapshot of etcd %s", (version) => {
     await run(`backup --vault vault ${endpoints}`);
     const { source: _, ...usage } = await json("du --snapshot s.db");
     expect(await json(`du --vault vault ${endpoints}`)).toMatchObject(usage);
-    expect((await run(`backup cat /app/hot --revision 7 --vault vault ${endpoints}`)).out).toBe("2");
-    await run(`restore --from vault --to-folder one --initial-cluster a=http://a.invalid:1 ${endpoints}`);
-    await run("backup diff s.db one/a");
+    expect((await run(`keys get /app/hot --revision 7 --vault vault ${endpoints}`)).out).toBe("2");
+    await run(`restore --vault vault --to-dir one --initial-cluster a=http://a.invalid:1 ${endpoints}`);
+    await run("keys diff s.db one/a");
   });
 
   test("becomes data folders on which three members serve the keys at a higher revision", async () => {
     const etcd = await realEtcd({ version, size: 3, tls: false, start: false, args: quick });
     onTestFinished(() => etcd.remove());
     const members = etcd.members.map(({ name, peerUrl }) => `${name}=${peerUrl}`).join(",");
-    const restored = await json(`restore --snapshot s.db --to-folder new --initial-cluster ${members}`);
+    const restored = await json(`restore --snapshot s.db --to-dir new --initial-cluster ${members}`);
     for (const member of etcd.members) {
       rmSync(member.dataDir, { recursive: true, force: true });
       renameSync(join(source.folder, "new", member.name), member.dataDir);
@@ -107,9 +107,9 @@ describe.each(minorVersions)("a snapshot of etcd %s", (version) => {
   test("gives chosen keys back to the running cluster", async () => {
     await ask(source, "del", "/r/pods/1", "--prefix");
     await ask(source, "put", "/app/hot", "later");
-    expect((await run(`backup diff s.db ${endpoints}`, 2)).out.trim().split("\n")).toHaveLength(12);
-    await run(`restore --snapshot s.db --into-living --prefix /r/pods/ --yes ${endpoints}`);
+    expect((await run(`keys diff s.db ${endpoints}`, 2)).out.trim().split("\n")).toHaveLength(12);
+    await run(`keys restore --snapshot s.db --prefix /r/pods/ --yes ${endpoints}`);
     expect((await ask(source, "get", "/r/pods/", "--prefix")).count).toBe(100);
-    expect((await run(`backup diff s.db ${endpoints}`, 2)).out).toMatch(/^~ \/app\/hot .*\n$/);
+    expect((await run(`keys diff s.db ${endpoints}`, 2)).out).toMatch(/^~ \/app\/hot .*\n$/);
   });
 });

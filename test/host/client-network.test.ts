@@ -30,16 +30,6 @@ test("a host tells its own addresses, and those of a name", async () => {
   expect(found?.byName["localhost"]).toContain("127.0.0.1");
 });
 
-test("the earlier action still gives the IDs alone", async () => {
-  const member = createServer((_request, response) => response.end('etcd_server_id{server_id="8e9e05c5"} 1\n'));
-  const url = await urlOf(member);
-  let ids = {};
-  await perform({ do: "identify-etcd", urls: [url], tls: {}, answer: (found) => (ids = found) }).finally(() =>
-    member.close(),
-  );
-  expect(ids).toEqual({ [url]: "8e9e05c5" });
-});
-
 test("an endpoint answers with its member's ID, answers without one, or is silent", async () => {
   const member = createServer((request, response) =>
     response.end(request.url === "/metrics" ? 'etcd_server_id{server_id="8e9e05c5"} 1\n' : "{}"),

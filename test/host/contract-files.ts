@@ -239,17 +239,17 @@ export function fileContract(current: () => Trial): void {
     expect(answers).toEqual(["one\n'two' $HOME\n", ""]);
   });
 
-  it("keeps the first copy of a folder while the end of a file in it is replaced", async () => {
+  it("keeps the first copy of a folder while a file in it grows", async () => {
     const { host } = current();
-    const [path, long] = [at("data/log"), Buffer.alloc(9 << 20, "0123456789\0")];
+    const path = at("data/log");
     const copy = { do: "copy-folder", path: at("data"), to: at("copy") } as const;
     await host.act([
       folder("data"),
       { do: "append", path, text: "one two" },
-      ...[copy, { do: "replace-end", path, offset: 3, bytes: long } as const, copy],
+      ...[copy, { do: "append", path, text: " three" } as const, copy],
     ]);
     expect([...(await filesIn(host, at("copy")))]).toEqual([["log", 7]]);
-    expect((await buffer(streamFile(host, path))).equals(Buffer.concat([Buffer.from("one"), long]))).toBe(true);
+    expect((await buffer(streamFile(host, path))).toString()).toBe("one two three");
   });
 
   it("appends lines to a file", async () => {

@@ -1,11 +1,10 @@
 /** The programs that scripts start, and with which arguments. Shell functions stand in for those that need root. */
 import { spawnSync } from "node:child_process";
-import { mkdir, readdir, readFile, stat, writeFile } from "node:fs/promises";
+import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import type { Command } from "../../src/adapters/host/commands/command.js";
 import { commandsFor } from "../../src/adapters/host/commands/commands.js";
-import { unpackSnapshot } from "../../src/adapters/host/commands/restore-commands.js";
 import { makeUser } from "../../src/adapters/host/commands/user-command.js";
 import type { HostAction } from "../../src/adapters/host/host.js";
 import { openLocalShell } from "../../src/adapters/host/local-host.js";
@@ -121,47 +120,4 @@ it("removes the temporary files that an upload left when its shell was killed", 
   expect(await readdir(trial.folder)).toHaveLength(1);
   await trial.open().act([trial.put("f", "whole")]);
   expect(await readdir(trial.folder)).toEqual(["f"]);
-});
-
-describe.each([
-  ["in the data", undefined],
-  ["in its own folder", "wal"],
-])("unpack-snapshot with the write-ahead log %s", (_, wal) => {
-  /** The tool records its arguments, creates the folders that they name, and exits with this status. */
-  async function unpack(status: number): Promise<Command> {
-    const tool = `#!/bin/sh
-echo "$*" >${at("arguments")}
-for word; do case $word in *new) /bin/mkdir "$word";; esac; done
-exit ${status}`;
-    await writeFile(at("tool"), tool, { mode: 0o755 });
-    const action: HostAction = {
-      do: "unpack-snapshot",
-      tool: at("tool"),
-      flags: ["--name", "a"],
-      snapshot: { file: "/elsewhere", length: 0 },
-      data: at("data"),
-      wal: wal === undefined ? undefined : at(wal),
-      owner: "etcd",
-      group: "db",
-    };
-    return unpackSnapshot(action, false);
-  }
-  const folders = wal === undefined ? ["data"] : ["data", wal];
-  const contents = (): Promise<string[][]> => Promise.all(folders.map((name) => readdir(at(name))));
-
-  it("gives what the tool has made to etcd's user", async () => {
-    const made = wal === undefined ? "" : " /proc/self/fd/9/new";
-    expect(await run(await unpack(0), printing("chown"))).toEqual([`chown -R -- etcd:db /proc/self/fd/8/new${made}`]);
-    expect(await readFile(at("arguments"), "utf8")).toBe(
-      `snapshot restore snapshot.db --data-dir new${made && ` --wal-dir${made}`} --name a\n`,
-    );
-    expect(await contents()).toEqual(folders.map(() => ["new"]));
-    expect((await stat(at("data"))).mode & 0o777).toBe(0o700);
-  });
-
-  it("leaves nothing when the tool fails", async () => {
-    const { script } = await unpack(3);
-    expect(spawnSync("sh", ["-c", `user_id=$(id -u)\n${script}`], { input: "snapshot" }).status).toBe(1);
-    expect(await contents()).toEqual(folders.map(() => []));
-  });
 });

@@ -36,7 +36,6 @@ const actionsIn = (place: string): Readonly<Record<string, HostAction>> => {
     "publish-copy": { do: "publish-copy", path: place },
     "discard-copy": { do: "discard-copy", path: place },
     "own-sets": { do: "own-sets", path: place, ...me },
-    "replace-end": { do: "replace-end", path, offset: 0, bytes: Buffer.from("x") },
     "receive-file": {
       do: "receive-file",
       staged: place,

@@ -46,14 +46,6 @@ it("kills a member and starts a new process", async () => {
   expect(after.pid).not.toBe(pid);
 });
 
-it("does the same for the action of earlier releases", async () => {
-  const { pid } = await startMember();
-  await host.act([{ do: "kill", unit: "etcd", downSeconds: 1 }]);
-  const after = (await trial.observe(host)).service;
-  expect(after.state).toBe("running");
-  expect(after.pid).not.toBe(pid);
-});
-
 it("does not start a killed member that was stopped on purpose since", async () => {
   await startMember();
   await host.act([

@@ -82,14 +82,6 @@ it("gives a stop a timeout longer than its grace period", () => {
   ).toBeGreaterThan(300_000);
 });
 
-it("kills a unit and starts it again without stopping it", () => {
-  expect(runActions([{ do: "kill", unit: "etcd", downSeconds: 0 }])).toEqual([
-    "kill --signal=KILL etcd.service",
-    "reset-failed etcd.service",
-    "start --no-block etcd.service",
-  ]);
-});
-
 it("starts a killed unit again without stopping it", () => {
   expect(runActions([{ do: "revive", unit: "etcd" }])).toEqual([
     "reset-failed etcd.service",

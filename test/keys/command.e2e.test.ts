@@ -44,7 +44,6 @@ test("the running cluster is the default, and the older spellings keep theirs", 
   expect(await output("keys get /app/a --from a.db")).toBe("2");
   expect(await output("keys get /app/a --from latest")).toBe("1");
   expect(await output("keys get /app/a --from .quorate/trial/backups")).toBe("1");
-  expect(await output("backup cat /app/a")).toBe("1");
   await site.ends(2, "/app/a", "keys", "diff");
 });
 
@@ -54,7 +53,15 @@ test("a history joins the backup to the present, across a compaction", async () 
   expect((await historyOf("keys history /app/a")).join(", ")).toBe(
     "created 2, deleted 3, created 4, changed 5, compacted 5, changed 6, deleted 7, end 7",
   );
-  await site.ends(0, "`quorate keys history /app/a` reaches the present", "backup", "history", "/app/a");
+  await site.ends(
+    0,
+    "`quorate keys history /app/a` reaches the present",
+    "keys",
+    "history",
+    "/app/a",
+    "--from",
+    "latest",
+  );
 });
 
 test("a history that is read without a cluster advises no command", () => {

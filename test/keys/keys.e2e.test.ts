@@ -46,36 +46,39 @@ beforeAll(async () => {
 afterAll(() => Promise.all([cluster?.leave(), other?.leave()]));
 
 it("lists keys with their sizes, revisions and leases", async () => {
-  expect((await out("backup", "ls", "/app")).split("\n")).toEqual([
+  expect((await out("keys", "ls", "--from", "latest", "/app")).split("\n")).toEqual([
     "    SIZE    CREATED   MODIFIED VERSION  LEASE             KEY",
     "    10 B          2          2       1  -                 /app/a",
     "     1 B          3          3       1  ab                /app/b",
     "     4 B          4          4       1  -                 /app/c\\x00\\x1b\\xff\\x0a",
     "",
   ]);
-  expect(await cluster.operator.json("backup", "ls", "--revision", "2")).toMatchObject({ key: "/app/a", lease: null });
+  expect(await cluster.operator.json("keys", "ls", "--from", "latest", "--revision", "2")).toMatchObject({
+    key: "/app/a",
+    lease: null,
+  });
 });
 
 it("ends quietly when the reader leaves", () => {
-  expect(shell("q backup ls /registry --from latest | head").toString().trim().split("\n")).toHaveLength(10);
+  expect(shell("q keys ls /registry --from latest | head").toString().trim().split("\n")).toHaveLength(10);
 });
 
 it("prints the exact bytes of a value, except to a terminal", async () => {
   const key = "/app/c\\x00\\x1b\\xff\\x0a";
-  expect(shell(`q backup cat '${key}'`)).toEqual(binary);
-  expect(await cluster.operator.atTerminal(["backup", "cat", key], "")).toContain("␀␛");
-  expect(await out("backup", "cat", "/app", "--json")).toContain("E_NO_KEY");
+  expect(shell(`q keys get '${key}' --from latest`)).toEqual(binary);
+  expect(await cluster.operator.atTerminal(["keys", "get", key, "--from", "latest"], "")).toContain("␀␛");
+  expect(await out("keys", "get", "--from", "latest", "/app", "--json")).toContain("E_NO_KEY");
 });
 
 it("compares a backup with the cluster, and two moments", async () => {
-  const { code, stdout } = await cluster.operator.quorate("backup", "diff", "--prefix", "/app");
+  const { code, stdout } = await cluster.operator.quorate("keys", "diff", "--prefix", "/app");
   expect([code, ...stdout.trim().split("\n")]).toEqual([
     2,
     "~ /app/a  10 B, revision 2 -> 5 B, revision 6",
     "- /app/b  1 B, revision 3, lease ab",
     "+ /app/new  0 B, revision 8",
   ]);
-  expect(await cluster.operator.json("backup", "diff", "1@2", "@3")).toMatchObject({ key: "/app/b", change: "added" });
+  expect(await cluster.operator.json("keys", "diff", "1@2", "@3")).toMatchObject({ key: "/app/b", change: "added" });
 });
 
 it("writes nothing when one of the keys has changed since the plan", async () => {
@@ -97,22 +100,22 @@ it("writes nothing when one of the keys has changed since the plan", async () =>
   expect((await cluster.lease.timeToLive(0xabn)).TTL, "a lease was granted").toBe(-1n);
 });
 
-it("changes nothing in a dry run, without consent, or with half of the options", async () => {
+it("changes nothing in a dry run, without consent, or with both a key and a prefix", async () => {
   const before = await cluster.revision();
-  const restore = async (...args: string[]) => said(await cluster.operator.quorate("restore", "--prefix", ...args));
-  expect(await restore("/app", "--into-living", "--dry-run", "--yes")).toContain("~ /app/a");
-  expect(await restore("/app", "--into-living")).toContain("E_NOT_CONFIRMED");
-  expect(await restore("/app", "--yes")).toContain("E_USAGE");
-  expect(await restore("/outside", "--into-living", "--delete-extra", "--yes")).toContain("E_NO_KEY");
+  const restore = async (...args: string[]) =>
+    said(await cluster.operator.quorate("keys", "restore", "--prefix", ...args));
+  expect(await restore("/app", "--dry-run", "--yes")).toContain("~ /app/a");
+  expect(await restore("/app")).toContain("E_NOT_CONFIRMED");
+  expect(await restore("/app", "/app/a", "--yes")).toContain("E_USAGE");
+  expect(await restore("/outside", "--delete-extra", "--yes")).toContain("E_NO_KEY");
   expect(await cluster.revision()).toBe(before);
 });
 
 it("restores a prefix with its leases, and journals no value", async () => {
-  const restore = ["restore", "--prefix", "/app", "--into-live", "--yes"];
+  const restore = ["keys", "restore", "--prefix", "/app", "--yes"];
   await cluster.operator.must(...restore, "--json");
-  for (const name of ["live", "living"])
-    expect(await out("backup", "diff", "latest", name)).toBe(await out("backup", "diff"));
-  expect(await out("backup", "diff")).toMatch(/^\+ \/app\/new .*\n\+ \/outside .*\n$/);
+  expect(await out("keys", "diff", "latest", "live")).toBe(await out("keys", "diff"));
+  expect(await out("keys", "diff")).toMatch(/^\+ \/app\/new .*\n\+ \/outside .*\n$/);
   expect((await content(cluster)).slice(0, 2)).toEqual([
     ["/app/a", "top-secret", 0n],
     ["/app/b", "2", 0xabn],
@@ -120,7 +123,7 @@ it("restores a prefix with its leases, and journals no value", async () => {
   expect((await cluster.lease.timeToLive(0xabn)).grantedTTL).toBe(900n);
   expect(await out(...restore)).toContain("Nothing to do");
   await cluster.operator.must(...restore, "--delete-extra");
-  expect(await out("backup", "diff")).toMatch(/^\+ \/outside .*\n$/);
+  expect(await out("keys", "diff")).toMatch(/^\+ \/outside .*\n$/);
   const journals = shell("cat .quorate/trial/runs/*.jsonl").toString();
   expect(journals).toContain('"delete 1 key"');
   expect(journals).not.toContain("top-secret");

@@ -23,7 +23,7 @@ afterAll(() => etcd.remove());
 const run = (line: string): ReturnType<typeof quorate> =>
   quorate(line.split(" "), { cwd: etcd.folder, env: { HOME: etcd.folder } });
 const intoLive = (flags: string): ReturnType<typeof quorate> =>
-  run(`restore --into-live --yes --snapshot a.db --user app:pw --endpoints ${etcd.members[0]?.clientUrl} ${flags}`);
+  run(`keys restore --yes --snapshot a.db --user app:pw --endpoints ${etcd.members[0]?.clientUrl} ${flags}`);
 const valuesBelow = async (prefix: string): Promise<string> =>
   (await etcd.etcdctl("--user=root:pw", "get", "--prefix", prefix, "--print-value-only")).stdout;
 

@@ -105,7 +105,7 @@ test("each stored object is decoded to the JSON that the API server serves", asy
 
 test("kubectl applies the YAML, and refuses that of a masked Secret", async () => {
   const cat = async (key: string, flags = ""): Promise<string> =>
-    (await run(`backup cat ${key} --snapshot a.db -o yaml${flags}`)).out;
+    (await run(`keys get ${key} --snapshot a.db -o yaml${flags}`)).out;
   const keys = (await keysIn("shop")).filter((key) => !/app-|leaving/.test(key));
   const documents = [await cat("/registry/apiextensions.k8s.io/customresourcedefinitions/tenants.example.com")];
   for (const key of keys) documents.push(await cat(key, " --show-secrets"));
@@ -155,17 +155,17 @@ describe("after deletions", () => {
   }, 300_000);
 
   test("the history tells when it was deleted", async () => {
-    const history = linesOf(await run(`backup history /registry/namespaces/shop --json ${vault}`));
+    const history = linesOf(await run(`keys history /registry/namespaces/shop --json ${vault}`));
     expect([history[0].change, history.at(-2).change]).toEqual(["created", "deleted"]);
     expect(history[1].fields).toContainEqual({ path: "status.phase", before: "Active", after: "Terminating" });
     expect(history[1].seenAt > time).toBe(true);
-    const line = `restore -n shop --from vault --revision ${history[1].revision} --yes ${plane.connection}`;
+    const line = `restore -n shop --vault vault --revision ${history[1].revision} --yes ${plane.connection}`;
     expect((await run(line, 1)).err).toContain("may lack objects");
   }, 120_000);
 
   test("the objects come back, and are still there a minute later", async () => {
     untouched = await revisionsOf(others);
-    const shop = `restore --namespace shop --from vault --time ${time} ${plane.connection}`;
+    const shop = `restore --namespace shop --vault vault --time ${time} ${plane.connection}`;
     expect((await run(`${shop} --dry-run`)).out).toContain("10.96.0.50 belongs to other/thief now");
     expect(await keysIn("shop")).toEqual([]);
     const planned = linesOf(await run(`${shop} --yes --json`));

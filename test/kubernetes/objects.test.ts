@@ -46,23 +46,23 @@ const exactly = (text: string) => parse(text, { version: "1.1", intAsBigInt: tru
 test.each(Object.entries(served))("%s is decoded to what the server served", async (key, text) => {
   const expected = exactly(text.replace(/"resourceVersion":"\d+",/, ""));
   for (const format of ["json", "yaml"]) {
-    const { out } = await run(`backup cat ${key} --snapshot a -o ${format} --show-secrets --show-managed-fields`);
+    const { out } = await run(`keys get ${key} --snapshot a -o ${format} --show-secrets --show-managed-fields`);
     expect(exactly(out)).toEqual(expected);
     expect(out).not.toMatch(/[^\n -~日本]/);
   }
 });
 
 test("cat without --output prints the stored value", async () => {
-  const { out } = await run(`backup cat ${deployment} --snapshot a --json`);
+  const { out } = await run(`keys get ${deployment} --snapshot a --json`);
   expect(JSON.parse(out).valueBase64).toBe(stored.get(deployment)!.toString("base64"));
 });
 
 test.each([
-  [`backup cat ${secret} --snapshot a -o yaml`, 0],
-  ["backup cat /registry/secrets/other/damaged --snapshot a -o json", 3],
-  ["backup diff a c --kind secret", 2],
-  ["backup diff a c --kind secret --json", 2],
-  [`backup history ${secret} --snapshot b`, 0],
+  [`keys get ${secret} --snapshot a -o yaml`, 0],
+  ["keys get /registry/secrets/other/damaged --snapshot a -o json", 3],
+  ["keys diff a c --kind secret", 2],
+  ["keys diff a c --kind secret --json", 2],
+  [`keys history ${secret} --snapshot b`, 0],
 ])("`%s` masks the Secret unless asked", async (line, code) => {
   const forms = ["correct-horse", "Y29ycmVjdC1ob3JzZQ", stored.get(secret)!.subarray(0, 30).toString("base64")];
   const shows = ({ out, err }: Said): boolean => forms.some((form) => (out + err).includes(form));
@@ -72,20 +72,20 @@ test.each([
 });
 
 test("an encrypted value is named with its key", async () => {
-  const { out } = await run("backup cat /registry/example.com/vaults/shop/keys --snapshot a -o json", 3);
+  const { out } = await run("keys get /registry/example.com/vaults/shop/keys --snapshot a -o json", 3);
   expect(JSON.parse(out).encryption).toEqual({ provider: "aescbc", keyName: "first" });
-  expect((await run("backup ls --kind Vault --snapshot a")).out).toContain("encrypted by aescbc with the key first");
+  expect((await run("keys ls --kind Vault --snapshot a")).out).toContain("encrypted by aescbc with the key first");
 });
 
 test("a namespace has its objects and itself, and nothing that only has its name", async () => {
-  const listed = await lines("backup ls --namespace shop --snapshot a");
+  const listed = await lines("keys ls --namespace shop --snapshot a");
   const keys = [...stored.keys()].filter((key) => /\/shop(\/|$)/.test(key));
   expect(listed.map(({ key }) => key)).toEqual(keys);
   expect(listed).toContainEqual(expect.objectContaining({ resource: "ingresses", namespace: "shop", name: "web" }));
   const { total, prefixes } = JSON.parse((await run("du -n shop --top 50 --snapshot a --json")).out);
   expect(total.keys).toBe(keys.length);
   expect(prefixes).toContainEqual(expect.objectContaining({ resource: "services", keys: 3 }));
-  expect((await run("backup ls -n shop --snapshot a")).out).toMatch(/ 4 {2}pods\n/);
+  expect((await run("keys ls -n shop --snapshot a")).out).toMatch(/ 4 {2}pods\n/);
 });
 
 test.each([
@@ -97,16 +97,16 @@ test.each([
   ["widgets.other.example", []],
   ["services.serving.example", []],
 ])("--kind %s", async (kind, names) => {
-  expect((await lines(`backup ls -n shop --kind ${kind} --snapshot a`)).map(({ name }) => name)).toEqual(names);
+  expect((await lines(`keys ls -n shop --kind ${kind} --snapshot a`)).map(({ name }) => name)).toEqual(names);
 });
 
 test("a damaged value stops no listing", async () => {
-  const listed = await lines("backup ls --kind secrets --snapshot a");
+  const listed = await lines("keys ls --kind secrets --snapshot a");
   expect(listed.map(({ problem }) => problem)).toEqual(["its protobuf is damaged", null]);
 });
 
 test("diff names the fields, and leaves out leases unless asked", async () => {
-  const differences = await lines("backup diff a b -n shop", 2);
+  const differences = await lines("keys diff a b -n shop", 2);
   expect(differences.map(({ resource, change }) => `${resource} ${change}`)).toEqual([
     "deployments value",
     "roles removed",
@@ -117,11 +117,11 @@ test("diff names the fields, and leaves out leases unless asked", async () => {
     before: "registry.example/web:1",
     after: "registry.example/web:2",
   });
-  expect((await run("backup diff a b --all-kinds", 2)).out).toContain('spec.holderIdentity: "a" -> "b"');
+  expect((await run("keys diff a b --all-kinds", 2)).out).toContain('spec.holderIdentity: "a" -> "b"');
 });
 
 test("the history of a file has each change and the deletion", async () => {
-  const history = await lines(`backup history ${secret} --snapshot b`);
+  const history = await lines(`keys history ${secret} --snapshot b`);
   expect(history.map(({ change }) => change)).toEqual(["created", "changed", "deleted", "end"]);
   expect(history[2].revision).toBe(String(first.length + later.size + 3));
 });
@@ -148,10 +148,10 @@ test("a changed byte gives an object or a reason", () => {
 });
 
 test.each([
-  ["backup ls -n a/b --snapshot a", "is not the name of a namespace"],
-  [`backup cat ${secret} --snapshot a --show-secrets`, "add `-o yaml`"],
+  ["keys ls -n a/b --snapshot a", "is not the name of a namespace"],
+  [`keys get ${secret} --snapshot a --show-secrets`, "add `-o yaml`"],
   ["du -n shop --depth 1 --snapshot a", "leave out --depth"],
-  ["backup history /absent --snapshot a", "none of these revisions has the key /absent"],
+  ["keys history /absent --snapshot a", "none of these revisions has the key /absent"],
 ])("`%s` is refused", async (line, text) => {
   expect((await run(line, 1)).err).toContain(text);
 });

@@ -187,10 +187,10 @@ test("another tool's encrypted snapshot is read and restored from S3, with a wor
   await s3.client.putObject({ Bucket: "plain", Key: key, Body: readFileSync(site.at("a.age")) });
   await s3.client.putObject({ Bucket: "plain", Key: "etcd 02:00/Incr-00000004-00000009-1798761900.gz", Body: "later" });
   const snapshot = ["--snapshot", s3.url(`plain/${key}`), "--identity", "identity"];
-  await site.ends(1, "--identity", "backup", "ls", "--snapshot", "a.age");
+  await site.ends(1, "--identity", "keys", "ls", "--snapshot", "a.age");
   await site.ends(1, "cut or damaged", "du", "--snapshot", "cut.age", "--identity", "identity");
-  await site.ends(1, "is no object", "backup", "ls", "--snapshot", s3.url("plain/etcd"));
-  await site.ends(0, "theirs", "backup", "cat", "/a", ...snapshot);
+  await site.ends(1, "is no object", "keys", "ls", "--snapshot", s3.url("plain/etcd"));
+  await site.ends(0, "theirs", "keys", "get", "/a", ...snapshot);
   await site.ends(0, 'after revision 3 are in "Incr-00000004', "restore", "--yes", ...snapshot);
   expect(await etcdctl("get /a")).toBe("/a\ntheirs\n");
 });

@@ -65,7 +65,7 @@ test("the archive runs as a service that survives a kill, and as a timer", async
   const archives = async (key: string): Promise<void> => {
     await host.must(`echo '{"type":"key","key":"${key}","value":"its value"}' > /opt/quorate/key.jsonl`);
     await prints("create 1", "import keys /opt/quorate/key.jsonl --partial --yes");
-    await prints("its value", `backup cat ${key} --revision latest`);
+    await prints("its value", `keys get --from latest ${key} --revision latest`);
   };
   await prints("no lag", "archive --once");
   await prints("quorate-archive-lab.service is enabled and active", "archive schedule --interval 1", "");

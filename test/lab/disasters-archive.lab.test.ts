@@ -129,7 +129,7 @@ disaster(
     while ((await Promise.race([starting, setTimeout(500)])) === undefined)
       await etcdctl("lease", "keep-alive", "--once", short);
     const [writer, long] = [await starting, await lease("3600")];
-    expect((await scene.must("backup", "ls", "/leased")).stdout).toContain("/leased/short");
+    expect((await scene.must("keys", "ls", "--from", "latest", "/leased")).stdout).toContain("/leased/short");
     for (const value of ["1", "2"]) await etcdctl("put", "/leased/long", value, "--lease", long);
     await until("the lease to expire", 90_000, async () => (await etcdctl("get", "/leased/short")) === "");
     const leased = async () => (await etcdctl("get", "--prefix", "/leased", "-w", "json")).replace(/^.*"kvs"/, "");

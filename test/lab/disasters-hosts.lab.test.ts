@@ -52,7 +52,7 @@ disaster(
 
 disaster(
   "All three hosts and the operator's machine are lost",
-  "`restore --from` writes the cluster file and the CA, and restores onto new hosts; backups continue",
+  "`restore --vault` writes the cluster file and the CA, and restores onto new hosts; backups continue",
   async (scene) => {
     const { lab, operator: old } = scene;
     const revision = await backUp(scene);
@@ -63,7 +63,7 @@ disaster(
     await Promise.all((scene.options.members ?? []).map((name) => lab.host(name).powerLoss()));
     scene.operator = await Operator.of(lab, { folder: mkdtempSync(join(lab.folder, "clean-")) });
     rmSync(scene.operator.file);
-    const from = ["restore", "--yes", "--from", join(lab.folder, "vault"), "--identity", join(lab.folder, "age.key")];
+    const from = ["restore", "--yes", "--vault", join(lab.folder, "vault"), "--identity", join(lab.folder, "age.key")];
     await scene.fails("E_BACKUP_SIGNATURE", ...from);
     await scene.fails("a restore needs every host", ...from, "--signing-key", key);
     expect(readFileSync(scene.operator.file, "utf8")).toBe(file);

@@ -144,7 +144,7 @@ test("the pod of the CronJob stores a proven backup, without root and on a read-
       `/srv/release/quorate-*64 ${words} --vault /srv/backups/vault --signing-key /srv/secrets/signing-key.pem`,
     );
   expect(await quorate("backups --json")).toContain("provenAt");
-  expect(await quorate("backup cat /a")).toContain("kept");
+  expect(await quorate("keys get --from latest /a")).toContain("kept");
 });
 
 test("the other CronJob defragments the members over its threshold, in turn and the leader last", async () => {

@@ -94,12 +94,12 @@ describe("without /proc, root, an entry in /etc/passwd, and any tool but sh, rm 
   test("the verbs work with a file", async () => {
     await etcdctl("snapshot save /srv/bare/s.db; chmod a+r /srv/bare/s.db");
     expect(await quorate("du --snapshot s.db")).toContain("/a");
-    expect(await quorate("backup cat --snapshot s.db /a")).toContain("kept");
+    expect(await quorate("keys get --snapshot s.db /a")).toContain("kept");
     await quorate("backup verify --snapshot s.db");
     await etcdctl("del /a");
-    await quorate(`restore --snapshot s.db --into-living --prefix /a ${endpoints} --yes`);
+    await quorate(`keys restore --snapshot s.db --prefix /a ${endpoints} --yes`);
     expect(await etcdctl("get /a")).toBe("/a\nkept\n");
-    await quorate("restore --snapshot s.db --to-folder new --initial-cluster a=http://a.example:2380");
+    await quorate("restore --snapshot s.db --to-dir new --initial-cluster a=http://a.example:2380");
     expect(await host.must("find /srv/bare/new -name db")).toContain("member/snap/db");
   });
 

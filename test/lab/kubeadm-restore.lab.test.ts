@@ -35,8 +35,12 @@ test(
     const watch = await openWatch(cluster.nodes[2]);
     const before = await objects();
     await cluster.must("backup");
-    expect(await cluster.must("backup", "ls", "--namespace", "shop")).toContain("/registry/deployments/shop/web");
-    const stored = parse(await cluster.must("backup", "cat", "/registry/deployments/shop/web", "-o", "yaml"));
+    expect(await cluster.must("keys", "ls", "--from", "latest", "--namespace", "shop")).toContain(
+      "/registry/deployments/shop/web",
+    );
+    const stored = parse(
+      await cluster.must("keys", "get", "--from", "latest", "/registry/deployments/shop/web", "-o", "yaml"),
+    );
     expect(stored.spec).toEqual(JSON.parse(await cluster.kubectl("-n shop get deployment web -o json")).spec);
 
     await cluster.kubectl("delete namespace shop --wait=false");

@@ -27,7 +27,7 @@ async function site() {
     desk,
     etcd,
     put: (value: string) => etcd.etcdctl("put", "/a", value),
-    latest: (code = 0) => desk.ends(code, "backup", "cat", "/a"),
+    latest: (code = 0) => desk.ends(code, "keys", "get", "--from", "latest", "/a"),
     numbers: () => desk.stored().map((name) => Number.parseInt(name, 10)),
     replaceMachine: () => renameSync(desk.at(".quorate"), desk.at("old")),
     trustOldKey: (more: object = {}) => configure({ trust: ["old/etcd/signing/key.pub"], ...more }),
@@ -105,7 +105,7 @@ test("a break between two series keeps both, and is reported until the operator 
   expect(await desk.ends(3, "backup", "--if-due")).toContain("E_BACKUP_BREAK");
   trustOldKey();
   expect(await latest(1)).toMatch(new RegExp(`E_BACKUP_BREAK.*0004-.*${lastWithData}.*--accept-break`));
-  expect(await desk.ends(0, "backup", "cat", "/a", "--from", lastWithData)).toContain("precious");
+  expect(await desk.ends(0, "keys", "get", "/a", "--from", lastWithData)).toContain("precious");
   await desk.ends(0, "backup", "--accept-break");
   expect(await latest()).toContain("new");
   expect(numbers()).toEqual([2, 4, 5]);
@@ -122,11 +122,11 @@ test("neither an undo nor the history of a key takes values from before the clus
   for (let round = 0; round < 5; round += 1) await etcd.etcdctl("put", "/b", "new");
   await etcd.etcdctl("compact", "--physical", "6");
   await desk.ends(0, "backup", "--accept-break");
-  const undo = ["restore", "--into-live", "--prefix", "/a", "--before-deletion", "--yes"];
+  const undo = ["keys", "undelete", "--prefix", "/a", "--yes"];
   expect(await desk.ends(1, ...undo)).toContain("E_NO_DELETION");
   await put("of the new life");
   await desk.ends(0, "backup");
-  expect(await desk.ends(0, "backup", "history", "/a")).not.toContain("deleted");
+  expect(await desk.ends(0, "keys", "history", "/a")).not.toContain("deleted");
 });
 
 test("such a break counts before the old key is trusted, and is accepted with the public key that shows it", async () => {

@@ -26,13 +26,13 @@ const valueInProd = async () => (await prod.etcdctl("get", "/app/a", "--print-va
 test("the only backup is another cluster's: it is listed, and restored only by its name", async () => {
   const desk = new Desk(version);
   await desk.ends(0, "backup", ...at(staging));
-  const intoProd = ["--into-live", "--prefix", "/app/", "--yes", ...at(prod)];
-  expect(await desk.ends(1, "restore", ...intoProd)).toMatch(/E_BACKUP_ABSENT.*0001-\S+ of etcd-/);
-  expect(await desk.ends(1, "backup", "cat", "/app/a", ...at(prod))).not.toContain("of staging");
+  const intoProd = ["--prefix", "/app/", "--yes", ...at(prod)];
+  expect(await desk.ends(1, "keys", "restore", ...intoProd)).toMatch(/E_BACKUP_ABSENT.*0001-\S+ of etcd-/);
+  expect(await desk.ends(1, "keys", "get", "--from", "latest", "/app/a", ...at(prod))).not.toContain("of staging");
   expect(await valueInProd()).toBe("of prod");
   const vault = ["--vault", desk.at("home/.local/state/quorate/backups")];
-  expect(await desk.ends(0, "backup", "cat", "/app/a", ...at(prod), ...vault)).toContain("is of another cluster");
-  expect(await desk.ends(0, "restore", "1", ...intoProd)).toContain("is of another cluster");
+  expect(await desk.ends(0, "keys", "get", "/app/a", ...at(prod), ...vault)).toContain("is of another cluster");
+  expect(await desk.ends(0, "keys", "restore", "--from", "1", ...intoProd)).toContain("is of another cluster");
   expect(await valueInProd()).toBe("of staging");
 });
 
@@ -40,9 +40,9 @@ test("a cluster that is down and was never seen does not get it either, unless i
   const desk = new Desk(version);
   await desk.ends(0, "backup", "--no-verify", ...at(staging));
   await prod.members[0]!.kill();
-  expect(await desk.ends(1, "backup", "cat", "/app/a", ...at(prod))).toContain("E_BACKUP_ABSENT");
+  expect(await desk.ends(1, "keys", "get", "--from", "latest", "/app/a", ...at(prod))).toContain("E_BACKUP_ABSENT");
   const vault = ["--vault", desk.at("home/.local/state/quorate/backups")];
-  expect(await desk.ends(0, "backup", "cat", "/app/a", ...at(prod), ...vault)).toContain("of staging");
+  expect(await desk.ends(0, "keys", "get", "/app/a", ...at(prod), ...vault)).toContain("of staging");
 });
 
 test("a cluster that quorate has restored reads its source's backups up to that restore", async () => {
@@ -57,7 +57,7 @@ test("a cluster that quorate has restored reads its source's backups up to that 
   await prod.ready();
   await staging.etcdctl("put", "/app/a", "later");
   await desk.ends(0, "backup", "--no-verify", ...at(staging));
-  expect(await desk.ends(0, "backup", "cat", "/app/a", ...at(prod))).toContain("of staging");
+  expect(await desk.ends(0, "keys", "get", "--from", "latest", "/app/a", ...at(prod))).toContain("of staging");
 });
 
 test("a cluster reads the backups of the one that has answered in the same unit before", async () => {

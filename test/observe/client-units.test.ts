@@ -28,9 +28,6 @@ function definitionOf(client: typeof apiServer, texts: Record<string, string>) {
     unit: {
       files,
       environmentTexts: some(named),
-      environmentFiles: named,
-      assigning: [],
-      words: [],
       needsReload: false,
       user: "root",
       dependents: [],

@@ -82,7 +82,7 @@ const etcd =
 const asking =
   (options: PlanOptions): Change =>
   (surveyed) => ({ ...surveyed, options });
-const large = choose({ snapshot: { file: "/a.db", length: 2 ** 30, bump: "7", made: { a: [], b: [], c: [] } } });
+const large = choose({ snapshot: { file: "/a.db", length: 2 ** 30, made: { a: [], b: [], c: [] } } });
 const free = (mebibytes: number) => disks(() => ({ freeBytes: mebibytes * 2 ** 20 }));
 const mounted = disks((path) => ({ mount: path }));
 const up = [asking({ goal: "running" }), (surveyed: Survey) => ({ ...surveyed, restoration: undefined })];

@@ -1,4 +1,4 @@
-/** Commands, output and units of the earlier releases. */
+/** Codes, output and units of the earlier releases. */
 import { beforeAll } from "vitest";
 import { ofEarlierReleases } from "./each-release.js";
 import { buildReleases } from "./releases.js";

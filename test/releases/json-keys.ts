@@ -46,3 +46,13 @@ export function schemaPaths(document: object): string[] {
   const named = Object.entries($defs).flatMap(([name, schema]) => walk(schema, name));
   return [...new Set([...walk(document, ""), ...named])];
 }
+
+/** The last release called these deprecated: a plan's facts, its steps' own fields, and what only repeated a newer name. */
+const deprecated: readonly RegExp[] = [
+  /(^|^\[\]|plan\)?)\.(before|after)\b/,
+  /\.stages\[\]\.steps\[\](\([\w-]+\))?\.(?!(kind|member|title|risk|files)\b)/,
+  /^(hash-check|\[\]|(event)?\(hashes\))?\.members\[\]\.endpoint\b/,
+  /^backup (ls|cat|diff|history)\b/,
+];
+
+export const isCurrent = (path: string): boolean => !deprecated.some((pattern) => pattern.test(path));

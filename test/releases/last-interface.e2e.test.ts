@@ -2,10 +2,10 @@
 import { beforeAll } from "vitest";
 import { ofLastRelease } from "./each-release.js";
 import { buildLastRelease } from "./releases.js";
-import { interfaceOf, outputOf } from "./suites/interface.js";
+import { flagsOf, interfaceOf, outputOf } from "./suites/interface.js";
 import { recordKindsOf } from "./suites/record-kinds.js";
 import { unitsOf } from "./suites/units.js";
 
 beforeAll(() => buildLastRelease());
 
-ofLastRelease(interfaceOf, outputOf, unitsOf, recordKindsOf);
+ofLastRelease(flagsOf, interfaceOf, outputOf, unitsOf, recordKindsOf);

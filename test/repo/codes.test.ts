@@ -39,9 +39,9 @@ describe("the catalogue", () => {
     expect(codes.filter((code) => !/^E_[A-Z0-9]+(_[A-Z0-9]+)*$/.test(code))).toEqual([]);
   });
 
-  it("has no unused code, except for released ones that are deprecated", () => {
+  it("has no unused code", () => {
     const used = new Set(product.flatMap((text) => text.match(/\bE_[A-Z0-9_]+\b/g) ?? []));
-    expect(codes.filter((code) => !used.has(code))).toEqual(["E_DATA_MOUNT", "E_ADOPT_DROP_INS"]);
+    expect(codes.filter((code) => !used.has(code))).toEqual([]);
   });
 
   it("has a title and a next step for every code, in lower case and without a full stop", () => {

@@ -81,7 +81,7 @@ describe("the check", () => {
     "`quorate defragment`",
     "`quorate backup list`",
     "`quorate up --force`",
-    "`quorate backup ls --dry-run`",
+    "`quorate keys ls --dry-run`",
     "Run `quorate rebuild`",
     "`quorate restore --kube BACKUP`",
     "`quorate restore FILE`",

@@ -72,6 +72,8 @@ describe("the documentation", () => {
       [...text(page).matchAll(/`(E_[A-Z0-9_]+)`/g)].map(([, code]) => ({ page, code })),
     );
     expect(named.length).toBeGreaterThan(5);
-    expect(named.filter(({ code }) => !codes.has(code))).toEqual([]);
+    const removed = /^### Removed names$(.*?)^#/ms.exec(text("CHANGELOG.md"))?.[1] ?? "";
+    const isHistory = (page: string, code = ""): boolean => page === "CHANGELOG.md" && removed.includes(`\`${code}\``);
+    expect(named.filter(({ page, code }) => !codes.has(code) && !isHistory(page, code))).toEqual([]);
   });
 });

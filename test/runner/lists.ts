@@ -203,6 +203,7 @@ export const gateFiles: readonly string[] = [
   e2e("edits/edits"),
   // The last release
   e2e("releases/last-interface"),
+  e2e("releases/last-examples"),
   e2e("releases/last-cluster"),
   e2e("releases/last-stored"),
   e2e("releases/last-records"),

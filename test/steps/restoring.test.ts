@@ -72,13 +72,6 @@ it.each<[string, string, Answers, string | undefined]>([
   expect(/passwords: (record|forget) app/.exec(notes.join("\n"))?.[1]).toBe(recorded);
 });
 
-it("staging first removes what an earlier attempt has left, and reports no more than the snapshot's size", async () => {
-  const act = (_host: string, _actions: unknown, sent: (bytes: number) => void) => sent(40);
-  const page = await performed(["", "stage-data", { "host.act": act }]);
-  expect(page).toMatch(/act remove \S+restore.staged, remove \S+aside-staged, unpack-snapshot/);
-  expect(page).toContain("32 of 32");
-});
-
 describe("the exchange of the data", () => {
   const exchange = step("exchange-data");
 

@@ -5,6 +5,7 @@ import { editedValue } from "../../src/data/kubernetes/decode/edit-value.js";
 import { candidatesIn, obviousCandidate, type Candidate } from "../../src/data/undo/candidates.js";
 import { deletionLines } from "../../src/render/deletion-lines.js";
 import { styleOf } from "../../src/cli/terminal.js";
+import { connect } from "../../src/index.js";
 import { quorate } from "../cli/memory-terminal.js";
 import { stored as captured } from "../kubernetes/captured.js";
 import {
@@ -272,11 +273,16 @@ it("prints the sources of a deletion and its doubts, or else the list to choose 
 });
 
 it.each([
-  [["--before-deletion"], "needs both --into-live and --prefix"],
-  [["--deletion", "7"], "needs both --into-live and --prefix"],
+  [["--before-deletion"], "only for --namespace"],
+  [["--deletion", "7"], "only for --namespace"],
   [["-n", "shop", "--before-deletion", "--revision", "7"], "finds the point in time itself"],
-  [["--into-live", "--prefix", "/a", "--before-deletion", "--delete-extra"], "deletes none"],
 ])("refuses restore %j", async (args, message) => {
   const { code, err } = await quorate(["restore", "--yes", ...args]);
   expect([code, err]).toEqual([1, expect.stringContaining(message)]);
+});
+
+it("refuses to delete extra keys when a deletion is undone", async () => {
+  const cluster = await connect({ endpoints: ["127.0.0.1:2379"] });
+  const restoring = cluster.restoreKeys({ prefix: "/a", beforeDeletion: true, deleteExtra: true });
+  await expect(restoring.finally(() => cluster.close())).rejects.toThrow("deletes none");
 });

@@ -21,7 +21,7 @@ const valuesBelow = async (prefix: string): Promise<string[]> =>
   (await cluster.etcdctl("get", "--prefix", prefix, "--print-value-only")).trim().split("\n");
 
 const undo = (prefix: string, ...flags: readonly string[]): Promise<Ended> =>
-  cluster.quorate("restore", "--into-live", "--prefix", prefix, "--before-deletion", "--yes", ...flags);
+  cluster.quorate("keys", "undelete", "--prefix", prefix, "--yes", ...flags);
 
 /** Also removes the histories that earlier calls have saved. */
 async function compactAll(): Promise<void> {

@@ -22,14 +22,15 @@ interface Printed {
   readonly deletions?: readonly { readonly id: string }[];
 }
 
-async function restore(...args: readonly string[]) {
-  const ended = await cluster.operator.quorate("restore", "--yes", "--json", ...args);
+async function run(...args: readonly string[]) {
+  const ended = await cluster.operator.quorate(...args, "--yes", "--json");
   const events = ended.stdout.trim().split("\n");
   const of = (type: string) => events.map((line) => JSON.parse(line) as Printed).find((one) => one.type === type);
   return { ...ended, of, deletions: of("deletions-found")?.deletions };
 }
 
-const intoLive = (prefix: string, ...args: readonly string[]) => restore("--into-live", "--prefix", prefix, ...args);
+const intoLive = (prefix: string, ...args: readonly string[]) => run("keys", "restore", "--prefix", prefix, ...args);
+const undelete = (prefix: string, ...args: readonly string[]) => run("keys", "undelete", "--prefix", prefix, ...args);
 
 async function keysBelow(prefix: string): Promise<Record<string, string>> {
   const { kvs = [] } = JSON.parse(await cluster.operator.etcdctl("get", "--prefix", prefix, "-w", "json")) as {
@@ -60,15 +61,15 @@ it("brings a prefix back with no backup, from a private copy of the history, and
   expect((await intoLive("/app/")).code).toBe(0);
   expect(await keysBelow("/app/a")).toEqual({ "/app/a": "2" });
   expect((await intoLive("/none/")).stdout).toContain("E_BACKUP_ABSENT");
-  expect((await intoLive("/none/", "--before-deletion")).stdout).toContain("E_NO_DELETION");
+  expect((await undelete("/none/")).stdout).toContain("E_NO_DELETION");
 });
 
 it("keeps the history that it has advised for an overwritten value through the next search", async () => {
   await cluster.kv.put("/over/a", "wanted");
   await cluster.kv.put("/over/a", "wrong");
-  const { stdout } = await intoLive("/over/", "--before-deletion");
+  const { stdout } = await undelete("/over/");
   const advised = /--revision \d+ --snapshot \S+\.db\.age/.exec(stdout)?.[0].split(" ") ?? [];
-  await intoLive("/none/", "--before-deletion");
+  await undelete("/none/");
   const ended = await intoLive("/over/", ...advised);
   expect(await keysBelow("/over/"), said(ended)).toEqual({ "/over/a": "wanted" });
 });
@@ -78,10 +79,10 @@ it("lists several deletions, and undoes the chosen one after a compaction, from 
   await cluster.kv.deleteRange("/two/a");
   await deletePrefix("/two/");
   const last = String(await cluster.revision());
-  expect((await intoLive("/two/", "--before-deletion")).stdout).toContain("E_WHICH_DELETION");
+  expect((await undelete("/two/")).stdout).toContain("E_WHICH_DELETION");
   expect(await keysBelow("/two/")).toEqual({});
   await cluster.kv.compact(await cluster.revision(), { physical: true });
-  const ended = await intoLive("/two/", "--deletion", last);
+  const ended = await undelete("/two/", "--deletion", last);
   expect(ended.deletions?.[0]).toMatchObject({ id: last, sources: [{ kind: "history", keys: 2 }] });
   expect(await keysBelow("/two/"), said(ended)).toEqual({ "/two/b": "b", "/two/c": "c" });
 });
@@ -105,7 +106,7 @@ it("keeps a backup's values without the flag and names it, and reaches a revisio
   await cluster.kv.put("/rev/b", "new");
   const before = String(await cluster.revision());
   await deletePrefix("/rev/");
-  expect((await intoLive("/rev/", "latest")).of("history-is-newer")).toBeDefined();
+  expect((await intoLive("/rev/", "--from", "latest")).of("history-is-newer")).toBeDefined();
   expect(await keysBelow("/rev/")).toEqual({ "/rev/a": "old" });
   expect((await intoLive("/rev/", "--revision", "99999")).stdout).toContain("E_NOT_ARCHIVED");
   const ended = await intoLive("/rev/", "--revision", before);
@@ -136,7 +137,7 @@ it("brings a namespace back in a restored cluster, whose WAL has no revisions, f
   for (const [key] of objects) await asApiServer(key);
   await asApiServer(own);
   await compactAll();
-  const ended = await restore("--namespace", "shop", "--before-deletion");
+  const ended = await run("restore", "--namespace", "shop", "--before-deletion");
   expect(ended.deletions, said(ended)).toMatchObject([
     { id: expect.stringMatching(/^wal-/), keys: objects.length + 1, mayBeOld: [], unconfirmed: [], missing: [] },
   ]);
@@ -150,7 +151,7 @@ it("takes the values from the archive, and lists the deletion once although the 
   await cluster.kv.put("/other", "");
   await cluster.once();
   await cluster.kv.compact(await cluster.revision(), { physical: true });
-  const ended = await intoLive("/archived/", "--before-deletion");
+  const ended = await undelete("/archived/");
   expect(ended.deletions, said(ended)).toMatchObject([{ sources: [{ kind: "archive", keys: 1 }], mayBeOld: [] }]);
   expect(await keysBelow("/archived/")).toEqual({ "/archived/a": "1" });
 });
@@ -159,11 +160,11 @@ it("advises a command that prints an object which it leaves out, also after a co
   const key = "/registry/configmaps/shop/broken";
   await asApiServer(key, Buffer.from("no object"));
   await asApiServer(key);
-  const ended = await restore("--namespace", "shop", "--deletion", String(await cluster.revision()));
+  const ended = await run("restore", "--namespace", "shop", "--deletion", String(await cluster.revision()));
   const advised = /`quorate (keys get [^`]+)`/.exec(ended.stdout)?.[1]?.split(" ") ?? [];
   expect(advised, said(ended)).toContain(key);
   await cluster.kv.compact(await cluster.revision(), { physical: true });
-  await intoLive("/none/", "--before-deletion");
+  await undelete("/none/");
   const printed = await cluster.operator.quorate(...advised);
   expect(printed.stdout, `${advised.join(" ")}: ${said(printed)}`).toBe("no object");
 });

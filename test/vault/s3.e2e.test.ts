@@ -107,5 +107,5 @@ test("an archive in S3 is replayed", async () => {
   await site.must("backup");
   await site.inWorld(async (_spec, _world, member) => (await member.keys()).kv.put("key", "only in the archive"));
   await site.must("archive", "--once");
-  await site.ends(0, "only in the archive", "backup", "cat", "key", "--revision", "latest");
+  await site.ends(0, "only in the archive", "keys", "get", "--from", "latest", "key", "--revision", "latest");
 });

@@ -2,7 +2,7 @@ import type { CertificateAction } from "./certificates/actions.js";
 import type { ExamineAction } from "./examine/examination.js";
 import type { FaultAction } from "./faults/actions.js";
 import type { KubeadmAction } from "./kubeadm/actions.js";
-import type { LockHolder, OwnedPath, Owner, RaftSnapshotFile } from "./host.js";
+import type { LockHolder, OwnedPath, Owner } from "./host.js";
 import type { ClientAction } from "./clients/actions.js";
 import type { WorkCopyAction } from "./work-copy/actions.js";
 
@@ -127,19 +127,6 @@ export type HostAction =
       readonly sha256: string;
       readonly answer: (isMade: boolean) => void;
     })
-  /** Replace a file, atomically, by its first `offset` bytes followed by `bytes`. */
-  | { readonly do: "replace-end"; readonly path: string; readonly offset: number; readonly bytes: Uint8Array }
-  /** Run `TOOL snapshot restore FLAGS` on a file of the operator's machine, into `new` in the folders `data` and `wal`. */
-  | (Owner & {
-      readonly do: "unpack-snapshot";
-      readonly tool: string;
-      readonly flags: readonly string[];
-      readonly snapshot: { readonly file: string; readonly length: number };
-      readonly data: string;
-      readonly wal: string | undefined;
-    })
-  /** Overwrite the Raft snapshot, which has the v2 store, in what was unpacked in `data`. */
-  | { readonly do: "replace-raft-snapshot"; readonly data: string; readonly content: RaftSnapshotFile }
   /** Move the content of `path` to `aside`, and what waits in `staged` to `path`. */
   | (Owner & DataDirectory & { readonly do: "exchange-data"; readonly staged: string; readonly aside: string })
   /** Fail where "exchange-data" or "move-aside" would. It uses files in `scratch`, and leaves none. */
@@ -211,8 +198,6 @@ export type HostAction =
     }
   /** Fail where "stop", or the "start" after it, would be refused. Changes nothing. */
   | { readonly do: "try-stop"; readonly unit: string }
-  /** @deprecated Use "schedule-undo" with "revive", and "signal". SIGKILL, and a start after that time at the latest. */
-  | { readonly do: "kill"; readonly unit: string; readonly downSeconds: number }
   /** Start a member whose process was killed, unless its supervisor does so, or it was stopped on purpose since. */
   | {
       readonly do: "revive";

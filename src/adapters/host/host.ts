@@ -311,11 +311,3 @@ export type DataFact =
   | { readonly kind: "foreign"; readonly found: readonly string[] }
   /** Unknown, because this user may not read the path. */
   | { readonly kind: "denied"; readonly path: string };
-
-/** A file of the operator's machine, and its name in `member/snap`. */
-export interface RaftSnapshotFile {
-  readonly name: string;
-  readonly file: string;
-  readonly length: number;
-  readonly sha256: string;
-}

@@ -68,7 +68,6 @@ export const catalogue = define({
   E_DROP_IN_BLOCKS: { title: "a drop-in is in the way of this plan", ...step(byHand`remove these settings from the drop-in`, again) },
   E_OTHER_ARGUMENTS: { title: "a member does not run as the cluster file says", next: "apply the cluster file again, which restarts the member" },
   E_UNIT_ELSEWHERE: { title: "a member's unit does not have the name in the cluster file", next: "write the previous unit name into the cluster file again" },
-  E_DATA_MOUNT: { title: "a member's data cannot be renamed, since a disk is mounted there", next: "nothing is needed with this version of quorate: it keeps the old data inside the directory" },
   E_DATA_LOST: { title: "a member is in the member list, but its data is gone", ...step(byHand`mount its disk`, joined(" and ", again), joined("; ", byHand`a member must not start empty under its old identity. If the data is lost, run ${quorate("recover")}`)) },
   E_MEMBERSHIP: { title: "the running cluster has a member that is not in the cluster file", ...orWithoutFile(byHand`add it to the cluster file, or remove it with ${withBlank(quorate("up", "--remove", "NAME"))}`) },
   E_KEPT: { title: "something is kept on a host", next: "remove it by hand when it is no longer needed" },
@@ -128,7 +127,6 @@ export const catalogue = define({
   E_ADOPT_NAME: { title: "a host already has another cluster of this name", next: "give this one another name with --name" },
 
   // no longer reported; programs may still name it
-  E_ADOPT_DROP_INS: { title: "drop-ins of an adopted unit would change what quorate starts", next: "nothing is needed with this version of quorate: it moves the drop-ins aside when it installs its own unit" },
 
   // binaries
   E_RELEASE_VERSION: { title: "an etcd version is not exact", next: "write three numbers, for example 3.5.30" },

@@ -1,4 +1,4 @@
-/** What `restore --before-deletion` reports. */
+/** What the undoing of a deletion reports. */
 import type { Deletion } from "../../data/undo/deletion-report.js";
 import type { JobEvent } from "../../jobs/events.js";
 import { deletionLines, deletionsJson, possibleValueLines, shortfallLines } from "../../render/deletion-lines.js";

@@ -7,7 +7,7 @@ import { living, type SourceOptions } from "./source.js";
 /** A word with a slash is a path, and so is the name of a regular file that cannot mean a backup. */
 export const isPath = (word: string, cwd: string): boolean =>
   word.includes("/") ||
-  (!/^(\d*|latest|proven|living)$/.test(word) &&
+  (!/^(\d*|latest|proven|live)$/.test(word) &&
     statSync(resolve(cwd, word), { throwIfNoEntry: false })?.isFile() === true);
 
 /** @returns options in which `from` is only the name of a backup @throws QuorateError E_USAGE */

@@ -3,7 +3,6 @@ import { stateOf } from "../../data/keys/differences.js";
 import { parseKey } from "../../data/keys/key-text.js";
 import { keyHeading, keyJson, keyLine } from "../../render/key-lines.js";
 import { jsonText } from "../../render/printable.js";
-import { backupsOrKeys } from "../parser/hints.js";
 import { exit, format, type Session } from "../session.js";
 import { objectChoiceOf, type ObjectOptions } from "./object-options.js";
 import { printEach } from "./output.js";
@@ -25,10 +24,6 @@ export async function run(
       session.json ? jsonText({ format, ...keyJson(kv.key, stateOf(kv)) }) : keyLine(kv.key, stateOf(kv)),
     );
     if (count === 0) session.note(prefix === "" ? "There are no keys." : `No key begins with ${prefix}.`);
-    const isDefault = Object.values(sourceOf(options)).every((value) => value === undefined);
-    if (isDefault && count === 0 && /^[^/]+$/.test(prefix))
-      session.note("To read another backup, name it with --from.");
-    if (isDefault && prefix === "" && session.terminal.interactive) session.note(`${backupsOrKeys}.`);
     return exit.done;
   });
 }

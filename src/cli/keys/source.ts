@@ -26,8 +26,7 @@ export type KeySource = Moment & Pick<SnapshotOptions, "snapshot">;
 /** The name that stands for the running cluster. */
 export const living = "live";
 
-/** Earlier releases call it "living". */
-export const isLiving = (name: string | undefined): boolean => name === living || name === "living";
+export const isLiving = (name: string | undefined): boolean => name === living;
 
 export const sourceOf = ({ from, revision, time, snapshot }: SourceOptions): KeySource => ({
   name: from,

@@ -1,39 +1,19 @@
-/** The subcommands of `quorate keys` that only read, and their older spellings under `quorate backup`. */
+/** The subcommands of `quorate keys` that only read. */
 import { Option, type Command } from "commander";
 import { declareConnection } from "../connection/flags.js";
 import { declareMoment } from "../moment-options.js";
-import { backupsOrKeys } from "../parser/hints.js";
 import { declareVault } from "../vault-options.js";
 import { collect, examples, loading, notes, rarely, type Subcommand, type Verb } from "../verb.js";
 import { declareObjects, declareShowSecrets } from "./object-options.js";
 import { declareHashCheck, declareSnapshot } from "./snapshot-options.js";
 
 const fromAnywhere = "a backup (its name, number or label, or latest) or a file; default: the running cluster";
-const fromBackup = "a name, number or label, proven, live (the running cluster), or latest (default)";
 
 function declareSource(command: Command, from: string): void {
   declareSnapshot(command.option("--from <backup>", from), { onlyLooks: true });
   declareVault(command);
   declareConnection(command);
   rarely(command, "--snapshot", "--skip-hash-check", "--check-hash");
-}
-
-function declareLs(command: Command, from: string): void {
-  declareSource(command.argument("[prefix]", "only the keys that begin with this"), from);
-  declareObjects(declareMoment(command));
-}
-
-function declareGet(command: Command, from: string): void {
-  const output = new Option("-o, --output <format>", "decode an object of Kubernetes").choices(["yaml", "json"]);
-  declareSource(command.argument("<key>", "as `keys ls` prints it"), from);
-  declareShowSecrets(declareMoment(command).addOption(output));
-  command.option("--show-managed-fields", "keep the object's metadata.managedFields");
-  notes(command, "Exit codes: 0 done, 3 with --output: the value is not decoded, or only in part.");
-}
-
-function declareHistory(command: Command, from: string): void {
-  declareSource(command.argument("<key>", "as `keys ls` prints it"), from);
-  declareShowSecrets(command);
 }
 
 const onLiveKeys =
@@ -46,7 +26,8 @@ const onLiveKeys =
 export const ls: Subcommand = {
   summary: "list keys",
   declare(command) {
-    declareLs(command, fromAnywhere);
+    declareSource(command.argument("[prefix]", "only the keys that begin with this"), fromAnywhere);
+    declareObjects(declareMoment(command));
     examples(command, [
       ["quorate keys ls /app/", "in the running cluster"],
       ["quorate keys ls --from latest", "in the latest backup"],
@@ -60,7 +41,11 @@ export const ls: Subcommand = {
 export const get: Subcommand = {
   summary: "print the value of one key",
   declare(command) {
-    declareGet(command, fromAnywhere);
+    const output = new Option("-o, --output <format>", "decode an object of Kubernetes").choices(["yaml", "json"]);
+    declareSource(command.argument("<key>", "as `keys ls` prints it"), fromAnywhere);
+    declareShowSecrets(declareMoment(command).addOption(output));
+    command.option("--show-managed-fields", "keep the object's metadata.managedFields");
+    notes(command, "Exit codes: 0 done, 3 with --output: the value is not decoded, or only in part.");
     examples(command, [
       ["quorate keys get /a --revision 500", "an earlier value"],
       ["quorate keys get /a --from 12", "from backup number 12"],
@@ -73,10 +58,11 @@ export const get: Subcommand = {
 export const history: Subcommand = {
   summary: "show when one key was changed or deleted",
   declare(command) {
-    declareHistory(
-      command,
+    declareSource(
+      command.argument("<key>", "as `keys ls` prints it"),
       "read only a file, or the archive from this backup on; default: the archive and the running cluster",
     );
+    declareShowSecrets(command);
     examples(command, [
       ["quorate keys history /app/a", "up to the present"],
       ["quorate keys history /a --from a.db", "what is not compacted in this file"],
@@ -106,37 +92,4 @@ export const diff: Subcommand = {
     notes(command, "Exit codes: 0 no key differs, 2 keys differ.");
   },
   run: loading(() => import("./diff.js")),
-};
-
-/** They read the backups by default. */
-export const olderSpellings: Readonly<Record<string, Subcommand>> = {
-  ls: {
-    summary: "as `keys ls --from latest`",
-    isOlder: true,
-    declare(command) {
-      declareLs(command, fromBackup);
-      examples(command, [["quorate keys ls --from latest", ""]]);
-      notes(command, `${backupsOrKeys}.`);
-    },
-    run: loading(() => import("./ls.js")),
-  },
-  cat: {
-    summary: "as `keys get --from latest`",
-    isOlder: true,
-    declare(command) {
-      declareGet(command, fromBackup);
-      examples(command, [["quorate keys get /a --from latest", ""]]);
-    },
-    run: loading(() => import("./cat.js")),
-  },
-  diff: { ...diff, summary: "as `keys diff`", isOlder: true },
-  history: {
-    summary: "as `keys history`, without the running cluster",
-    isOlder: true,
-    declare(command) {
-      declareHistory(command, "begin with this backup; default: the oldest with an archive, or else the latest");
-      examples(command, [["quorate keys history /a", ""]]);
-    },
-    run: loading(() => import("./history.js")),
-  },
 };

@@ -8,8 +8,7 @@ const isUnder = ({ helpGroupHeading }: Option, heading: string): boolean => help
 const isOnlyNamed = (option: Option): boolean =>
   isRare(option) || isUnder(option, headings.passwords) || isUnder(option, headings.backups);
 
-const isExplained = (option: Option): boolean =>
-  !option.hidden && !(option instanceof AccessOption) && !isOnlyNamed(option) && !isUnder(option, headings.older);
+const isExplained = (option: Option): boolean => !(option instanceof AccessOption) && !isOnlyNamed(option);
 
 export const fullHelp: HelpConfiguration = {
   showGlobalOptions: true,
@@ -21,15 +20,12 @@ export const shortHelp: HelpConfiguration = {
   ...fullHelp,
   showGlobalOptions: false,
   visibleOptions: ({ options }) => options.filter(isExplained),
-  visibleCommands: ({ commands }) => commands.filter((one) => one.helpGroup() !== `${headings.older}:`),
   formatHelp: (command, helper) =>
     `${Help.prototype.formatHelp.call(helper, command, helper)}\n${helper.boxWrap(others(command), helpWidth)}\n`,
 };
 
 function others({ options }: Command): string {
-  const named = options
-    .filter((option) => !option.hidden && isOnlyNamed(option))
-    .map(({ flags }) => /--[\w-]+/.exec(flags)?.[0]);
+  const named = options.filter((option) => isOnlyNamed(option)).map(({ flags }) => /--[\w-]+/.exec(flags)?.[0]);
   const places = options.flatMap((option) =>
     option instanceof AccessOption && ["endpoints", "ssh", "kube", "container"].includes(option.name())
       ? [option.long]

@@ -3,10 +3,9 @@ import { Command, type HelpConfiguration } from "commander";
 import { versionOfQuorate } from "../../base/files/package-file.js";
 import { printable } from "../../render/printable.js";
 import type { Terminal } from "../terminal.js";
-import { headings, helpWidth, type Verb, type VerbGroup } from "../verb.js";
+import { helpWidth, type Verb, type VerbGroup } from "../verb.js";
 import { verbNamed, verbs } from "../verbs.js";
 import { declareConnectTopic, fullHelp, shortHelp } from "./help.js";
-import { acceptOptionsOfSiblings } from "./ignored-options.js";
 import { commonOptions, overview } from "./overview.js";
 import { refuseRepeats } from "./repeats.js";
 import { asksForHelp, operandPositions, subcommandFirst } from "./words.js";
@@ -82,13 +81,11 @@ function declareGroup(command: Command, group: VerbGroup, act: Act): void {
   for (const [name, subcommand] of Object.entries(group.subcommands)) {
     const summary = name === group.byDefault ? `${subcommand.summary} (default)` : subcommand.summary;
     const own = command.command(name).summary(summary).description(summary);
-    if (subcommand.isOlder === true) own.helpGroup(`${headings.older}:`);
     declareVerb(own, subcommand, act);
   }
-  if (group.ignoresOptionsOfSiblings === true) acceptOptionsOfSiblings(command);
   for (const subcommand of command.commands) refuseRepeats(subcommand);
 }
 
-/** The words after "quorate" that name a command, such as "backup ls". */
+/** The words after "quorate" that name a command, such as "keys ls". */
 export const callOf = (command: Command): string =>
   command.parent?.parent ? `${command.parent.name()} ${command.name()}` : command.name();

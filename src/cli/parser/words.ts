@@ -46,7 +46,7 @@ export function subcommandFirst(verb: Command, words: readonly string[], byDefau
   const afterSwitch = words
     .slice(0, first)
     .findIndex((word, index) =>
-      subcommandNamed(word)?.options.some((own) => own.long === words[index - 1] && own.isBoolean() && !own.hidden),
+      subcommandNamed(word)?.options.some((own) => own.long === words[index - 1] && own.isBoolean()),
     );
   const at = afterSwitch === -1 ? first : afterSwitch;
   const named = subcommandNamed(words[at]);

@@ -2,12 +2,12 @@
 import { Option, type Command } from "commander";
 import type { ConnectionFlags } from "../connection/flags.js";
 import { declareEtcdPrefix } from "../keys/object-options.js";
-import { declareExact, declareKeyChoice, declareOverwrite } from "../keys/write-options.js";
+import { declareExact } from "../keys/write-options.js";
 import { declareMoment, type MomentOptions } from "../moment-options.js";
 import { declareTrials } from "../rehearse.js";
 import type { SecretOptions } from "../secrets.js";
 import type { VaultOptions } from "../vault-options.js";
-import { collect, declareChange, headings, rarely, revision, underHeading, type ChangeOptions } from "../verb.js";
+import { collect, declareChange, rarely, revision, underHeading, type ChangeOptions } from "../verb.js";
 
 /** What leads to the cluster and to its backups. */
 export type AccessFlags = SecretOptions & VaultOptions & ConnectionFlags;
@@ -16,9 +16,8 @@ export type AccessFlags = SecretOptions & VaultOptions & ConnectionFlags;
 export interface JobFlags extends ChangeOptions, MomentOptions {
   readonly dryRun?: boolean;
   readonly rehearse?: boolean;
-  /** Members with `toFolder`, and else the cluster. */
+  /** Members with `toDir`, and else the cluster. */
   readonly name?: readonly string[];
-  readonly from?: string;
   readonly snapshot?: string;
   readonly skipHashCheck?: boolean;
   readonly exact?: boolean;
@@ -32,12 +31,6 @@ export interface JobFlags extends ChangeOptions, MomentOptions {
   readonly continue?: boolean;
   readonly anew?: boolean;
   readonly undo?: boolean;
-  readonly intoLiving?: boolean;
-  readonly prefix?: string;
-  readonly deleteExtra?: boolean;
-  readonly missingOnly?: boolean;
-  readonly overwrite?: boolean;
-  readonly dropLeases?: boolean;
   readonly namespace?: string;
   readonly keepUids?: boolean;
   readonly catchUp?: boolean;
@@ -45,7 +38,7 @@ export interface JobFlags extends ChangeOptions, MomentOptions {
   readonly etcdPrefix?: string;
   readonly beforeDeletion?: boolean;
   readonly deletion?: readonly string[];
-  readonly toFolder?: string;
+  readonly toDir?: string;
   readonly initialCluster?: string;
   readonly initialClusterToken?: string;
 }
@@ -61,7 +54,6 @@ export function declareJobs(command: Command): void {
   underHeading(command, "After a restore that has not finished", declareUnfinished);
   underHeading(command, "Bring a Kubernetes namespace back", declareNamespace);
   underHeading(command, "Write data directories, to start etcd yourself", declareDirectories);
-  underHeading(command, headings.older, declareKeys);
   rarely(command, "--steal-lock", "--exact", "--skip-hash-check", "--skip-host-checks");
   rarely(
     command,
@@ -74,7 +66,7 @@ export function declareJobs(command: Command): void {
     "--gone",
   );
   rarely(command, "--keep-uids", "--catch-up", "--accept-key", "--etcd-prefix", "--deletion");
-  rarely(command, "--to-folder", "--initial-cluster", "--initial-cluster-token", "--name");
+  rarely(command, "--to-dir", "--initial-cluster", "--initial-cluster-token", "--name");
 }
 
 function declareSource(command: Command): void {
@@ -83,7 +75,7 @@ function declareSource(command: Command): void {
     "restore this snapshot, db or data directory, also in a gz, zip, tar or age file, or at s3://",
   );
   command
-    .addOption(snapshot.conflicts(["from", "vault", "time"]))
+    .addOption(snapshot.conflicts(["vault", "time"]))
     .option("--skip-hash-check", "with --snapshot: accept a database without etcd's digest");
   declareMoment(command);
 }
@@ -110,11 +102,6 @@ function declareUnfinished(command: Command): void {
     .option("--undo", "give up an unfinished restore, and return to the old data and units");
 }
 
-function declareKeys(command: Command): void {
-  command.option("--into-live, --into-living", "as `keys restore`; with --before-deletion, as `keys undelete`");
-  declareOverwrite(declareKeyChoice(command));
-}
-
 function declareNamespace(command: Command): void {
   command
     .option("-n, --namespace <name>", "write the missing objects of this namespace of Kubernetes")
@@ -135,7 +122,7 @@ function declareDeletion(command: Command): void {
 
 function declareDirectories(command: Command): void {
   command
-    .option("--to-dir, --to-folder <path>", "write a data directory for each member there; nothing is started")
+    .option("--to-dir <path>", "write a data directory for each member there; nothing is started")
     .option(
       "--initial-cluster <members>",
       "with --to-dir: NAME=PEER-URL,… of all members; default: those of the backup",

@@ -6,7 +6,7 @@ import type { NameOptions } from "../typed-name.js";
 import type { AccessFlags, JobFlags, RestoreFlags } from "./flags.js";
 import { ofCluster, whichJob } from "./which-job.js";
 
-export type RestoreJob = ClusterJob | UndoJob | DirectoriesJob | KeysJob | NamespaceJob;
+export type RestoreJob = ClusterJob | UndoJob | DirectoriesJob | NamespaceJob;
 
 /** A job that changes a cluster. */
 export interface ChangingJob {
@@ -36,16 +36,6 @@ export interface DirectoriesJob {
   };
 }
 
-export interface KeysJob extends ChangingJob {
-  readonly kind: "keys";
-  readonly source: SourceChoice & DeletionChoice;
-  readonly options: Pick<JobFlags, "deleteExtra" | "dropLeases" | "missingOnly" | "overwrite" | "exact"> & {
-    readonly prefix: string;
-    readonly names?: readonly string[] | undefined;
-    readonly toPrefix?: string | undefined;
-  };
-}
-
 export interface NamespaceJob extends ChangingJob {
   readonly kind: "namespace";
   readonly source: SourceChoice & DeletionChoice;
@@ -69,26 +59,21 @@ export function jobOf(backup: string | undefined, flags: RestoreFlags): RestoreJ
     case "undo":
       if (backup !== undefined) throw new QuorateError("E_USAGE", "--undo takes no backup");
       return { kind, ...changing };
-    case "keys":
-      return { kind, ...changing, source: orDeletion, options: keyOptions(flags) };
     case "namespace":
       return { kind, ...changing, source: orDeletion, options: namespaceOptions(flags) };
   }
 }
 
-function pick<Key extends keyof RestoreFlags>(
-  flags: RestoreFlags,
-  ...keys: readonly Key[]
-): Partial<Pick<RestoreFlags, Key>> {
-  const chosen: Partial<Pick<RestoreFlags, Key>> = {};
+/** Only the flags that were given. */
+export function pick<Flags, Key extends keyof Flags>(flags: Flags, ...keys: readonly Key[]): Partial<Pick<Flags, Key>> {
+  const chosen: Partial<Pick<Flags, Key>> = {};
   for (const key of keys) if (flags[key] !== undefined) chosen[key] = flags[key];
   return chosen;
 }
 
-const accessIn = (flags: RestoreFlags): AccessFlags => ({
+export const accessIn = (flags: AccessFlags): AccessFlags => ({
   ...pick(flags, "sudoPasswordFile", "passphraseFile", "encryptCaKey"),
-  ...pick(flags, "signingKey", "identity", "backupPassphraseFile", "allowUnsigned"),
-  vault: flags.from === undefined ? flags.vault : [flags.from],
+  ...pick(flags, "signingKey", "identity", "backupPassphraseFile", "allowUnsigned", "vault"),
 });
 
 function consentIn(flags: RestoreFlags): ChangingJob["consent"] {
@@ -101,7 +86,7 @@ function consentIn(flags: RestoreFlags): ChangingJob["consent"] {
 }
 
 function directoryOptions(flags: RestoreFlags): DirectoriesJob["options"] {
-  const { toFolder: folder, initialCluster, name: names } = flags;
+  const { toDir: folder, initialCluster, name: names } = flags;
   if (!folder)
     throw new QuorateError("E_USAGE", "writing data directories needs --to-dir", {
       next: "name the directory for them with --to-dir",
@@ -114,21 +99,13 @@ function directoryOptions(flags: RestoreFlags): DirectoriesJob["options"] {
   };
 }
 
-function keyOptions(flags: RestoreFlags): KeysJob["options"] {
-  const { intoLiving, prefix } = flags;
-  if (intoLiving !== true || prefix === undefined)
-    throw new QuorateError("E_USAGE", "restoring chosen keys needs both --into-live and --prefix", {
-      next: 'add the missing one; the prefix "" chooses all keys',
-    });
-  return { prefix, ...pick(flags, "deleteExtra", "dropLeases", "missingOnly", "overwrite", "exact") };
-}
-
 function namespaceOptions(flags: RestoreFlags): NamespaceJob["options"] {
   const { namespace, acceptKey: acceptKeys } = flags;
   if (namespace === undefined)
     throw new QuorateError(
       "E_USAGE",
-      "--keep-uids, --catch-up, --accept-key and --etcd-prefix are only for --namespace",
+      "--keep-uids, --catch-up, --accept-key, --etcd-prefix, --before-deletion and --deletion are only for --namespace",
+      { next: "add --namespace; for other keys, use `quorate keys undelete`" },
     );
   return { namespace, acceptKeys, ...pick(flags, "etcdPrefix", "keepUids", "catchUp") };
 }

@@ -1,12 +1,29 @@
-/** `quorate keys restore` and `quorate keys undelete`. */
-import { invariant, QuorateError } from "../../base/errors/errors.js";
+/** `quorate keys restore` and `quorate keys undelete`: put chosen keys back into the running cluster. */
+import { QuorateError } from "../../base/errors/errors.js";
+import type { Deletion } from "../../data/undo/deletion-report.js";
+import { restoreKeys } from "../../jobs/keys/restore.js";
+import { printShortfall } from "../keys/deletion.js";
 import { withSourceNamed } from "../keys/from-option.js";
+import { printSnapshotNotes } from "../keys/snapshot-options.js";
+import { choiceOf, sourceOf, type SourceOptions } from "../keys/source.js";
+import { followKeys } from "../keys/write.js";
 import type { Session } from "../session.js";
-import type { RestoreFlags } from "./flags.js";
-import { jobOf } from "./job.js";
-import { intoLive } from "./keys.js";
+import { demandNamedCluster } from "../typed-name.js";
+import type { AccessFlags, JobFlags } from "./flags.js";
+import { accessIn, pick } from "./job.js";
 
-type Flags = Omit<RestoreFlags, "name"> & { readonly name?: string; readonly toPrefix?: string };
+interface Flags
+  extends
+    AccessFlags,
+    SourceOptions,
+    Pick<JobFlags, "yes" | "dryRun" | "stealLock" | "exact" | "beforeDeletion" | "deletion"> {
+  readonly name?: string;
+  readonly toPrefix?: string;
+  readonly deleteExtra?: boolean;
+  readonly missingOnly?: boolean;
+  readonly overwrite?: boolean;
+  readonly dropLeases?: boolean;
+}
 
 export async function restore(session: Session, args: readonly string[], flags: Flags): Promise<number> {
   const names = args.length > 0 ? args : undefined;
@@ -18,18 +35,28 @@ export async function restore(session: Session, args: readonly string[], flags: 
     throw new QuorateError("E_USAGE", "name either keys or --prefix", {
       next: "leave out one of them; a backup is named with --from",
     });
-  const { from: backup, snapshot, vault } = withSourceNamed(flags, session.terminal.cwd);
-  const { from: _from, name, prefix = "", toPrefix, ...rest } = flags;
-  const job = jobOf(backup, {
-    ...rest,
-    ...(name !== undefined && { name: [name] }),
-    ...(snapshot !== undefined && { snapshot }),
-    vault,
-    prefix,
-    intoLiving: true,
+  const named = withSourceNamed(flags, session.terminal.cwd);
+  const { prefix = "", toPrefix, skipHashCheck, beforeDeletion } = flags;
+  const consent = pick(flags, "yes", "dryRun", "stealLock", "name");
+  const writing = pick(flags, "deleteExtra", "dropLeases", "missingOnly", "overwrite", "exact");
+  const options = { ...accessIn(named), ...consent, ...writing, prefix, names, toPrefix };
+  let deletions: readonly Deletion[] = [];
+  const code = await followKeys(session, options, async (context, chosen) => {
+    await demandNamedCluster(session, context, consent);
+    return restoreKeys(context, {
+      ...chosen,
+      ...choiceOf(sourceOf(named)),
+      skipHashCheck,
+      beforeDeletion,
+      deletions: flags.deletion,
+      onEvent(event) {
+        printSnapshotNotes(session, event);
+        if (event.type === "deletions-found") deletions = event.chosen;
+        return chosen.onEvent?.(event);
+      },
+    });
   });
-  invariant(job.kind === "keys", "these flags choose keys");
-  return intoLive(session, { ...job, options: { ...job.options, names, toPrefix } });
+  return printShortfall(session, code, deletions);
 }
 
 export const undelete = (session: Session, args: readonly string[], flags: Flags): Promise<number> =>

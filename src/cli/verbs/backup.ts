@@ -2,7 +2,6 @@
 import { declareConnection } from "../connection/flags.js";
 import { declareJob } from "../install-job.js";
 import { declareSnapshot } from "../keys/snapshot-options.js";
-import { olderSpellings } from "../keys/subcommands.js";
 import { backupsOrKeys } from "../parser/hints.js";
 import { declareBackupKeys, declareVault, declareVaultUrl } from "../vault-options.js";
 import { examples, loading, notes, type Subcommand, type VerbGroup } from "../verb.js";
@@ -145,7 +144,6 @@ export const verb: VerbGroup = {
     unpin,
     copy,
     "control-plane": controlPlane,
-    ...olderSpellings,
   },
   byDefault: "take",
 };

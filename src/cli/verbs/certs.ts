@@ -125,5 +125,4 @@ export const verb: VerbGroup = {
   },
   subcommands: { list, issue, csr, revoke, renew, "rotate-ca": rotateCa, export: exportFiles },
   byDefault: "list",
-  ignoresOptionsOfSiblings: true,
 };

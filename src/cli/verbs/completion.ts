@@ -76,7 +76,7 @@ async function candidates(session: Session, typed: readonly string[]): Promise<C
       ? await wordsFor(session, /<(\w+)>/.exec(valued.flags)?.[1], valued.argChoices)
       : await operands(session, command ?? program, operandPositions(finished, commands).length);
   const flags = commands
-    .flatMap(({ options }) => options.filter(({ hidden }) => !hidden))
+    .flatMap(({ options }) => options)
     .map(({ long, short, description }): Candidate => [long ?? short ?? "", description]);
   const rest = valued === undefined && !isHelp ? flags : [];
   return [...found, ...rest].filter(([word]) => word.startsWith(typed.at(-1) ?? ""));

@@ -127,5 +127,4 @@ export const verb: VerbGroup = {
     examples(command, [["quorate export keys --help", "the options of a subcommand"]]);
   },
   subcommands: { etcdctl, env, prometheus, grafana, kubeadm, "kube-apiserver": kubeApiServer, flannel, patroni, keys },
-  ignoresOptionsOfSiblings: true,
 };

@@ -1,22 +1,15 @@
-/** `quorate restore`: five jobs behind one command line. Each has its file in cli/restore. */
-import { existsSync } from "node:fs";
-import { resolve } from "node:path";
-import { Option } from "commander";
-import { byHand, quorate } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
+/** `quorate restore`: four jobs behind one command line. Each has its file in cli/restore. */
 import { declareConnection } from "../connection/flags.js";
 import { forRepair } from "../connection/for-repair.js";
 import { restoreCluster } from "../restore/cluster.js";
 import { toDirectories } from "../restore/directories.js";
 import { declareJobs, type RestoreFlags } from "../restore/flags.js";
 import { jobOf } from "../restore/job.js";
-import { intoLive } from "../restore/keys.js";
 import { intoNamespace } from "../restore/namespace.js";
 import { undoRestore } from "../restore/undo.js";
 import { declareSecrets } from "../secrets.js";
-import type { Session } from "../session.js";
 import { declareVault } from "../vault-options.js";
-import { examples, headings, notes, underHeading, type Verb } from "../verb.js";
+import { examples, notes, type Verb } from "../verb.js";
 
 export const verb: Verb = {
   declare(command) {
@@ -26,11 +19,6 @@ export const verb: Verb = {
     );
     declareJobs(command);
     declareVault(command);
-    const from = new Option(
-      "--from <vault>",
-      "the same as --vault; if there is no cluster file, the backup's is written",
-    );
-    underHeading(command, headings.older, () => command.addOption(from.conflicts("vault")));
     declareSecrets(command, { ca: "make" });
     declareConnection(command);
     examples(command, [
@@ -45,7 +33,6 @@ export const verb: Verb = {
   },
 
   async run(session, [backup], flags: RestoreFlags) {
-    demandVault(session, flags.from);
     const job = jobOf(backup, flags);
     switch (job.kind) {
       case "cluster":
@@ -54,19 +41,8 @@ export const verb: Verb = {
         return undoRestore(await forRepair(session), job);
       case "directories":
         return toDirectories(session, job);
-      case "keys":
-        return intoLive(session, job);
       case "namespace":
         return intoNamespace(session, job);
     }
   },
 };
-
-/** In other verbs `--from` names a backup. @throws QuorateError E_USAGE */
-function demandVault(session: Session, from: string | undefined): void {
-  if (from === undefined || !/^(?:latest|proven|\d+(?:-[\w.-]+)?)$/.test(from)) return;
-  if (existsSync(resolve(session.terminal.cwd, from))) return;
-  throw new QuorateError("E_USAGE", `here --from names a backup location, and there is no directory ${from}`, {
-    remedies: [byHand`to restore that backup, leave out the word --from: ${quorate("restore", from)}`],
-  });
-}

@@ -56,5 +56,4 @@ export const verb: VerbGroup = {
     examples(command, [["quorate state export --help", "the options of a subcommand"]]);
   },
   subcommands: { export: exportState, import: importState, rebuild },
-  ignoresOptionsOfSiblings: true,
 };

@@ -1,7 +1,7 @@
 /** A label names a pinned backup, so it must not be a word that names a backup or the cluster in another way. Pure. */
 import { QuorateError } from "../../base/errors/errors.js";
 
-const reserved = ["latest", "proven", "live", "living"];
+const reserved = ["latest", "proven", "live"];
 const longest = 64;
 
 /** @returns why the text is no label, as a clause */

@@ -1,5 +1,4 @@
 /** What a restore is to do: decided once, before it is planned. */
-import type { RaftSnapshotFile } from "../../adapters/host/host.js";
 import type { Reverting } from "../copies/reverting.js";
 import { fenced } from "../../cluster-file/fence.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
@@ -22,10 +21,6 @@ export interface Restoration {
     | {
         readonly file: string;
         readonly length: number;
-        /** @deprecated It is always "0", since the database has its new revision. */
-        readonly bump: string;
-        /** @deprecated It is never set, since the files of `made` have the keys of the v2 API. */
-        readonly raftSnapshot?: RaftSnapshotFile | undefined;
         /** By member: the files of its new data. */
         readonly made?: Readonly<Record<string, readonly SalvagedFile[]>> | undefined;
       }

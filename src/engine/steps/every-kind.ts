@@ -43,7 +43,6 @@ export { resumeClient } from "./resume-client.js";
 export { retireMember } from "./retire-member.js";
 export { saveSnapshot } from "./save-snapshot.js";
 export { scheduleReturn } from "./schedule-return.js";
-export { stageData } from "./stage-data.js";
 export { noteRestore } from "./note-restore.js";
 export { exchangeData } from "./exchange-data.js";
 export { returnData } from "./return-data.js";

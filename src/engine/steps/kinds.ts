@@ -15,7 +15,15 @@ export const kinds: Readonly<Record<Step["kind"], StepKind<Step, unknown>>> = Ob
   Object.values(everyKind).map((kind) => [kind.kind, kind]),
 ) as unknown as Record<Step["kind"], StepKind<Step, unknown>>;
 
-export const kindOf = (step: Step): StepKind<Step, unknown> => kinds[step.kind];
+/** The journals of earlier releases have this step in place of `send-data`. It is only printed. */
+const stageData: StepKind<Step, unknown> = {
+  ...kinds["send-data"],
+  title: ({ unpack }: Step & { readonly unpack?: { readonly data: string } }) =>
+    `create the new data in ${unpack?.data}`,
+};
+
+export const kindOf = (step: Step): StepKind<Step, unknown> =>
+  kinds[step.kind] ?? (String(step.kind) === "stage-data" ? stageData : undefined);
 
 export const needsNoHost = (kind: StepKind<Step, unknown>): kind is StepKind<Step, unknown> & RequestKind<Step> =>
   "needsNoHost" in kind;

@@ -21,7 +21,7 @@ import { makeMembers } from "./make-members.js";
 import type { RestoreChoices } from "./options.js";
 import type { FetchedSnapshot } from "./restore-source.js";
 
-interface Fitting extends Pick<DatabaseState, "puts">, Pick<RestoreChoices, "onTrial" | "defersTrial"> {
+interface Fitting extends Pick<DatabaseState, "puts">, Pick<RestoreChoices, "defersTrial"> {
   readonly spec: Spec;
   readonly world: World;
   readonly fetched: FetchedSnapshot;
@@ -84,11 +84,10 @@ export async function fitSnapshot(fitting: Fitting): Promise<Fitted> {
   let trial: Promise<Tried> | undefined;
   const tryOnce = (): Promise<Tried> => (trial ??= awaitedLater(tryData(fitting, members.first)));
   const known = knownFromTest(fitting);
-  if (known !== undefined) fitting.onTrial?.(tryOnce());
   const [made, tried] = await Promise.all([members.listFiles(), known ?? tryOnce()]);
   return {
     ...tried,
-    snapshot: { file: databaseIn(members.first), length: members.databaseBytes, bump: "0", made },
+    snapshot: { file: databaseIn(members.first), length: members.databaseBytes, made },
     newData: {
       files: made,
       isSound: trial === undefined && fetched.testedWith === fitting.version,
@@ -101,7 +100,7 @@ export async function fitSnapshot(fitting: Fitting): Promise<Fitted> {
 
 /** Data that has never been started, and a password that may be wrong, must refuse the restore before consent. */
 function knownFromTest(fitting: Fitting): Tried | undefined {
-  const { spec, fetched, content, onTrial, defersTrial = onTrial !== undefined } = fitting;
+  const { spec, fetched, content, defersTrial = false } = fitting;
   const { keys, provenMs } = fetched;
   const hasLoginToTry = content.roots !== undefined && spec.login?.user !== undefined;
   // No test restore has started the data with these users.

@@ -31,8 +31,6 @@ export interface RestoreChoices extends ExactChoice {
   readonly skipHostChecks?: boolean | undefined;
   /** The plan for a restore-tested backup leaves the throw-away start of its new data to the run. */
   readonly defersTrial?: boolean | undefined;
-  /** @deprecated Use `defersTrial`. With this, that start begins at once, and the caller gets it. */
-  readonly onTrial?: ((trial: Promise<unknown>) => void) | undefined;
   /**
    * Nobody reads the question, as with `--yes`; in the library by default without `confirm`. A cluster that serves its
    * own history then needs a named backup or point in time, if the archive has later writes.
@@ -49,7 +47,7 @@ export interface RestoreOptions
     ChangeOptions,
     SourceChoice,
     Pick<Allowances, "moveAside">,
-    Omit<RestoreChoices, "source" | "folder" | "isRehearsal" | "onTrial" | "defersTrial"> {
+    Omit<RestoreChoices, "source" | "folder" | "isRehearsal" | "defersTrial"> {
   /** Without a cluster file: the names of members whose hosts will not return. The restored cluster lacks them. */
   readonly gone?: readonly string[] | undefined;
 }

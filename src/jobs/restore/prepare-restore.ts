@@ -100,7 +100,6 @@ export async function prepareRestore(
     token,
     at,
     v2Keys: v2.keys,
-    onTrial: choices.onTrial,
     defersTrial: choices.defersTrial,
   });
   const record: RestoreRecord = {

@@ -177,9 +177,6 @@ export class FakeClient {
             unit: {
               files: [{ path: this.unitPath, text: `[Service]\nExecStart=${command}\n${this.serviceLines}` }],
               environmentTexts: [{ path: this.environmentFile, text: this.read(this.environmentFile) }],
-              environmentFiles: [this.environmentFile],
-              assigning: [],
-              words: command.split(" "),
               needsReload: this.needsReload,
               requirements: requirements.map((directive) => ({ unit: "etcd", directive, of: "", source })),
               user: "root",

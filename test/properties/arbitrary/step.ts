@@ -5,7 +5,7 @@ import { currentLink, releasePath, trustPaths, trustRoot } from "../../../src/en
 import { desiredOf, stateOwnerOf } from "../../../src/engine/plan/desired.js";
 import { everyone, type MemberSpec, type Spec } from "../../../src/cluster-file/spec.js";
 import { homeOf } from "../../../src/cluster-file/former-members.js";
-import { restoreRecordPath, stagedPath } from "../../../src/engine/observe/restore-record.js";
+import { restoreRecordPath } from "../../../src/engine/observe/restore-record.js";
 import { restoreFolders } from "../../../src/engine/observe/restore-folders.js";
 import { sampleRestore } from "../../fake/fake-restore.js";
 import { kinds, type Step } from "../../../src/engine/steps/kinds.js";
@@ -164,20 +164,6 @@ const makers: { readonly [K in Step["kind"]]: Make<K> } = {
     return { version, etcdutl: `${releasePath(member, version)}/etcdutl`, data, wal: member.paths.walDir, state };
   },
   "forget-member": (_, member) => ({ home: homeOf(member) }),
-  "stage-data": (spec, member) => {
-    const [own, snapshot] = [stateOwnerOf(spec), { file: "/snapshot.db", length: 32 }];
-    return {
-      unpack: {
-        tool: "/etcdutl",
-        flags: [],
-        snapshot,
-        data: `${member.paths.data}.aside-staged`,
-        wal: undefined,
-        ...own,
-      },
-      note: { path: stagedPath(member), mode: "0644", text: sampleRestore(spec).token, ...own },
-    };
-  },
   "note-restore": (spec, member) => ({
     ...{ path: restoreRecordPath(member), record: { ...sampleRestore(spec), phase: "begun" }, remove: [] },
     ...stateOwnerOf(spec),

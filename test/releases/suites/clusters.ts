@@ -3,9 +3,9 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { said } from "../../cli/quorate.js";
-import { valuePaths } from "../json-keys.js";
+import { isCurrent, valuePaths } from "../json-keys.js";
 import { ReleasedCluster } from "../released-cluster.js";
-import type { Release } from "../releases.js";
+import { releases, type Release } from "../releases.js";
 
 const more = `tls: { revocation: true }
 auth:
@@ -26,13 +26,13 @@ export function clusterOf(release: Release): void {
   const cluster = new ReleasedCluster(release);
   afterAll(() => cluster.leave());
 
-  /** Both builds end with the same code, and today's prints every key of the release, with the same type. */
+  /** Both builds end with the same code, and today's prints every current key of the release, with the same type. */
   async function expectSameKeys(...args: readonly string[]) {
     const released = await cluster.released(...args, "--json");
     const today = await cluster.quorate(...args, "--json");
     expect(today.code, said(today)).toBe(released.code);
     const keys = new Set(valuePaths(valuesIn(today.stdout)));
-    const wanted = [...new Set(valuePaths(valuesIn(released.stdout)))];
+    const wanted = [...new Set(valuePaths(valuesIn(released.stdout)))].filter(isCurrent);
     expect(
       wanted.filter((key) => !keys.has(key)),
       args.join(" "),
@@ -87,16 +87,14 @@ export function clusterOf(release: Release): void {
     expect(plan.problems).toEqual([]);
   });
 
-  it("runs the example of the release's README with today's library, and restarts only for a restore", async () => {
+  it("runs the example of the last release's README with today's library, up to its restore", async () => {
     const pids = cluster.pids();
-    const readme = readFileSync(join(release.folder, "README.md"), "utf8");
+    const readme = readFileSync(join(releases.at(-1)!.folder, "README.md"), "utf8");
     const [, example] = /^```\w*\n(import [^\n]* from "quorate";[^`]*)```/m.exec(readme)!;
-    // From the third release on, the example ends with a restore, which starts new processes.
-    const restores = example!.includes("cluster.restore(");
-    const ended = await cluster.runProgram(restores ? example! : `${example}\nconsole.log(report.outcome);`);
+    const ended = await cluster.runProgram(example!);
     expect(ended.code, said(ended)).toBe(0);
-    expect(ended.stdout).toMatch(restores ? /^planned\n.*^result\n$/ms : /^done\n$/);
-    expect(cluster.pids().filter((pid) => pids.includes(pid))).toEqual(restores ? [] : pids);
+    expect(ended.stdout).toMatch(/^planned\n.*^result\n$/ms);
+    expect(cluster.pids().filter((pid) => pids.includes(pid))).toEqual([]);
     await cluster.must("plan");
   });
 

@@ -17,18 +17,17 @@ export function historiesOf(release: Release): void {
   });
 
   it("the history that it has saved undoes a deletion after a compaction", async () => {
-    const undo = ["restore", "--into-live", "--prefix", "/app/", "--before-deletion"];
     await cluster.etcdctlAt("etcd-0", "put", "/app/a", "saved");
     // After a restore from a file, neither a WAL nor a backup has the value.
     await cluster.etcdctlAt("etcd-0", "snapshot", "save", cluster.at("saved.db"));
     await cluster.releasedMust("restore", "--snapshot", "saved.db", "--yes");
     await cluster.etcdctl("del", "--prefix", "/app/");
-    await cluster.releasedMust(...undo, "--dry-run");
+    await cluster.releasedMust("restore", "--into-live", "--prefix", "/app/", "--before-deletion", "--dry-run");
     const written = JSON.parse(await cluster.etcdctl("put", "/other", "1", "-w", "json")) as {
       header: { revision: number };
     };
     await cluster.etcdctl("compact", "--physical", String(written.header.revision));
-    const { stdout } = await cluster.must(...undo, "--yes", "--json");
+    const { stdout } = await cluster.must("keys", "undelete", "--prefix", "/app/", "--yes", "--json");
     const events: unknown[] = stdout
       .trim()
       .split("\n")

@@ -1,4 +1,4 @@
-/** Verbs, flags, variables, exit codes, error codes, JSON keys, routes and metrics of each release are still there. */
+/** Verbs, flags, variables, exit codes, error codes, JSON keys, routes and metrics of a release are still there, under their current names. */
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -10,7 +10,7 @@ import { subcommandsOf } from "../../cli/calls.js";
 import { quorate } from "../../cli/memory-terminal.js";
 import { outputSchema } from "../../cli/output.js";
 import { quickMain } from "../bundle-release.js";
-import { schemaPaths } from "../json-keys.js";
+import { isCurrent, schemaPaths } from "../json-keys.js";
 import { checkout, importBuilt, type Release } from "../releases.js";
 
 const read = (folder: string, path: string) => readFileSync(join(folder, path), "utf8");
@@ -32,17 +32,22 @@ function optionsIn(help: string): string[] {
   });
 }
 
+/** The help of 0.4.0 without what its manual calls older spellings. */
+const withoutOlder = (help: string): string =>
+  help.replace(/^Older spellings:\n(?: {2}.*\n)+/m, "").replace("--to-dir, --to-folder", "--to-dir");
+
 /** The reference of a release with `--help-all` has the shared flags only once, so its program is asked for them. */
 function unlistedOptions(folder: string, pages: readonly string[][]): string[] {
   if (!read(folder, "docs/reference/cli.md").includes("--help-all")) return [];
   const main = quickMain(folder);
   const helpOf = (call: string[]) => spawnSync(process.execPath, [main, ...call, "--help-all"], { encoding: "utf8" });
-  const options = pages.flatMap((call) => optionsIn(helpOf(call).stdout));
+  const options = pages.flatMap((call) => optionsIn(withoutOlder(helpOf(call).stdout)));
   expect(options.length).toBeGreaterThan(0);
   return options;
 }
 
-export function interfaceOf({ folder }: Release): void {
+/** Only for the last release: earlier ones do not tell their current flags from those that became older spellings. */
+export function flagsOf({ folder }: Release): void {
   it("every verb takes the same flags", async () => {
     const sections = read(folder, "docs/reference/cli.md").split(/^## /m).slice(1);
     const released: string[] = [];
@@ -52,7 +57,7 @@ export function interfaceOf({ folder }: Release): void {
         const pages = [[verb], ...(await subcommandsOf(verb)).map((subcommand) => [verb, subcommand])];
         const helps = await Promise.all(pages.map((call) => quorate([...call, "--help-all"])));
         const common = ["-f <", "--file <", "--json", "--no-color"];
-        const options = [...optionsIn(section), ...unlistedOptions(folder, pages), ...common];
+        const options = [...optionsIn(withoutOlder(section)), ...unlistedOptions(folder, pages), ...common];
         released.push(...options.map((option) => `${verb} ${option}`));
         today.push(...helps.flatMap(({ out }) => optionsIn(out)).map((option) => `${verb} ${option}`));
       }
@@ -60,7 +65,9 @@ export function interfaceOf({ folder }: Release): void {
     expect(released).toContain("init --hosts=local");
     expectKept(released, today);
   });
+}
 
+export function interfaceOf({ folder }: Release): void {
   it("the environment variables are documented", () => {
     const variablesOf = (root: string) => all(read(root, "docs/reference/cli.md"), /`(QUORATE_\w+)`/g);
     expectKept(variablesOf(folder), variablesOf(checkout));
@@ -71,8 +78,10 @@ export function interfaceOf({ folder }: Release): void {
     expect(exit).toMatchObject(released.exit);
   });
 
-  it("every error code can be explained", () => {
-    const codes = all(read(folder, "docs/reference/errors.md"), /^## (E_\w+)/gm);
+  it("every error code that is still reported can be explained", () => {
+    const unreported = ["E_ADOPT_DROP_INS", "E_DATA_MOUNT"];
+    const documented = all(read(folder, "docs/reference/errors.md"), /^## (E_\w+)/gm);
+    const codes = documented.filter((code) => !unreported.includes(code));
     expect(codes.length).toBeGreaterThan(50);
     expect(codes.map((code) => explain(code).code)).toEqual(codes);
   });
@@ -86,7 +95,7 @@ export function interfaceOf({ folder }: Release): void {
 /** The first release has neither a schema of its output nor `serve`. clusters.ts compares what it prints. */
 export function outputOf({ folder }: Release): void {
   it("the output has the same JSON keys", () => {
-    const released = schemaPaths(JSON.parse(read(folder, "schema/output.schema.json")));
+    const released = schemaPaths(JSON.parse(read(folder, "schema/output.schema.json"))).filter(isCurrent);
     expectKept(released, schemaPaths(outputSchema()));
   });
 

@@ -73,7 +73,7 @@ export function laterFormatsOf(release: Release): void {
     await cluster.releasedMust("init", ...file, "--name", "linked", ...flags);
     await cluster.releasedMust("backup", ...file, "--no-verify");
     expect((await cluster.must("health", ...file)).stdout.match(healthLines)).toHaveLength(3);
-    expect((await cluster.must("backup", "cat", "/app/kept", ...file)).stdout.trim()).toBe("1");
+    expect((await cluster.must("keys", "get", "--from", "latest", "/app/kept", ...file)).stdout.trim()).toBe("1");
   });
 
   it("a backup gives back its keys of the v2 API", async () => {
@@ -124,6 +124,6 @@ export function laterFormatsOf(release: Release): void {
     expect(JSON.parse(signed!)).toMatchObject({ format: 2 });
     const { backups } = await cluster.json<Listed>("backups");
     expect(backups.filter(({ stale }) => stale).map((backup) => backup.name)).toEqual([name]);
-    expect((await cluster.must("backup", "cat", "/app/kept", "--from", name)).stdout.trim()).toBe("1");
+    expect((await cluster.must("keys", "get", "/app/kept", "--from", name)).stdout.trim()).toBe("1");
   });
 }

@@ -21,8 +21,6 @@ export type CertificateAction =
     }
   /** The paths of the units and the manifests of static pods that name a program. */
   | { readonly do: "find-client-files"; readonly program: string; readonly answer: (paths: readonly string[]) => void }
-  /** @deprecated Use "find-client-files". */
-  | { readonly do: "find-api-server-files"; readonly answer: (paths: readonly string[]) => void }
   /** Replace the first certificate of a file that has the digest `sha256`. Its other content, owner and mode stay. */
   | {
       readonly do: "replace-certificate";

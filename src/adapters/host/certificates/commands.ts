@@ -12,8 +12,6 @@ export function certificateCommand(action: CertificateAction): Command {
         script: shellScript("host/certificates/read-pem-files.sh", action.paths.map(quotePath)),
         answer: (text) => action.answer(pemFilesIn(text)),
       };
-    case "find-api-server-files":
-      return certificateCommand({ ...action, do: "find-client-files", program: "kube-apiserver" });
     case "find-client-files":
       return {
         intent: `look for ${action.program}`,

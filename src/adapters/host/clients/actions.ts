@@ -45,12 +45,6 @@ export interface ClientUnit {
   readonly files: readonly HostText[];
   /** In systemd's order, with patterns expanded. One that does not exist has no text. */
   readonly environmentTexts: readonly HostText[];
-  /** @deprecated `environmentTexts` has these paths. */
-  readonly environmentFiles: readonly string[];
-  /** @deprecated Use `environmentTexts`. These files set a variable of the export. */
-  readonly assigning: readonly string[];
-  /** @deprecated Use `files`. This is its command, with the variables as they are written. */
-  readonly words: readonly string[];
   /** The files have changed since systemd has loaded them, so they do not show the next start. */
   readonly needsReload: boolean;
   readonly user: string;
@@ -128,13 +122,6 @@ export type ClientAction =
       readonly identified: readonly string[];
       readonly tls: ClientTlsPaths;
       readonly answer: (answers: Readonly<Record<string, EndpointAnswer>>) => void;
-    }
-  /** @deprecated Use "ask-endpoints". The answer has the member ID of each URL that tells it. */
-  | {
-      readonly do: "identify-etcd";
-      readonly urls: readonly string[];
-      readonly tls: ClientTlsPaths;
-      readonly answer: (ids: Readonly<Record<string, string>>) => void;
     }
   /** Copy files into the client's directory `previous`, or back from there. Missing directories are created. */
   | {

@@ -50,16 +50,6 @@ export function clientCommand(action: ClientAction): Command {
         answer: (text) => action.answer(endpointAnswersIn(text, action.urls)),
       };
     }
-    case "identify-etcd":
-      return clientCommand({
-        ...action,
-        do: "ask-endpoints",
-        identified: action.urls,
-        answer(answers) {
-          const ids = Object.entries(answers).map(([url, one]) => [url, "memberId" in one ? one.memberId : undefined]);
-          action.answer(Object.fromEntries(ids.filter(([, id]) => id !== undefined)));
-        },
-      });
     case "keep-client-files":
     case "return-client-files": {
       const direction = action.do === "keep-client-files" ? "keep" : "return";

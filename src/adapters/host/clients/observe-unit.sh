@@ -23,7 +23,7 @@ directory=$4
 shift 4
 
 properties=Id,LoadState,ActiveState,SubState,Job,MainPID,InvocationID,NRestarts,NeedDaemonReload,ControlGroup
-properties=$properties,ExecStart,User,Group,SupplementaryGroups,$dependent_properties
+properties=$properties,User,Group,SupplementaryGroups,$dependent_properties
 shown=$(systemctl show --property="$properties" -- "$unit") || fail "systemd does not show $unit"
 section unit
 printf '%s\n' "$shown"

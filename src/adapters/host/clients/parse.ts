@@ -58,13 +58,9 @@ function unitIn(sections: Sections, client: ListedClient): ClientProcess {
     hasFailed: active === "failed" && job === "",
   };
   if (loaded !== "loaded") return { ...common, ...absenceIn(sections) };
-  const environmentTexts = textsIn(sections, "environment-file");
   const unit: ClientUnit = {
     files: textsIn(sections, "unit-file"),
-    environmentTexts,
-    environmentFiles: environmentTexts.map(({ path }) => path),
-    assigning: environmentTexts.filter(({ text }) => assignment.test(text)).map(({ path }) => path),
-    words: /argv\[\]=(.*?) ; ignore_errors=/.exec(fields["ExecStart"] ?? "")?.[1]?.split(/\s+/) ?? [],
+    environmentTexts: textsIn(sections, "environment-file"),
     needsReload: fields["NeedDaemonReload"] === "yes",
     user: fields["User"] || "root",
     closedDirectory: sections.all("closed")[0]?.words.join(" "),
@@ -76,8 +72,6 @@ function unitIn(sections: Sections, client: ListedClient): ClientProcess {
   if (sections.has("paused")) return { ...common, unit, state: isDown ? "paused" : "partly-paused" };
   return { ...common, unit, state: isDown && active === "inactive" ? "stopped" : "started" };
 }
-
-const assignment = /^\s*(?:KUBE_ETCD_ARGS|FLANNELD_ETCD_(?:ENDPOINTS|CAFILE|CERTFILE|KEYFILE))=/m;
 
 const textsIn = (sections: Sections, key: string): HostText[] =>
   sections.all(key).map(({ words, body }) => ({ path: words.join(" "), text: body.toString() }));

@@ -6,7 +6,6 @@ import {
   listFiles,
   putNote,
   readPart,
-  replaceEnd,
   searchFiles,
   settleCopy,
   stageCopy,
@@ -34,12 +33,12 @@ import { faultCommand } from "../faults/commands.js";
 import { kubeadmCommand } from "../kubeadm/commands.js";
 import { lease, readLease } from "./lease-command.js";
 import { receiveChanges, receiveFile } from "../receive-file.js";
-import { exchangeData, returnData, tryExchange, unpackSnapshot } from "./restore-commands.js";
+import { exchangeData, returnData, tryExchange } from "./restore-commands.js";
 import { findFirewall, holdPort, probeRoutes, releasePort, resolveNames } from "./route-commands.js";
 import { makeKey } from "./key-command.js";
 import { ownData, ownSets } from "./owner-command.js";
 import { makeUser } from "./user-command.js";
-import { checkV2Store, replaceRaftSnapshot } from "./v2-commands.js";
+import { checkV2Store } from "./v2-commands.js";
 import { supervisorCommand, type SupervisedMember } from "./supervisor-commands.js";
 import { supervisorOf } from "../places/supervisors.js";
 import { invariant } from "../../../base/errors/errors.js";
@@ -141,12 +140,6 @@ function commandFor(
       return receiveFile(action, isLocal);
     case "receive-changes":
       return receiveChanges(action);
-    case "replace-end":
-      return replaceEnd(action);
-    case "unpack-snapshot":
-      return unpackSnapshot(action, isLocal);
-    case "replace-raft-snapshot":
-      return replaceRaftSnapshot(action);
     case "exchange-data":
       return exchangeData(action);
     case "try-exchange":
@@ -185,7 +178,6 @@ function commandFor(
     case "start":
     case "stop":
     case "try-stop":
-    case "kill":
     case "revive":
     case "stop-control-plane":
     case "start-control-plane":
@@ -219,7 +211,6 @@ function commandFor(
     case "observe-client-files":
     case "read-addresses":
     case "ask-endpoints":
-    case "identify-etcd":
     case "keep-client-files":
     case "return-client-files":
     case "restart-client":
@@ -228,7 +219,6 @@ function commandFor(
     case "replace-config-map":
       return clientCommand(action);
     case "read-pem-files":
-    case "find-api-server-files":
     case "find-client-files":
     case "replace-certificate":
       return certificateCommand(action);

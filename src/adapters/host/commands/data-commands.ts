@@ -58,12 +58,6 @@ export function settleCopy(action: Action<"publish-copy" | "discard-copy">): Com
   };
 }
 
-export const replaceEnd = ({ path, offset, bytes }: Action<"replace-end">): Command => ({
-  intent: `replace the end of ${path}`,
-  script: shellScript("host/scripts/replace-end.sh", [quotePath(path), offset, offset + bytes.length]),
-  payload: async () => bytes,
-});
-
 export function putNote(action: Action<"put-note" | "try-note">): Command {
   const text = action.do === "put-note" ? action.text : undefined;
   const change = text === undefined ? "remove" : "put";

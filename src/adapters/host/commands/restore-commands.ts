@@ -1,28 +1,9 @@
-/** Commands that restore a snapshot beside a member's data, and exchange the two. */
+/** Commands that exchange a member's data for the restored data beside it. */
 import { posix } from "node:path";
 import type { DataDirectory, HostAction } from "../action.js";
 import type { Command } from "./command.js";
 import { quote, quoteOptionalPath, quoteOwnership, quoteOwnPath, quotePath } from "../quote.js";
 import { shellScript } from "../shell-script.js";
-
-/** @param here the host is this machine, so nothing is sent */
-export function unpackSnapshot(action: Extract<HostAction, { do: "unpack-snapshot" }>, here: boolean): Command {
-  const { snapshot, data, wal } = action;
-  return {
-    intent: `restore the snapshot in ${data}`,
-    script: shellScript("host/scripts/unpack-snapshot.sh", [
-      quotePath(action.tool),
-      quoteOwnPath(data),
-      wal === undefined ? quote("") : quoteOwnPath(wal),
-      quoteOwnership(action),
-      quoteOptionalPath(here ? snapshot.file : undefined),
-      ...action.flags.map(quote),
-    ]),
-    // The tool prints nothing meanwhile; a slow disk writes 5 MB per second.
-    timeoutMs: 120_000 + snapshot.length / 5_000,
-    ...(!here && { payload: async () => snapshot }),
-  };
-}
 
 export function exchangeData(action: Extract<HostAction, { do: "exchange-data" }>): Command {
   const { path, staged, aside } = action;

@@ -1,5 +1,4 @@
 /** Turns the actions that concern a member's supervisor into commands. */
-import { invariant } from "../../../base/errors/errors.js";
 import type { HostAction, HostQuestion } from "../host.js";
 import { textOfCall } from "../script-call.js";
 import { timeoutAfter, type ActionOf, type Control, type TrialLimits } from "../places/controls.js";
@@ -20,7 +19,6 @@ type SupervisorAction = ActionOf<
   | "start"
   | "stop"
   | "try-stop"
-  | "kill"
   | "revive"
   | "forget-starts"
   | "try-unit"
@@ -52,9 +50,6 @@ export function supervisorCommand(
       return commandOf(controls.stop(action, context));
     case "try-stop":
       return commandOf(controls.tryStop?.(action));
-    case "kill":
-      invariant(controls.kill !== undefined, "only quorate's own units and static pods are killed in this way");
-      return commandOf(controls.kill(action, context));
     case "revive":
       return commandOf(controls.revive?.(action, context));
     case "forget-starts":

@@ -2,18 +2,8 @@
 import { posix } from "node:path";
 import type { HostAction } from "../action.js";
 import type { Command } from "./command.js";
-import { quote, quoteOwnPath, quotePath } from "../quote.js";
+import { quotePath } from "../quote.js";
 import { shellScript } from "../shell-script.js";
-
-export function replaceRaftSnapshot({ data, content }: Extract<HostAction, { do: "replace-raft-snapshot" }>): Command {
-  const folder = posix.join(data, "new", "member", "snap");
-  const args = [quoteOwnPath(folder), quote(content.name), quote(content.sha256)];
-  return {
-    intent: `add the keys of the v2 API in ${folder}`,
-    script: shellScript("host/scripts/replace-raft-snapshot.sh", args),
-    payload: async () => ({ file: content.file, length: content.length }),
-  };
-}
 
 export function checkV2Store(action: Extract<HostAction, { do: "check-v2-store" }>): Command {
   const { etcdutl, data, state, answer } = action;

@@ -40,8 +40,6 @@ export interface Controls {
   stop(action: ActionOf<"stop">, context: ControlContext): Control;
   /** Absent where nothing but quorate decides whether the member stops and starts. */
   tryStop?(action: ActionOf<"try-stop">): Control;
-  /** For programs of earlier releases, in the places that those could kill. */
-  kill?(action: ActionOf<"kill">, context: ControlContext): Control;
   /** Absent where the supervisor always does that by itself. */
   revive?(action: ActionOf<"revive">, context: ControlContext): Control;
   /** Absent where a start records nothing outside of quorate's folder. */

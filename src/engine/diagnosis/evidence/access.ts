@@ -4,7 +4,6 @@ import { connectionFlags, hasClusterFile, type Connection } from "../../../clust
 import type { Login } from "../../../cluster-file/login.js";
 import { wasFound } from "../../../cluster-file/target.js";
 import type { StoreOptions } from "../../../data/backup/store.js";
-import { releasedKeysOf } from "../../../platforms/kubeadm/released.js";
 import { issuerOf, kubectlWordsOfFile } from "../../../platforms/of-cluster.js";
 import type { Access } from "./cluster-evidence.js";
 import { storeWords } from "../../../data/backup/store-words.js";
@@ -40,7 +39,6 @@ export function accessTo(connection: Connection, files?: Pick<Login, "ca" | "cer
     ...(wasFound(connection) ? { owner: connection.workload?.owner } : { etcdctlFlags: flags.join("") }),
     platform: connection.platform,
     issuer: issuerOf(connection),
-    ...releasedKeysOf(connection.platform),
   };
 }
 

@@ -5,7 +5,6 @@
  */
 import type { MemberList } from "../../../cluster-file/member-list.js";
 import type { Remedy, Sudo } from "../../../base/errors/remedy.js";
-import type { ReleasedAccess } from "../../../platforms/kubeadm/released.js";
 import type { ConfigFile, Issuer, Origin } from "../../../platforms/site.js";
 import type { ClusterVerdict } from "../../observe/verdict.js";
 import type { Wreck } from "../../triage/wreck.js";
@@ -117,7 +116,7 @@ export interface StatefulSetEvidence {
 }
 
 /** What the operator has, and so which commands may be advised. */
-export interface Access extends ReleasedAccess {
+export interface Access {
   /** cluster-file: every verb works. connection: those that need no hosts. files: only verbs on files. */
   readonly kind: "cluster-file" | "connection" | "files";
   /** `rebuild`, `recover` and `restore` work although there is no cluster file. */

@@ -53,8 +53,6 @@ export interface SeenClient
   readonly replies: Readonly<Record<string, EndpointAnswer>>;
   /** The member ID at each of its endpoints that is no member's URL, and that has told it. */
   readonly answers: Readonly<Record<string, string>>;
-  /** @deprecated Use `ownSettings`. These are the edits that make its unit take its settings from quorate's file. */
-  readonly linesToAdd?: readonly string[] | undefined;
   readonly addresses: HostAddresses | undefined;
 }
 

@@ -125,7 +125,6 @@ async function see(
   return {
     ...definition,
     obstacle: definition.obstacle ?? (hasNotice(text) ? undefined : ownersFiles(client, files, delivered)),
-    linesToAdd: definition.ownSettings && ("edits" in definition.ownSettings ? definition.ownSettings.edits : []),
     kind: client.kind,
     state: process.state,
     start: process.start,

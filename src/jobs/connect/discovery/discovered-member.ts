@@ -6,7 +6,7 @@ import type { OwnersStart } from "../../../cluster-file/start-script.js";
 import type { UnsafeData } from "../../../cluster-file/unsafe-data.js";
 import type { DataPlace } from "../../../data/salvage/folders.js";
 import type { ConfigurationFault } from "../../../engine/observe/configuration-file.js";
-import type { Command, Flags } from "../../../engine/observe/flags.js";
+import type { Flags } from "../../../engine/observe/flags.js";
 import type { Target } from "./target.js";
 
 /** What starts etcd on the host. */
@@ -159,8 +159,6 @@ export interface UnitScripts {
   readonly start: OwnersStart;
   /** These files are to be read, or were read. */
   readonly paths: readonly string[];
-  /** @deprecated The member's `written` has the flags. This is etcd's command, if a script has it and shows its data. */
-  readonly etcd: Command | undefined;
 }
 
 /** @returns undefined when the data is unknown, or only inside of a container */

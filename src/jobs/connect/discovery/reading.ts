@@ -3,7 +3,7 @@ import { posix } from "node:path";
 import type { ProcessFact } from "../../../adapters/host/host.js";
 import { isProxy } from "../../../cluster-file/runs-etcd.js";
 import type { UnsafeData } from "../../../cluster-file/unsafe-data.js";
-import type { Command, Flag, Flags } from "../../../engine/observe/flags.js";
+import type { Flag, Flags } from "../../../engine/observe/flags.js";
 import type { DefinedStart } from "../../../engine/observe/settings/defined-start.js";
 import { describeMember, type Description } from "../../../engine/observe/settings/describe.js";
 import { movedText, pathsOf, unsafeDataIn, type Directories } from "../../../engine/observe/settings/directories.js";
@@ -46,7 +46,6 @@ export function readingOf({ supervisor, process }: Chosen, { texts, inUnit, logg
   const unsafeData = definition?.isPartial === true ? undefined : unsafeDataOf(supervisor, inUnit, directories);
   return {
     ...ofDefinition,
-    ...(ofDefinition.scripts && { scripts: { ...ofDefinition.scripts, etcd: scriptedCommand(description) } }),
     flags: isDescribed ? flagsOnHost(description.flags, ifOnHost(directories), mounts) : {},
     written: showsEtcd && next ? flagsOnHost(next, ifOnHost(nextDirectories ?? directories), mounts) : undefined,
     workingDirectory: mounts === undefined && isDescribed ? description.workingDirectory : undefined,
@@ -74,9 +73,6 @@ const startsMember = ({ way, command }: DefinedStart): boolean => way !== "hidde
 /** A log may be gone when it is needed. */
 const onlyProcessShows = ({ defined }: Description): boolean =>
   defined !== undefined && defined.way !== "direct" && (defined.way === "hidden" || defined.directories === undefined);
-
-const scriptedCommand = (description: Description): Command | undefined =>
-  description.defined?.way === "direct" || onlyProcessShows(description) ? undefined : description.defined?.command;
 
 function faultOnHost(
   { configurationFault: fault }: Description,

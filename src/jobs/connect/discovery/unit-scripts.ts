@@ -20,7 +20,7 @@ export function scriptsOfUnit(section: ReturnType<typeof serviceSection>, texts:
     .filter(runsScript);
   if (commands.length === 0) return undefined;
   const { scripts, words } = scriptsAmong(commands, new Map(Object.entries(texts)));
-  return { start: { commands, scripts }, paths: [...words, specifierFiles.hostName], etcd: undefined };
+  return { start: { commands, scripts }, paths: [...words, specifierFiles.hostName] };
 }
 
 function runsScript({ arguments: words }: Command): boolean {

@@ -4,7 +4,6 @@ import { timeoutAfter, type Controls } from "../controls.js";
 
 const folder = "host/places/process";
 const becomeMember = { textOf: `${folder}/become-member.sh` };
-const killAndStart = { textOf: `${folder}/kill-and-start.sh` };
 
 /** How often stop.sh checks whether the process has ended. */
 const checksPerSecond = 20;
@@ -24,12 +23,6 @@ export const controls: Controls = {
     file: `${folder}/stop.sh`,
     args: [quotePath(state), Math.max(1, Math.ceil(graceSeconds * checksPerSecond))],
     timeoutMs: timeoutAfter(graceSeconds),
-  }),
-  kill: ({ downSeconds }, { unitPath, state }) => ({
-    intent: `kill ${unitPath}`,
-    file: `${folder}/kill.sh`,
-    args: [killAndStart, quotePath(unitPath), quotePath(state), becomeMember, downSeconds],
-    timeoutMs: timeoutAfter(downSeconds),
   }),
   revive: (_action, { unitPath, state }) => ({
     intent: `start ${unitPath}`,

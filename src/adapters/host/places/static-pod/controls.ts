@@ -47,7 +47,6 @@ export const controls: Controls = {
     args: [tenths(graceSeconds), ...etcdArguments(unitPath)],
     timeoutMs: timeoutAfter(graceSeconds),
   }),
-  kill: (_action, { unitPath }) => ({ intent: "kill etcd", file: `${folder}/kill.sh`, args: [quotePath(unitPath)] }),
   forgetStarts: () => ({ intent: "remove the record of etcd's starts", file: `${folder}/forget-starts.sh`, args: [] }),
   hasSystemd: true,
   trial() {

@@ -47,12 +47,6 @@ export const controls: Controls = {
       timeoutMs: timeoutAfter(grace + dependentsSeconds),
     };
   },
-  kill: ({ unit, downSeconds }) => ({
-    intent: `kill ${unit}`,
-    file: `${folder}/kill.sh`,
-    args: [quoteUnit(unit), downSeconds],
-    timeoutMs: timeoutAfter(downSeconds),
-  }),
   revive,
   hasSystemd: true,
   trial: ({ unit }, { seconds, logLines }) => ({
