@@ -133,7 +133,7 @@ export function locatedErrors(problems: readonly Problem[], document: ClusterDoc
 
 /** The problem as an error with its file, line and column. */
 function located(problem: Problem, { document, lines }: ClusterDocument, file: string): QuorateError {
-  const { code, path, message, aside, value, expected, found, next, atKey } = problem;
+  const { code, path, message, aside, value, expected, found, next, remedies, atKey } = problem;
   return new QuorateError(
     code,
     { text: message, aside },
@@ -141,7 +141,7 @@ function located(problem: Problem, { document, lines }: ClusterDocument, file: s
       where: file,
       ...positionOf(document, lines, path, atKey),
       path: path.length === 0 ? undefined : pathText(path),
-      ...{ value, expected, found, next },
+      ...{ value, expected, found, next, remedies },
     },
   );
 }

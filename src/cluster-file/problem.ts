@@ -1,5 +1,6 @@
 /** A problem in a cluster file, before its line and column are known. */
 import type { ErrorCode } from "../base/errors/errors.js";
+import type { Remedy } from "../base/errors/remedy.js";
 
 /** Keys and indexes from the top of the file. */
 export type YamlPath = readonly (string | number)[];
@@ -16,6 +17,8 @@ export interface Problem {
   readonly expected?: string | undefined;
   readonly found?: string;
   readonly next?: string | undefined;
+  /** In place of `next`. */
+  readonly remedies?: readonly Remedy[];
   /** Absent: an error. A file with warnings can still be used. */
   readonly severity?: "warning";
   /** Report the position of the key, not of its value. */

@@ -1,5 +1,5 @@
 /** Fields that a cluster of kubeadm cannot have, since quorate would not apply them. */
-import { generally } from "../../base/errors/instructions.js";
+import { byHand, joined } from "../../base/errors/advice.js";
 import { keptByKubeadm, kubeadmWays } from "../kubeadm.js";
 import type { Problem, YamlPath } from "../problem.js";
 import type { Candidate } from "../resolve/resolve.js";
@@ -24,6 +24,6 @@ export function kubeadm({ file }: Candidate): Problem[] {
       path,
       atKey: true,
       message: `\`${path.join(".")}\` cannot be set with \`hosts: kubeadm\`: ${keptByKubeadm(topic)}`,
-      next: `remove it; for a change, ${generally(kubeadmWays[topic]).next}`,
+      remedies: [byHand`remove it; for a change`, joined(", ", kubeadmWays[topic])],
     }));
 }
