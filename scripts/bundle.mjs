@@ -8,7 +8,8 @@ import { fileURLToPath } from "node:url";
 import { build } from "rolldown";
 import { project } from "./ready.mjs";
 
-const usual = { cwd: project, platform: "node", input: join(project, "src", "cli", "main.ts") };
+const source = (path) => join(project, "src", path);
+const usual = { cwd: project, platform: "node" };
 const commonJs = {
   format: "cjs",
   strict: true,
@@ -32,25 +33,27 @@ function refuseCircles({ output }) {
   }
 }
 
-/**
- * An executable has one script, and requires only Node's own modules.
- * @returns {Promise<string[]>} the paths of the bundled modules
- */
-export async function bundleForExecutable(file) {
-  const { output } = await build({ ...usual, output: { ...commonJs, file, codeSplitting: false } });
-  return output.flatMap(({ moduleIds = [] }) => moduleIds);
+async function bundleCode(dir, chunkFolder, external) {
+  const output = { ...commonJs, dir, chunkFileNames: `${chunkFolder}[name]-[hash].js`, codeSplitting: { groups } };
+  const bundle = await build({ ...usual, input: source("cli/main.ts"), external, output });
+  refuseCircles(bundle);
+  return bundle.output.flatMap(({ moduleIds = [] }) => moduleIds);
 }
 
-/** Writes `main.js`, and into `code` the files that it loads when a command needs them. */
-async function bundleForPackage(dir) {
-  const bundle = await build({
-    ...usual,
-    // Only vaults in S3 need the AWS SDK. It stays a dependency, so that it can be updated and finds its own plug-ins.
-    external: [/^@aws-sdk\//],
-    output: { ...commonJs, dir, chunkFileNames: "code/[name]-[hash].js", codeSplitting: { groups } },
-  });
-  refuseCircles(bundle);
-  writeFileSync(join(dir, "package.json"), `${JSON.stringify({ type: "commonjs" })}\n`);
+/**
+ * Writes the executable's script as `main.js`, and the files that it loads into `code`.
+ * @returns {Promise<string[]>} the paths of the bundled modules
+ */
+export async function bundleForExecutable(folder) {
+  await build({ ...usual, input: source("cli/executable.ts"), output: { ...commonJs, file: join(folder, "main.js") } });
+  return bundleCode(join(folder, "code"), "", []);
+}
+
+/** Writes `main.js`, and into `code` the files that it requires when a command needs them. */
+async function bundleForPackage(folder) {
+  // Only vaults in S3 need the AWS SDK. It stays a dependency, so that it can be updated and finds its own plug-ins.
+  await bundleCode(folder, "code/", [/^@aws-sdk\//]);
+  writeFileSync(join(folder, "package.json"), `${JSON.stringify({ type: "commonjs" })}\n`);
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) await bundleForPackage(process.argv[2]);

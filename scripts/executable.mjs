@@ -36,7 +36,7 @@ export async function makeExecutable(folder, arch = process.arch) {
   const work = mkdtempSync(join(folder, ".executable-"));
   try {
     const { bundleForExecutable } = await import("./bundle.mjs");
-    const modules = await bundleForExecutable(join(work, "main.js"));
+    const modules = await bundleForExecutable(work);
     const copy = join(work, name);
     copyFileSync(node, copy);
     chmodSync(copy, 0o755);
@@ -67,7 +67,7 @@ function blobIn(work) {
     main: "main.js",
     output: "quorate.blob",
     disableExperimentalSEAWarning: true,
-    assets: Object.fromEntries([...files, ["assets.txt", "assets.txt"]]),
+    assets: Object.fromEntries([...files, ...filesBelow(work, "code"), ["assets.txt", "assets.txt"]]),
   };
   writeFileSync(join(work, "sea.json"), JSON.stringify(config));
   // Without a code cache or a snapshot, the result fits this version of Node on every architecture.
