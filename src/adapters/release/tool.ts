@@ -53,7 +53,10 @@ async function runOnce(program: string, argv: readonly string[], options: ToolOp
     });
     pid = running.pid;
     timer = setTimeout(endGroup, timeoutMs, pid);
-    const { exitCode, stdout = "", stderr = "", isMaxBuffer, timedOut, code, signal } = await running;
+    const ended = await running;
+    const { exitCode, isMaxBuffer, timedOut, code, signal } = ended;
+    // Despite its types, execa has no output for some programs that it could not start.
+    const { stdout = "", stderr = "" }: { stdout?: string; stderr?: string } = ended;
     if (isMaxBuffer) {
       endGroup(pid);
       // Its last message is only that its output was closed.
