@@ -56,7 +56,8 @@ async function runOnce(program: string, argv: readonly string[], options: ToolOp
     const ended = await running;
     const { exitCode, isMaxBuffer, timedOut, code, signal } = ended;
     // Despite its types, execa has no output for some programs that it could not start.
-    const { stdout = "", stderr = "" }: { stdout?: string; stderr?: string } = ended;
+    const output: { stdout?: string; stderr?: string } = ended;
+    const { stdout = "", stderr = "" } = output;
     if (isMaxBuffer) {
       endGroup(pid);
       // Its last message is only that its output was closed.
