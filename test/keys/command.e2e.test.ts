@@ -35,7 +35,7 @@ test("without a backup, a deletion is shown and undone", async () => {
   expect(etcdctl("get /app/a --print-value-only")).toBe("1");
 });
 
-test("the running cluster is the default, and the older spellings keep theirs", async () => {
+test("the running cluster is the default, and --from names another source", async () => {
   await output("backup");
   etcdctl("put /app/a 2");
   etcdctl("snapshot save a.db");

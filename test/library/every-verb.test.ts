@@ -104,7 +104,7 @@ describe("the library", () => {
     const page = readFileSync(new URL("../../docs/reference/library.md", import.meta.url), "utf8");
     const section = page.split(/^## /m).find((one) => one.startsWith("Exports\n")) ?? "";
     const cells = [...section.matchAll(/^\| (`.*?) \|/gm)].map(([, cell = ""]) => cell);
-    const listed = cells.flatMap((cell) => [...cell.matchAll(/`(\w+)[^`]*`/g)].map(([, name]) => name));
+    const listed = cells.flatMap((cell) => [...cell.matchAll(/`(\w+)[^`]*`/g)].map(([, name = ""]) => name));
     expect(Object.keys(library).sort()).toEqual(listed.sort());
   });
 

@@ -23,7 +23,7 @@ const stageData: StepKind<Step, unknown> = {
 };
 
 export const kindOf = (step: Step): StepKind<Step, unknown> =>
-  kinds[step.kind] ?? (String(step.kind) === "stage-data" ? stageData : undefined);
+  kinds[step.kind] ?? (["stage-data"].includes(step.kind) ? stageData : undefined);
 
 export const needsNoHost = (kind: StepKind<Step, unknown>): kind is StepKind<Step, unknown> & RequestKind<Step> =>
   "needsNoHost" in kind;
