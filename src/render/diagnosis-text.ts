@@ -27,9 +27,13 @@ export function diagnosisLines(
       (cell) => String(cell ?? "-"),
     );
   });
-  const damages = survivors.flatMap(({ name, damage }) => (damage ? `${describeDamage(name, damage)}.` : []));
+  // The summary describes the damage of the member that is rebuilt.
+  const rebuilt = diagnosis.case === "damaged-member" ? diagnosis.members : [];
+  const damages = survivors.flatMap(({ name, damage }) =>
+    damage && !rebuilt.includes(name) ? `${describeDamage(name, damage)}.` : [],
+  );
   const sentences = [
-    ...damages.filter((one) => !summary.includes(one)),
+    ...damages,
     summary,
     ...survivors.flatMap(({ name, isUnchecked }) =>
       isUnchecked ? `The keys of ${name} have not been checked yet.` : [],

@@ -32,8 +32,7 @@ function memberLines({ name, version, read, trial }: CheckedMember, width: numbe
 
 function findingLines(label: string, { members, what, steps }: UpgradeFinding, width: number): string[] {
   const indent = " ".repeat(10);
-  const words = what.split(/[\s,;:]+/);
-  const who = members.every((name) => words.includes(name)) ? "" : `${members.join(", ")}: `;
+  const who = members.length === 0 ? "" : `${members.join(", ")}: `;
   const stepLines = steps.flatMap((step, index) => {
     const opening = openingOf(step);
     const text = opening === "" ? step.text : `${opening}, ${step.text}`;

@@ -35,7 +35,7 @@ function steadyMember(member: Member, url: string): Member {
         const status = await member.status(deadline);
         first ??= status;
         if (status.clusterId !== first.clusterId)
-          throw new EtcdError("unreachable", `${url}: now leads to another cluster, ${status.clusterId}`);
+          throw new EtcdError("unreachable", { url, reason: `now leads to another cluster, ${status.clusterId}` });
         if (status.memberId === first.memberId || requests === mostRequests) return status;
       }
     },

@@ -91,7 +91,7 @@ export function foreignWorld(
     const host = hosts.find((each) => each === known[index]);
     const serve = <T>(answer: T): Promise<T> =>
       host === undefined || host.processes.length === 0 || host.hangs === true
-        ? Promise.reject(new EtcdError("refused", `${url}: connection refused`))
+        ? Promise.reject(new EtcdError("refused", { url, reason: "connection refused" }))
         : Promise.resolve(answer);
     return {
       status: () =>

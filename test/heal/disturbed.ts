@@ -41,7 +41,7 @@ export function disturbed(world: World, fake: FakeWorld, faults: Faults): World 
         const call: unknown = target[key];
         if (typeof call !== "function" || key === "snapshot") return call;
         return async (...given: unknown[]): Promise<unknown> => {
-          if (faults.withoutApi.has(nameAt(url))) throw new EtcdError("deadline", `${url}: no answer`);
+          if (faults.withoutApi.has(nameAt(url))) throw new EtcdError("deadline", { url, reason: "no answer" });
           if (key === "proveQuorum" && faults.slow.has(nameAt(url)))
             throw new EtcdError("deadline", "etcdserver: request timed out", 4);
           const answer: unknown = await Reflect.apply(call, target, given);

@@ -214,6 +214,12 @@ export interface Alarm {
   readonly kind: "NOSPACE" | "CORRUPT" | "UNKNOWN";
 }
 
+/** "URL: REASON", for code that names the endpoint itself. */
+export interface EtcdMessage {
+  readonly url?: string;
+  readonly reason: string;
+}
+
 /** The failure of a call. `kind` is decided by status code or system error, never by text. */
 export class EtcdError extends Error {
   readonly kind: "unreachable" | "refused" | "tls" | "deadline" | "status";
@@ -221,13 +227,23 @@ export class EtcdError extends Error {
   readonly status: number | undefined;
   /** False only when the request was certainly not sent, so that etcd cannot have applied any of it. */
   readonly sent: boolean;
+  readonly #parts: EtcdMessage;
 
-  constructor(kind: EtcdError["kind"], message: string, status?: number, cause?: unknown, sent = true) {
-    super(message, cause === undefined ? undefined : { cause });
+  constructor(kind: EtcdError["kind"], message: string | EtcdMessage, status?: number, cause?: unknown, sent = true) {
+    const parts = typeof message === "string" ? { reason: message } : message;
+    super(
+      parts.url === undefined ? parts.reason : `${parts.url}: ${parts.reason}`,
+      cause === undefined ? undefined : { cause },
+    );
+    this.#parts = parts;
     this.name = "EtcdError";
     this.kind = kind;
     this.status = status;
     this.sent = sent;
+  }
+
+  get parts(): EtcdMessage {
+    return this.#parts;
   }
 }
 

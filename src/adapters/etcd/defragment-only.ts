@@ -14,7 +14,13 @@ export async function defragmentOnly(
   deadline: number,
 ): Promise<void> {
   const refusal = (why: string): EtcdError =>
-    new EtcdError("unreachable", `${connection.address.url}: ${why}, so nothing was sent`, undefined, undefined, false);
+    new EtcdError(
+      "unreachable",
+      { url: connection.address.url, reason: `${why}, so nothing was sent` },
+      undefined,
+      undefined,
+      false,
+    );
   const session = await connection.session();
   for (let check = 0; check < checks; check += 1) {
     const answering = (await member.status(checkDeadlineMs)).memberId;

@@ -80,7 +80,7 @@ function unlessDenied(error: unknown): void {
 /** Every etcd reports its status, so a gRPC server without this call is another program. */
 function markForeign(error: unknown): never {
   if (!(error instanceof EtcdError) || error.status !== grpcStatus.UNIMPLEMENTED) throw error;
-  throw new EtcdError(error.kind, error.message, error.status, coded(failureCodes.notEtcd));
+  throw new EtcdError(error.kind, error.parts, error.status, coded(failureCodes.notEtcd));
 }
 
 export function statusIn(answer: StatusResponse, tookMilliseconds: number): MemberStatus {

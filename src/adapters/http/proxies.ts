@@ -27,6 +27,9 @@ export function proxyOptions(environment: Environment): ProxyOptions {
   };
 }
 
+/** Its message names the variable. */
+export class ProxyUrlError extends Error {}
+
 function proxyUrl(name: string, environment: Environment): string {
   const variable = variableOf(name, environment);
   if (variable === undefined) return "";
@@ -34,5 +37,5 @@ function proxyUrl(name: string, environment: Environment): string {
   const url = value.includes("://") ? value : `http://${value}`;
   if (URL.canParse(url) && /^(https?|socks5?):/i.test(url)) return url;
   // The value may have a password.
-  throw new Error(`${variable} is not the URL of a proxy; write it as http://HOST:PORT`);
+  throw new ProxyUrlError(`${variable} is not the URL of a proxy; write it as http://HOST:PORT`);
 }

@@ -2,7 +2,7 @@
 import { unescape } from "node:querystring";
 import type { Dispatcher } from "undici";
 import { trustedCas, untrustedText } from "./authorities.js";
-import { proxyOptions, proxyVariable, type Environment } from "./proxies.js";
+import { proxyOptions, ProxyUrlError, proxyVariable, type Environment } from "./proxies.js";
 
 export interface HttpRequest {
   /** A user and a password in it are sent as basic authentication, and not to another site after a redirect. */
@@ -80,7 +80,7 @@ export function reasonOf(error: unknown, url: string, environment: Environment):
   const hasCode = typeof code === "string" && !code.startsWith("UND_");
   const reason = hasCode ? (untrustedText(code, environment) ?? code) : message;
   const variable = proxyVariable(url, environment);
-  return variable === undefined || reason.includes(variable) ? reason : `${reason} (${variable} is set)`;
+  return variable === undefined || error instanceof ProxyUrlError ? reason : `${reason} (${variable} is set)`;
 }
 
 /** A URL for messages and records. */

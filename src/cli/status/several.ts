@@ -74,6 +74,8 @@ async function lineOf(session: Session, flags: StatusFlags): Promise<Line> {
     };
   } catch (error) {
     const failure = error instanceof QuorateErrors ? error : asFailure(error);
-    return { code: exit.trouble, text: `not examined: ${failure.message.split("\n")[0]}`, json: errorJson(failure) };
+    const first = failure instanceof QuorateErrors ? failure.problems[0] : undefined;
+    const why = first === undefined ? failure.message : `${first.code}: ${first.message}`;
+    return { code: exit.trouble, text: `not examined: ${why}`, json: errorJson(failure) };
   }
 }

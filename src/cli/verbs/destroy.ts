@@ -1,10 +1,12 @@
 /** `quorate destroy`: remove everything of the cluster except journals, snapshots, backups and their keys. */
 import { snapshotsFolder, unencryptedIn } from "../../adapters/records/saved-snapshots.js";
+import { quorateText } from "../../base/errors/instructions.js";
 import { isEncrypting } from "../../cluster-file/backup-spec.js";
 import type { Spec } from "../../cluster-file/spec.js";
-import type { Plan } from "../../engine/plan/plan.js";
-import { destroy } from "../../jobs/up/destroy.js";
+import { keptOnHosts } from "../../engine/plan/goals/absent.js";
 import type { Context } from "../../jobs/connect/context.js";
+import type { ChangeResult } from "../../jobs/run/result.js";
+import { destroy } from "../../jobs/up/destroy.js";
 import { fitted } from "../../render/wrap.js";
 import { followChange } from "../follow-change.js";
 import { codeOf } from "../print-result.js";
@@ -13,7 +15,6 @@ import type { Session } from "../session.js";
 import { declareName, demandName } from "../typed-name.js";
 import { collect, examples, type ChangeOptions, type Verb } from "../verb.js";
 import { contextOf } from "../world.js";
-import { quorateText } from "../../base/errors/instructions.js";
 
 interface DestroyOptions extends SecretOptions, ChangeOptions {
   readonly name?: string;
@@ -39,18 +40,19 @@ export async function destroyCluster(session: Session, context: Context, options
   const spec = await context.readSpec();
   demandName(session, spec, options);
   const result = await destroy(context, { ...options, ...followChange(session, context, options) });
-  const sentence = `Cluster "${spec.name}" removed. Kept: ${keptPaths(spec, result.plan).join(", ")}`;
-  if (result.outcome === "done") session.print(...fitted([sentence], session.layout.width));
-  if (result.outcome === "done" && spec.backup !== undefined && isEncrypting(spec.backup))
+  if (result.outcome !== "done") return codeOf(result);
+  const sentence = `Cluster "${spec.name}" removed. Kept: ${keptPaths(spec, result).join(", ")}`;
+  session.print(...fitted([sentence], session.layout.width));
+  if (spec.backup !== undefined && isEncrypting(spec.backup))
     for (const path of await unencryptedIn(snapshotsFolder(spec.stateDir)))
       session.warn(`! ${path} is kept, and has values of the cluster without encryption`);
   return codeOf(result);
 }
 
 /** What is kept: parts of the operator's records, and what the plan reported as kept on the hosts. */
-function keptPaths(spec: Spec, { problems }: Plan): string[] {
-  const onHosts = problems.flatMap(({ code, member, found = "" }) =>
-    code === "E_KEPT" ? found.split(", ").map((path) => `${member ?? ""}:${path}`) : [],
+function keptPaths(spec: Spec, { plan, survey }: ChangeResult): string[] {
+  const onHosts = keptOnHosts({ ...survey, facts: plan.before }).flatMap(({ member, paths }) =>
+    paths.map((path) => `${member}:${path}`),
   );
   return [
     `${spec.stateDir} (journals, snapshots, backups and their signing key; ${quorateText(spec, "log")} prints the journals)`,

@@ -128,7 +128,7 @@ async function proveMember(
     healthy: false,
     tookMilliseconds: now() - startedAt,
     // etcdctl has only these words for a proposal that fails.
-    error: error instanceof ProposalFailed ? "Unable to fetch the alarm list" : withoutUrl(error.message, url),
+    error: error instanceof ProposalFailed ? "Unable to fetch the alarm list" : error.parts.reason,
   });
   // A refusal is an answer too: the member runs, and may still allow the read.
   if (statusAnswer instanceof EtcdError && statusAnswer.kind !== "status")
@@ -146,9 +146,6 @@ async function proveMember(
 /** With the trailing space that etcdctl prints (etcdctl/ctlv3/command/ep_command.go). */
 const formatAlarms = (alarms: readonly Alarm[]): string =>
   `Active Alarm(s): ${alarms.map(({ kind }) => `${kind} `).join("")}`;
-
-const withoutUrl = (message: string, url: string): string =>
-  message.startsWith(`${url}: `) ? message.slice(url.length + 2) : message;
 
 const onlyReads = "only reads were checked: this etcd gives its alarms only to a user with the role root";
 

@@ -47,7 +47,8 @@ function textOf(path: string): string {
   } catch (cause) {
     const why = whyUnreadable(cause);
     const ofFolder = byHand`if it is a data directory, run ${withoutCluster("doctor", "--data-dir", path)}`;
-    const remedy = why === "EISDIR" ? ofFolder : /^E[A-Z]+$/.test(why) ? byHand`check the path` : otherFlag(path);
+    const { code, errno } = cause as NodeJS.ErrnoException;
+    const remedy = code === "EISDIR" ? ofFolder : errno === undefined ? otherFlag(path) : byHand`check the path`;
     throw new QuorateError("E_BUNDLE", `${path} cannot be read as a bundle: ${why}`, {
       where: path,
       remedies: [remedy],

@@ -16,6 +16,7 @@ const alert = z.object({
   ...problem,
   next: text,
   since: number,
+  named: z.optional(z.readonly(z.array(text))),
   cause: z.optional(cause),
   incidentCause: z.optional(z.object({ id: text, what: text, certainty })),
 });
@@ -24,6 +25,7 @@ const pastAlert = z.object({
   since: number,
   until: number,
   cause: z.optional(z.object({ what: text, certainty })),
+  isCauseNamed: z.optional(z.literal(true)),
 });
 const notification = z.object({
   id: text,

@@ -233,6 +233,8 @@ export interface Alert {
   /** What to type or do. */
   readonly next: string;
   readonly since: number;
+  /** The IDs of the causes that the message names. */
+  readonly named?: readonly string[] | undefined;
   /** The finding that explains it; absent when there is none. */
   readonly cause?: AlertCause | undefined;
   /** What caused the incident, while `cause` follows the stages of its repair. */
@@ -244,6 +246,8 @@ export type AlertCause = Pick<Finding, "id" | "what" | "certainty" | "evidence" 
 export interface PastAlert extends Pick<Alert, "kind" | "subject" | "severity" | "message" | "since"> {
   readonly until: number;
   readonly cause?: Pick<AlertCause, "what" | "certainty"> | undefined;
+  /** The message names that cause. */
+  readonly isCauseNamed?: true | undefined;
 }
 
 /** Only the active `quorate serve` of a cluster runs its schedules. One on standby observes, and notifies nobody. */

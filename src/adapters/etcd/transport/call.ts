@@ -118,7 +118,13 @@ export class Call {
   }
 
   #notSent(error: unknown): EtcdError {
-    return new EtcdError("unreachable", `${this.#connection.address.url}: ${String(error)}`, undefined, error, false);
+    return new EtcdError(
+      "unreachable",
+      { url: this.#connection.address.url, reason: String(error) },
+      undefined,
+      error,
+      false,
+    );
   }
 
   #interruptible(opening: Promise<Session>): Promise<Session> {
@@ -162,7 +168,7 @@ export class Call {
   #reject({ code, message }: Status): void {
     // A balancer in front of etcd answers so while it has no member to pass the call to.
     const cause = code === grpcStatus.UNAVAILABLE ? undefined : coded(failureCodes.notEtcd);
-    this.fail(new EtcdError("status", `${this.#connection.address.url}: ${message}`, code, cause));
+    this.fail(new EtcdError("status", { url: this.#connection.address.url, reason: message }, code, cause));
   }
 
   #settle(status: Status | undefined): void {

@@ -1,17 +1,16 @@
 /** All calls to one endpoint share one HTTP/2 session. A call opens a new session when the old one is unusable. */
-import { EtcdError } from "../cluster.js";
-import { parseAddress, type Address } from "./address.js";
-import type { Through } from "../cluster.js";
-import { type TlsMaterial, dial, mayDialAgain, readyEvent } from "./dial.js";
-import { deadlineError, notSent, closedEarly, connectFailure } from "./failure.js";
-import { IdentityTime } from "./identity-time.js";
-import { firstSession } from "./redial.js";
-import { defaultTimeoutMs, type Timeouts, Session, windowBytes } from "./session.js";
 import { connect, type ClientHttp2Session } from "node:http2";
 import type { Socket } from "node:net";
 import { isAbsolute } from "node:path";
 import { setImmediate as nextTurn, setTimeout as pause } from "node:timers/promises";
 import type { TLSSocket } from "node:tls";
+import { EtcdError, type Through } from "../cluster.js";
+import { parseAddress, type Address } from "./address.js";
+import { dial, mayDialAgain, readyEvent, type TlsMaterial } from "./dial.js";
+import { closedEarly, connectFailure, deadlineError, notSent } from "./failure.js";
+import { IdentityTime } from "./identity-time.js";
+import { firstSession } from "./redial.js";
+import { defaultTimeoutMs, Session, windowBytes, type Timeouts } from "./session.js";
 
 export interface ConnectionOptions {
   /** Called for each new session, to use renewed certificates; undefined: no certificate, the system's CAs. */
@@ -120,7 +119,7 @@ export class Connection {
       return await this.#through?.(this.address, true);
     } catch (error) {
       const kind = (error as NodeJS.ErrnoException).code === "ECONNREFUSED" ? "refused" : "unreachable";
-      throw notSent(kind, `${this.address.url}: ${(error as Error).message}`, error);
+      throw notSent(kind, { url: this.address.url, reason: (error as Error).message }, error);
     }
   }
 
@@ -128,12 +127,12 @@ export class Connection {
     try {
       return await this.identityTime.measure(this.#tls);
     } catch (error) {
-      throw notSent("tls", `${this.address.url}: no certificates: ${(error as Error).message}`, error);
+      throw notSent("tls", { url: this.address.url, reason: `no certificates: ${(error as Error).message}` }, error);
     }
   }
 
   #closedError(): EtcdError {
-    return notSent("unreachable", `${this.address.url}: this client was closed`);
+    return notSent("unreachable", { url: this.address.url, reason: "this client was closed" });
   }
 
   /** Later calls get a new session. The present one stays open for the calls that it carries. */
@@ -178,7 +177,7 @@ function openSession(request: SessionRequest, isFirst = true): Promise<Session> 
     try {
       socket = dial(address, material, "h2", path);
     } catch (error) {
-      reject(notSent("tls", `${address.url}: ${(error as Error).message}`, error));
+      reject(notSent("tls", { url: address.url, reason: (error as Error).message }, error));
       return;
     }
     let session: ClientHttp2Session | undefined;
@@ -197,7 +196,7 @@ function openSession(request: SessionRequest, isFirst = true): Promise<Session> 
       else reject(connectFailure(address.url, error));
     };
     const timer = setTimeout(() => {
-      fail(notSent("unreachable", `${address.url}: no connection within ${timeouts.connect} ms`));
+      fail(notSent("unreachable", { url: address.url, reason: `no connection within ${timeouts.connect} ms` }));
     }, timeouts.connect);
     const closed = (): void => fail(closedEarly());
     signal.addEventListener("abort", closed);
@@ -207,7 +206,7 @@ function openSession(request: SessionRequest, isFirst = true): Promise<Session> 
     socket.once(readyEvent(address), () => {
       if (done) return;
       if (address.secure && (socket as TLSSocket).alpnProtocol !== "h2") {
-        fail(notSent("tls", `${address.url}: the server does not offer HTTP/2`));
+        fail(notSent("tls", { url: address.url, reason: "the server does not offer HTTP/2" }));
         return;
       }
       const begun = connect(address.origin, {

@@ -1,6 +1,6 @@
 /** Converts errors of sockets and TLS to EtcdError, by their codes. */
 import { constants } from "node:os";
-import { EtcdError } from "../cluster.js";
+import { EtcdError, type EtcdMessage } from "../cluster.js";
 import type { Address } from "./address.js";
 
 interface CodedError {
@@ -21,12 +21,12 @@ export function connectFailure(url: string, error: unknown): EtcdError {
   if (error instanceof EtcdError) return error;
   const { code, message: whole, reason } = error as CodedError;
   const message = String(code).startsWith("ERR_SSL_") && typeof reason === "string" ? `TLS failed: ${reason}` : whole;
-  const text = `${url}: ${typeof message === "string" && message !== "" ? message : String(code ?? error)}`;
+  const text = { url, reason: typeof message === "string" && message !== "" ? message : String(code ?? error) };
   return notSent(kindOf(typeof code === "string" ? code : ""), text, error);
 }
 
 /** A failure after which it is certain that no request was sent. */
-export const notSent = (kind: EtcdError["kind"], message: string, cause?: unknown): EtcdError =>
+export const notSent = (kind: EtcdError["kind"], message: string | EtcdMessage, cause?: unknown): EtcdError =>
   new EtcdError(kind, message, undefined, cause, false);
 
 /** The cause of an EtcdError that has none from Node. */
@@ -47,11 +47,11 @@ function kindOf(code: string): EtcdError["kind"] {
 /** A connection that broke after requests were sent on it. */
 export function lostConnection(url: string, error: unknown): EtcdError {
   const message = error instanceof Error && error.message !== "" ? `: ${error.message}` : "";
-  return new EtcdError("unreachable", `${url}: the connection was lost${message}`, undefined, error);
+  return new EtcdError("unreachable", { url, reason: `the connection was lost${message}` }, undefined, error);
 }
 
 /** A call without a response in time. @param milliseconds the deadline that the caller set */
 export function deadlineError({ url }: Address, milliseconds: number, sent: boolean): EtcdError {
-  const message = `${url}: no answer within ${Math.round(milliseconds)} ms`;
+  const message = { url, reason: `no answer within ${Math.round(milliseconds)} ms` };
   return new EtcdError("deadline", message, undefined, undefined, sent);
 }

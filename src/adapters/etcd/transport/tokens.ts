@@ -73,14 +73,14 @@ export class Tokens {
       const answer = this.held ?? (await within(Math.min(pauseMs, end - now()), this.#share(), undefined));
       if (answer === undefined) continue;
       if (!(answer instanceof EtcdError)) return answer;
-      if (!isPassing(answer)) throw new EtcdError(answer.kind, answer.message, answer.status, answer.cause, false);
+      if (!isPassing(answer)) throw new EtcdError(answer.kind, answer.parts, answer.status, answer.cause, false);
       last = answer;
       lastAt = now();
       await pause(pauseMs);
     }
     const reason = last?.message ?? `no answer within ${Math.round(deadline)} ms`;
     const isLeaderless = last !== undefined && etcdErrorName(last) === "NoLeader" && now() - lastAt < freshMs;
-    const message = `${this.#connection.address.url}: the login was not completed: ${reason}`;
+    const message = { url: this.#connection.address.url, reason: `the login was not completed: ${reason}` };
     throw notSent("deadline", message, Object.assign(coded(failureCodes.loginStalled), { isLeaderless }));
   }
 

@@ -1,21 +1,20 @@
-import { unexpectedMemberHazards } from "../hazards/membership.js";
-import { occupiedHazards, unitHazards } from "../hazards/places.js";
-import { reachEveryPlace } from "../hazards/reach.js";
-import { stopAll } from "../rules/stop.js";
-import type { GoalKind } from "./goal.js";
 import { quote } from "../../../adapters/host/quote.js";
+import { onSameMachine } from "../../../cluster-file/former-members.js";
+import { everyone, everyPlace, type MemberSpec, type Spec } from "../../../cluster-file/spec.js";
 import { isWithin } from "../../observe/data-layout.js";
+import type { MemberFacts } from "../../observe/facts.js";
 import { otherUsers, supersededDropIns } from "../../observe/leftovers.js";
 import { readMarker } from "../../observe/member-marker.js";
 import { reachableHost } from "../../observe/observation.js";
-import { everyPlace, everyone, type MemberSpec, type Spec } from "../../../cluster-file/spec.js";
-import type { HazardCheck, HazardContext } from "../hazards.js";
-import type { Problem } from "../plan.js";
-import type { MemberFacts } from "../../observe/facts.js";
 import { currentLink, dataFolders, releasePath, trustRoot } from "../../observe/question.js";
-import { onSameMachine } from "../../../cluster-file/former-members.js";
 import type { RemoveFiles } from "../../steps/remove-files.js";
+import type { HazardCheck, HazardContext } from "../hazards.js";
+import { unexpectedMemberHazards } from "../hazards/membership.js";
+import { occupiedHazards, unitHazards } from "../hazards/places.js";
+import { reachEveryPlace } from "../hazards/reach.js";
 import type { Rule } from "../request.js";
+import { stopAll } from "../rules/stop.js";
+import type { GoalKind } from "./goal.js";
 
 const removeEverything: Rule = ({ spec, version }, now) => {
   const members = everyone(spec).flatMap((member): RemoveFiles[] => {
@@ -65,7 +64,7 @@ function leftovers(spec: Spec, member: MemberSpec, facts: MemberFacts): boolean 
 }
 
 /** Whether the path goes with a data directory that the plan removes from the member's machine. */
-const goesWithData = ({ spec, facts }: HazardContext, member: MemberSpec, path: string): boolean =>
+const goesWithData = ({ spec, facts }: Sight, member: MemberSpec, path: string): boolean =>
   everyPlace(spec)
     .filter((place) => onSameMachine(place, member))
     .some((place) =>
@@ -77,8 +76,28 @@ const goesWithData = ({ spec, facts }: HazardContext, member: MemberSpec, path: 
       ),
     );
 
+export interface KeptFiles {
+  readonly member: string;
+  readonly paths: readonly string[];
+  readonly message: string;
+  readonly next: string;
+}
+
+type Sight = Pick<HazardContext, "spec" | "observation" | "facts">;
+
+const keptHazards: HazardCheck = (context) =>
+  keptOnHosts(context).map(({ member, paths, message, next }) => ({
+    code: "E_KEPT",
+    member,
+    message,
+    severity: "warn",
+    limits: true,
+    found: paths.join(", "),
+    next,
+  }));
+
 /** What remains on the hosts when a cluster is destroyed: data that was moved aside, and binaries that others use. */
-const keptHazards: HazardCheck = (context) => {
+export function keptOnHosts(context: Sight): KeptFiles[] {
   const { spec, observation } = context;
   // Two places on one machine may have the same folders.
   const reported = new Set<string>();
@@ -86,20 +105,10 @@ const keptHazards: HazardCheck = (context) => {
   return everyPlace(spec).flatMap((member) => {
     const host = reachableHost(observation, member.name);
     if (host === undefined) return [];
-    const kept = (paths: readonly string[], message: string, next: string): Problem[] =>
+    const kept = (paths: readonly string[], message: string, next: string): KeptFiles[] =>
       paths.length === 0 || reported.size === reported.add([host.machineId, ...paths].join("\n")).size
         ? []
-        : [
-            {
-              code: "E_KEPT",
-              member: member.name,
-              message,
-              severity: "warn",
-              limits: true,
-              found: paths.join(", "),
-              next,
-            },
-          ];
+        : [{ member: member.name, paths, message, next }];
     // Drop-ins are put back when the unit is removed.
     const aside = host.moved.filter((path) => !path.startsWith(`${member.paths.unit}.d/`));
     const old = [...aside, ...(readMarker(host.marker)?.outdated ?? [])];
@@ -125,7 +134,7 @@ const keptHazards: HazardCheck = (context) => {
       ),
     ];
   });
-};
+}
 
 /** Nothing of the cluster is left. */
 export const absent: GoalKind<"absent"> = {

@@ -45,7 +45,7 @@ export const joinedResults = (one: TrialResults, other: TrialResults): TrialResu
 
 export function problemOf(error: QuorateError, member: string | undefined): Problem {
   const { expected, found } = error.details;
-  const isRepeated = found !== undefined && error.message.includes(found);
+  const isRepeated = error.parts.list !== undefined;
   return { ...refuse(error.code, member, error.message, error.instructions), expected, ...(!isRepeated && { found }) };
 }
 

@@ -4,7 +4,7 @@ import { digestOf } from "../../../base/files/digest.js";
 import { printable } from "../../../render/printable.js";
 import type { Notification } from "../memory.js";
 import type { Alert, ClusterState } from "../state.js";
-import { commandOf, conditions } from "./conditions.js";
+import { commandOf, conditions, namedCauses } from "./conditions.js";
 
 /**
  * An alert starts or ends only when its condition has said so for `afterMs` without a break.
@@ -24,10 +24,12 @@ export function nextAlerts(state: ClusterState, turning: Map<string, number>, no
     return [...findings].flatMap(([subject, message]) => {
       const alert = active.find((one) => one.subject === subject);
       if (message === undefined || (message === false && alert === undefined)) return alert ?? [];
-      if (message !== false && alert !== undefined) return { ...alert, message };
+      if (message !== false && alert !== undefined) return { ...alert, message, ...namedCauses(kind, subject, state) };
       const since = Math.min(now, before.get(`${kind} ${subject}`) ?? now);
       if (now - since >= afterMs || condition.isOfEvents === true)
-        return message === false ? [] : { kind, subject, severity, message, next, since };
+        return message === false
+          ? []
+          : { kind, subject, severity, message, next, since, ...namedCauses(kind, subject, state) };
       turning.set(`${kind} ${subject}`, since);
       return alert ?? [];
     });
@@ -45,7 +47,11 @@ export const withNews = (alerts: readonly Alert[], reported: readonly Alert[]): 
       reported.some((one) => one.kind === kind && one.subject === subject && one.message !== message),
   );
 
-export const notificationOf = (cluster: string, alert: Alert, status: Notification["status"]): Notification => ({
+export const notificationOf = (
+  cluster: string,
+  { named: _, ...alert }: Alert,
+  status: Notification["status"],
+): Notification => ({
   id: digestOf(JSON.stringify([cluster, alert.kind, alert.subject, alert.since])),
   ...{ status, cluster, ...alert, since: new Date(alert.since).toISOString() },
   ...{ at: new Date().toISOString(), from: hostname() },

@@ -1,11 +1,12 @@
 /** What is worth a notification. Pure. */
+import { diskTrouble } from "../../../engine/observe/disk-room.js";
+import { stopText } from "../../../engine/observe/stop-text.js";
+import type { Cause } from "../../../engine/observe/verdict.js";
 import { expiryLimits, type ExpiryLimit } from "../../../jobs/certs/expiry-limits.js";
 import { driftLine } from "../drift.js";
 import { entryLine } from "../heal/incidents.js";
 import { isOutage } from "../outage.js";
 import type { Alert, CertificateState, ClusterState, MemberState, RehearsalState } from "../state.js";
-import { diskTrouble } from "../../../engine/observe/disk-room.js";
-import { stopText } from "../../../engine/observe/stop-text.js";
 
 /** A message: the condition holds. false: it does not. undefined: unknown, so an alert neither starts nor ends. */
 export type Finding = string | false | undefined;
@@ -50,8 +51,16 @@ const above = (value: number | undefined, limit: number | undefined, message: st
 
 /** @param member to add only the causes that affect this member */
 function withCauses(message: string, verdict: ClusterState["verdict"], member?: string): string {
-  const causes = (verdict?.causes ?? []).filter(({ members }) => member === undefined || members.includes(member));
-  return [message, ...causes.map(({ what }) => what)].join("; ");
+  return [message, ...causesIn(verdict, member).map(({ what }) => what)].join("; ");
+}
+
+const causesIn = (verdict: ClusterState["verdict"], member?: string): readonly Cause[] =>
+  (verdict?.causes ?? []).filter(({ members }) => member === undefined || members.includes(member));
+
+/** The IDs of the causes that the message of an alert names. */
+export function namedCauses(kind: string, subject: string, { verdict }: ClusterState): Pick<Alert, "named"> {
+  const causes = kind === "cluster-down" ? causesIn(verdict) : kind === "member-down" ? causesIn(verdict, subject) : [];
+  return { named: causes.length === 0 ? undefined : causes.map(({ id }) => id) };
 }
 
 function rehearsalFailure({ repair, isInconclusive, problems: [first] }: RehearsalState): string {

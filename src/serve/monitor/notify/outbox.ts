@@ -62,5 +62,15 @@ function pastAlertOf(alert: Alert, departure: string | undefined): PastAlert {
   const message = departure === undefined ? alert.message : `${alert.message}; ${departure}`;
   const cause = incidentCause ?? last;
   const short = cause && { what: cause.what, certainty: cause.certainty };
-  return { kind, subject, severity, message, since, until: Date.now(), cause: short };
+  const isCauseNamed = cause !== undefined && alert.named?.includes(cause.id) === true;
+  return {
+    kind,
+    subject,
+    severity,
+    message,
+    since,
+    until: Date.now(),
+    cause: short,
+    ...(isCauseNamed && { isCauseNamed }),
+  };
 }

@@ -9,9 +9,9 @@ import { Notice, signs, Status, toneOf } from "./status.js";
 const shownAtFirst = 5;
 
 /** The message of an alert may name the cause already. */
-const causeLine = (message: string, cause: PastAlert["cause"]) =>
+const causeLine = (cause: PastAlert["cause"], isNamed: boolean | undefined) =>
   cause &&
-  !message.includes(cause.what) && (
+  isNamed !== true && (
     <p>
       <span class="dim">{t("Cause")}:</span> <CauseText {...cause} />
     </p>
@@ -20,12 +20,12 @@ const causeLine = (message: string, cause: PastAlert["cause"]) =>
 /** The repair of a cause is above them, in the card of the incident. */
 export const Alerts = ({ alerts }: { alerts: readonly Alert[] }) => (
   <>
-    {alerts.map(({ kind, severity, message, next, since, cause }) => (
+    {alerts.map(({ kind, severity, message, next, since, cause, named }) => (
       <Notice is={severity} message={message} next={cause ? undefined : `\`${next}\``}>
         <p class="dim">
           {t(kind as Word)} · {t("since {0}", date(since))}
         </p>
-        {causeLine(message, cause)}
+        {causeLine(cause, cause && named?.includes(cause.id))}
       </Notice>
     ))}
   </>
@@ -72,10 +72,10 @@ const table = (rows: readonly PastAlert[]) => (
       Time: ({ since }) => when(since),
       Duration: ({ since, until }) => <time title={date(until)}>{duration(until - since)}</time>,
       Severity: ({ severity }) => <Status is={severity} />,
-      Alert: ({ message, cause }) => (
+      Alert: ({ message, cause, isCauseNamed }) => (
         <>
           <Message text={message} />
-          {causeLine(message, cause)}
+          {causeLine(cause, isCauseNamed)}
         </>
       ),
     }}
