@@ -186,3 +186,26 @@ it("a twin may have keys of its own at any revision but the first", () => {
   }));
   expect(judgeCopies(twins).mayHaveMoreKeys(twins[0]!)).toEqual([twins[1]]);
 });
+
+describe("beside a member whose WAL is torn, and whose database has applied one entry more", () => {
+  async function copies(term: (last: bigint) => bigint | undefined, { hasTornLog = true } = {}): Promise<Copy[]> {
+    const { log, ...sound } = await stopped("a", shared, storeAt(4, 5));
+    const torn = await stopped("b", shared.slice(0, 2), { ...storeAt(5, 6), term: term(log!.lastTerm) });
+    const damage = { kind: "torn-wal", detail: "" } as const;
+    return [
+      { ...torn, damage, log: hasTornLog ? torn.log : undefined },
+      { ...sound, log: { ...log!, commit: 4n } },
+    ];
+  }
+  const first = (all: Copy[]) => judgeCopies(all).ranking[0]?.name;
+
+  // Only the sound WAL has the keys of the v2 API.
+  it("a sound member with that entry in its WAL comes first, also without a term in the database", async () =>
+    expect(first(await copies(() => undefined))).toBe("a"));
+
+  it("the term of the entry is enough where the WALs are no quorum", async () =>
+    expect(first(await copies((last) => last, { hasTornLog: false }))).toBe("a"));
+
+  it("an entry of a later term is another one", async () =>
+    expect(first(await copies((last) => last + 1n))).toBe("b"));
+});

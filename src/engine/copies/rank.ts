@@ -36,12 +36,18 @@ export function committedFor(one: Copy, all: readonly Copy[]): bigint {
       ? lower(commitOf(other), other.log.lastIndex)
       : [],
   );
+  // A database also shows what is committed where the log beside it is torn. Entries of one term have one leader, and a
+  // member that would be elected has all that are committed.
+  const { lastTerm, lastIndex } = logOf(one);
+  const applied = logged
+    .filter(({ store }) => store?.term === lastTerm || wouldLead(one, all))
+    .map((other) => lower(appliedOf(other), lastIndex));
   const voters = membersOf(one).filter(({ isLearner }) => !isLearner);
   const shared = logged
     .filter(({ id, log }) => log?.lastTerm === logOf(one).lastTerm && voters.some((voter) => voter.id === id))
     .map(({ log }) => log?.lastIndex ?? 0n)
     .sort((a, b) => Number(b - a));
-  return highest([commitOf(one), ...witnessed, shared[quorumOf(voters.length) - 1] ?? 0n]);
+  return highest([commitOf(one), ...witnessed, ...applied, shared[quorumOf(voters.length) - 1] ?? 0n]);
 }
 
 /** The last entry that a cluster which continues from this member keeps. */
