@@ -1,7 +1,7 @@
 /** `quorate state rebuild`. */
 import { count } from "../../base/errors/count.js";
 import { quorateText } from "../../base/errors/instructions.js";
-import { rebuild, type Rebuilt } from "../../jobs/state/rebuild.js";
+import { rebuild } from "../../jobs/state/rebuild.js";
 import { demandConsent } from "../ask.js";
 import { invocationOf } from "../connection/access.js";
 import type { SecretOptions } from "../secrets.js";

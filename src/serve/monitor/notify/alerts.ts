@@ -47,15 +47,14 @@ export const withNews = (alerts: readonly Alert[], reported: readonly Alert[]): 
       reported.some((one) => one.kind === kind && one.subject === subject && one.message !== message),
   );
 
-export const notificationOf = (
-  cluster: string,
-  { named: _, ...alert }: Alert,
-  status: Notification["status"],
-): Notification => ({
-  id: digestOf(JSON.stringify([cluster, alert.kind, alert.subject, alert.since])),
-  ...{ status, cluster, ...alert, since: new Date(alert.since).toISOString() },
-  ...{ at: new Date().toISOString(), from: hostname() },
-  text: printable(
-    `[${status === "firing" ? alert.severity : status}] ${cluster}: ${alert.message}`.replace(/\s+/g, " "),
-  ).slice(0, 500),
-});
+export function notificationOf(cluster: string, given: Alert, status: Notification["status"]): Notification {
+  const { named: _named, ...alert } = given;
+  return {
+    id: digestOf(JSON.stringify([cluster, alert.kind, alert.subject, alert.since])),
+    ...{ status, cluster, ...alert, since: new Date(alert.since).toISOString() },
+    ...{ at: new Date().toISOString(), from: hostname() },
+    text: printable(
+      `[${status === "firing" ? alert.severity : status}] ${cluster}: ${alert.message}`.replace(/\s+/g, " "),
+    ).slice(0, 500),
+  };
+}
