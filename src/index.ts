@@ -103,7 +103,7 @@ export type { MergedArchive } from "./jobs/archive/merge.js";
 export type { ArchiveOptions } from "./jobs/archive/archive.js";
 export type { ArchiveStatus } from "./jobs/archive/status.js";
 export type { VerifyArchiveOptions } from "./jobs/archive/verify.js";
-export type { Round } from "./jobs/backup/round.js";
+export type { Round } from "./jobs/backup/options.js";
 export type { BackupOptions } from "./jobs/backup/backup.js";
 export type { Backups } from "./jobs/backup/backups.js";
 export type { ControlPlaneFiles, ControlPlaneFilesOptions } from "./jobs/backup/control-plane.js";

@@ -22,7 +22,7 @@ import type { CopyBackupsOptions } from "./backup/copy.js";
 import type { Pinned } from "./backup/pin-backup.js";
 import type { PinOptions, UnpinOptions } from "./backup/pin.js";
 import type { Pruned, PruneOptions } from "./backup/prune-backups.js";
-import type { Round } from "./backup/round.js";
+import type { Round } from "./backup/options.js";
 import type { VerifyOptions, VerifyResult } from "./backup/verify.js";
 import type { Certificates } from "./certs/certificate-rows.js";
 import type { RequestedCertificates, RequestOptions } from "./certs/csr.js";

@@ -13,7 +13,7 @@ import type { Plan, Problem } from "../engine/plan/plan.js";
 import type { PreparedRestore } from "../engine/plan/restoration.js";
 import type { Revocation } from "../adapters/pki/revoke.js";
 import type { SkippedKey } from "../data/coordination/live-writes.js";
-import type { Round } from "./backup/round.js";
+import type { Round } from "./backup/options.js";
 import type { HeldLock } from "./run/locking.js";
 import type { Survey } from "./run/survey/survey.js";
 import type { LastingRun, PastRun } from "./up/way-back.js";

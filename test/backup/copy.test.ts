@@ -10,7 +10,7 @@ import { pruneBackups, pruneAhead, reasonsByBackup } from "../../src/jobs/backup
 import { openWorld } from "../../src/world/open.js";
 import { openCluster } from "../../src/jobs/watch/open-cluster.js";
 import { dueCopies } from "../../src/serve/monitor/runs/backup-tasks.js";
-import { copyRound } from "../../src/jobs/backup/round.js";
+import { copyRound } from "../../src/jobs/backup/due-copies.js";
 import { backupState } from "../../src/jobs/backup/backup-state.js";
 import { copyInto, fillLocations } from "../../src/jobs/backup/copy-backups.js";
 import { changePin } from "../../src/jobs/backup/pin-backup.js";

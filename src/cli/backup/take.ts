@@ -14,7 +14,7 @@ import { elapsed } from "../../render/duration.js";
 import { count } from "../../base/errors/count.js";
 import { size } from "../../render/size.js";
 import { fitted } from "../../render/wrap.js";
-import type { Round } from "../../jobs/backup/round.js";
+import type { Round } from "../../jobs/backup/options.js";
 import type { ConnectionFlags } from "../connection/flags.js";
 import { followJob } from "../follow-job.js";
 import { exit, type Session } from "../session.js";

@@ -1,7 +1,8 @@
 /** The command line of `quorate restore` as one job, with only the options of that job. Pure. */
+import { byHand, quorate, withBlank } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
-import type { DeletionChoice } from "../../jobs/keys/before-deletion.js";
 import type { SourceChoice } from "../../jobs/connect/snapshot/source-choice.js";
+import type { DeletionChoice } from "../../jobs/keys/before-deletion.js";
 import type { NameOptions } from "../typed-name.js";
 import type { AccessFlags, JobFlags, RestoreFlags } from "./flags.js";
 import { ofCluster, whichJob } from "./which-job.js";
@@ -105,7 +106,11 @@ function namespaceOptions(flags: RestoreFlags): NamespaceJob["options"] {
     throw new QuorateError(
       "E_USAGE",
       "--keep-uids, --catch-up, --accept-key, --etcd-prefix, --before-deletion and --deletion are only for --namespace",
-      { next: "add --namespace; for other keys, use `quorate keys undelete`" },
+      {
+        remedies: [
+          byHand`add --namespace; for other keys, use ${withBlank(quorate("keys", "undelete", "--prefix", "PREFIX"))}`,
+        ],
+      },
     );
   return { namespace, acceptKeys, ...pick(flags, "etcdPrefix", "keepUids", "catchUp") };
 }

@@ -1,4 +1,7 @@
-/** `quorate backup`, by hand or from a timer: the backup and its test restore, then copies, then retention. */
+/**
+ * `quorate backup`, by hand or from a timer: retention makes room, the backup is stored and restore-tested, copies are
+ * made, and retention runs again.
+ */
 import { existsSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { recordProject } from "../../adapters/records/project-records.js";
@@ -20,7 +23,8 @@ import { inTransfer, type JobOptions } from "../run/job.js";
 import { backupState } from "./backup-state.js";
 import { inBackupTurn } from "./backup-turn.js";
 import { doAllButBackup } from "./due.js";
-import { copyRound, fill, type Needs, type Round, type RoundOptions } from "./round.js";
+import { copyRound, fill } from "./due-copies.js";
+import type { Needs, Round, RoundOptions } from "./options.js";
 import { takeBackup } from "./take-backup.js";
 
 export interface BackupOptions extends JobOptions, Omit<RoundOptions, keyof Transfer | "allowLone" | "onFailure"> {}

@@ -2,7 +2,8 @@
 import { chooseBackup } from "../../data/backup/choose.js";
 import { readState } from "../../data/backup/read-state.js";
 import type { Schedule } from "../../data/backup/schedule.js";
-import { fill, type Needs, type Round, type RoundOptions } from "./round.js";
+import { fill } from "./due-copies.js";
+import type { Needs, Round, RoundOptions } from "./options.js";
 import { verifyBackup } from "./verify-backup.js";
 
 /** Either the round is over, or a backup with these options is to be taken. */

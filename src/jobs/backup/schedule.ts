@@ -6,7 +6,8 @@ import type { JobOptions } from "../run/job.js";
 import { backupState } from "./backup-state.js";
 import { inBackupTurn } from "./backup-turn.js";
 import { backup } from "./backup.js";
-import { copyRound, type Round } from "./round.js";
+import { copyRound } from "./due-copies.js";
+import type { Round } from "./options.js";
 
 /** What the locations have, as far as the schedule depends on it, and what is due. */
 export const dueState = (world: BackupWorld): Promise<BackupState> => backupState(world, { recent: true });

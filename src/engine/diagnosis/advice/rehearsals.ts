@@ -41,9 +41,9 @@ export const failureText = ({ isInconclusive }: Rehearsal): string =>
 /** The first obstacle, and how many follow. */
 export function obstacleText({ obstacles: [first, ...more] }: Rehearsal): string {
   if (first === undefined) return "no obstacle is recorded";
-  const member = first.member === undefined ? "" : `, member ${first.member}`;
+  const member = first.member === undefined ? "" : `${first.member}: `;
   const others = more.length === 0 ? "" : `, and ${more.length} more`;
-  return `${first.message} (${first.code}${member})${others}`;
+  return `${member}${first.message} (${first.code})${others}`;
 }
 
 function failed(connection: Connection, rehearsal: Rehearsal): Draft {

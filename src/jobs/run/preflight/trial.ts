@@ -46,7 +46,8 @@ export const joinedResults = (one: TrialResults, other: TrialResults): TrialResu
 export function problemOf(error: QuorateError, member: string | undefined): Problem {
   const { expected, found } = error.details;
   const isRepeated = error.parts.list !== undefined;
-  return { ...refuse(error.code, member, error.message, error.instructions), expected, ...(!isRepeated && { found }) };
+  const message = member === undefined ? error.message : error.about(member);
+  return { ...refuse(error.code, member, message, error.instructions), expected, ...(!isRepeated && { found }) };
 }
 
 function asObstacle(error: unknown): QuorateError {

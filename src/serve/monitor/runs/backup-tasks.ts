@@ -7,7 +7,7 @@ import { errorOf } from "../../../data/backup/failure.js";
 import { scheduleOf } from "../../../data/backup/schedule.js";
 import type { BackupState } from "../../../data/backup/state.js";
 import { backup as takeBackup } from "../../../jobs/backup/backup.js";
-import type { Round } from "../../../jobs/backup/round.js";
+import type { Round } from "../../../jobs/backup/options.js";
 import { backupIfStillDue, copyIfDue, dueState } from "../../../jobs/backup/schedule.js";
 import { verify } from "../../../jobs/backup/verify.js";
 import type { Context } from "../../../jobs/connect/context.js";

@@ -1,0 +1,28 @@
+/** The options and the result of `backup`. */
+import type { Copied } from "../../data/backup/copied.js";
+import type { VaultProblem } from "../../data/backup/failure.js";
+import type { Pruned } from "./prune-backups.js";
+import { fill } from "./due-copies.js";
+import { takeBackup, type Taken, type TakeOptions } from "./take-backup.js";
+import type { Verified } from "./verify-backup.js";
+
+export interface Round {
+  readonly taken?: Taken;
+  readonly verified?: Verified | undefined;
+  /** What a schedule has copied to locations that lacked it. */
+  readonly copied?: Copied["copied"] | undefined;
+  readonly pruned?: Pruned | undefined;
+  /** Everything that went wrong in single vaults. */
+  readonly problems: readonly VaultProblem[];
+}
+
+export interface RoundOptions extends Omit<TakeOptions, "makeRoom"> {
+  /** Do only what the schedule asks for now, which may be nothing, a proof, or copies. */
+  readonly ifDue?: boolean | undefined;
+  /** After the backup, give each location the older ones that its `keep` retains. Default: as `ifDue`. */
+  readonly fill?: boolean | undefined;
+  /** Gets what was removed or copied although no backup could be taken. It is called before the failure is thrown. */
+  readonly onFailure?: ((done: Round) => void) | undefined;
+}
+
+export type Needs = Parameters<typeof takeBackup>[1];
