@@ -1,6 +1,6 @@
 /** The text of an adoption: the cluster's members, the audit, and what else the first change will bring. */
 import { count } from "../base/errors/count.js";
-import type { AnyAdoption } from "../jobs/adopt/report-types.js";
+import type { Adoption } from "../jobs/adopt/report-types.js";
 import type { Difference } from "../jobs/adopt/differences.js";
 import { nameOf, type InspectedMember } from "../jobs/connect/discovery/discovered-member.js";
 import { adviceLines } from "./advice-text.js";
@@ -9,7 +9,7 @@ import type { TextLayout } from "./error-text.js";
 import { spreadLines, titledTable } from "./table.js";
 import { fitted, wrap } from "./wrap.js";
 
-export function adoptionLines({ members, spec, advice, differences }: AnyAdoption, layout: TextLayout): string[] {
+export function adoptionLines({ members, spec, advice, differences }: Adoption, layout: TextLayout): string[] {
   const { style, width } = layout;
   const version = members[0]?.version ?? "";
   const layouts = [...new Set(members.map(({ layout }) => layout))].join("; ");
@@ -48,7 +48,7 @@ export function differenceLines(differences: readonly Difference[], size: number
 }
 
 /** The same as data, for --json. */
-export const adoptionJson = ({ members, spec, text, advice, differences, problems }: AnyAdoption): object => ({
+export const adoptionJson = ({ members, spec, text, advice, differences, problems }: Adoption): object => ({
   cluster: spec.name,
   version: members[0]?.version,
   clusterId: members[0]?.listing.clusterId,

@@ -4,9 +4,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { readFileSync } from "node:fs";
 import { adoptionOf } from "../../src/jobs/adopt/adoption.js";
-import type { AnyAdoption } from "../../src/jobs/adopt/report-types.js";
-import { inspectAnyCluster, type InspectionRequest } from "../../src/jobs/adopt/inspect-cluster.js";
-import type { InspectedMember } from "../../src/jobs/connect/discovery/discovered-member.js";
+import type { Adoption } from "../../src/jobs/adopt/report-types.js";
+import { inspectCluster, type InspectionRequest } from "../../src/jobs/adopt/inspect-cluster.js";
 import { readOwnTrust, type TrustFiles } from "../../src/jobs/adopt/own-trust.js";
 import { targetsOf } from "../../src/jobs/connect/discovery/target.js";
 import { opensslCa, opensslLeaf } from "../pki/openssl.js";
@@ -20,7 +19,7 @@ export interface AdoptSetup {
   adopt(
     hosts: readonly ForeignHost[],
     how?: AdoptOptions,
-  ): Promise<AnyAdoption & { readPaths: Set<string>; reported: string[] }>;
+  ): Promise<Adoption & { readPaths: Set<string>; reported: string[] }>;
   remove(): void;
 }
 
@@ -34,7 +33,6 @@ export interface AdoptOptions {
   readonly name?: string;
   readonly gone?: readonly string[];
   readonly look?: boolean;
-  readonly inspect?: (request: InspectionRequest) => Promise<InspectedMember[]>;
 }
 
 export const everyName = ["127.0.0.1", ...addresses].map((address) => `IP:${address}`).join(",");
@@ -51,21 +49,7 @@ export function setUpAdopt(): AdoptSetup {
     folder,
     certificates,
     leaf,
-    async adopt(
-      hosts,
-      {
-        trust = {},
-        named,
-        known,
-        scheme,
-        unit,
-        settingsOf,
-        name = "etcd",
-        gone,
-        look,
-        inspect = inspectAnyCluster,
-      } = {},
-    ) {
+    async adopt(hosts, { trust = {}, named, known, scheme, unit, settingsOf, name = "etcd", gone, look } = {}) {
       const { world, readPaths } = foreignWorld(hosts, known, scheme);
       const reading = { file: "cluster.yaml", cwd: folder, env: {}, user: "root", group: "root" };
       const usual: TrustFiles = { cacert: "ca.pem", cert: "etcd.pem", key: "etcd-key.pem", caKey: undefined };
@@ -79,7 +63,7 @@ export function setUpAdopt(): AdoptSetup {
         open: async () => world,
         warn: (line: string) => void reported.push(line),
       };
-      const members = await inspect(request);
+      const members = await inspectCluster(request);
       return { ...adoptionOf(members, { ...request, settingsOf, look }, reading, Date.now()), readPaths, reported };
     },
     remove: () => rmSync(folder, { recursive: true, force: true }),

@@ -1,8 +1,7 @@
 /** What `adopt` reads of clusters that are broken, and of those whose keys it does not get. */
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { inspectCluster } from "../../src/jobs/adopt/inspect-cluster.js";
-import type { AnyAdoption } from "../../src/jobs/adopt/report-types.js";
+import type { Adoption } from "../../src/jobs/adopt/report-types.js";
 import { opensslCa, opensslLeaf } from "../pki/openssl.js";
 import { everyName, setUpAdopt, type AdoptOptions, type AdoptSetup } from "./adopting.js";
 import { unitFact, type ForeignHost } from "./foreign-world.js";
@@ -26,7 +25,7 @@ const edited = (host: ForeignHost, edit: (text: string) => string): ForeignHost 
   files: Object.fromEntries(Object.entries(host.files).map(([path, text]) => [path, edit(text)])),
 });
 
-const doubts = ({ problems }: AnyAdoption): string[] =>
+const doubts = ({ problems }: Adoption): string[] =>
   problems.filter(({ code }) => code === "E_ADOPT_UNVERIFIED").map((one) => `${one.member ?? "all"}: ${one.message}`);
 
 describe("a stopped cluster gets the file that it would get while it runs", () => {
@@ -134,18 +133,6 @@ describe("refuses", () => {
     const hosts = built();
     const adoption = setup.adopt(hosts.slice(0, 2), { known: hosts, named: ["10.64.3.7"] });
     await expect(adoption).rejects.toMatchObject({ next: expect.stringMatching(/, add --gone etcd3$/) });
-  });
-
-  test("a stopped member to a program that calls `inspectCluster`, which promises a status", async () => {
-    const how = { inspect: inspectCluster };
-    expect((await setup.adopt(built(), how)).members.map(({ status }) => status?.leaderId)).toEqual([
-      "1a2b",
-      "1a2b",
-      "1a2b",
-    ]);
-    await expect(setup.adopt(withSecond(stopped), how)).rejects.toMatchObject({
-      problems: [{ code: "E_NOT_SERVING" }],
-    });
   });
 
   test("--gone for a member whose host was read", async () => {

@@ -206,6 +206,5 @@ describe("beside a member whose WAL is torn, and whose database has applied one 
   it("the term of the entry is enough where the WALs are no quorum", async () =>
     expect(first(await copies((last) => last, { hasTornLog: false }))).toBe("a"));
 
-  it("an entry of a later term is another one", async () =>
-    expect(first(await copies((last) => last + 1n))).toBe("b"));
+  it("an entry of a later term is another one", async () => expect(first(await copies((last) => last + 1n))).toBe("b"));
 });

@@ -71,11 +71,17 @@ function fakeMember(clientUrl: string, { etcd, authority, now, alive }: Caller):
     alive();
     const process = etcd.at("client", clientUrl);
     if (process === undefined || !etcd.serves(process))
-      throw new EtcdError("refused", `${clientUrl}: connection refused`, undefined, undefined, false);
+      throw new EtcdError("refused", { url: clientUrl, reason: "connection refused" }, undefined, undefined, false);
     if (!trusts(process, await authority.client()))
-      throw new EtcdError("tls", `${clientUrl}: certificate of another CA`, undefined, undefined, false);
+      throw new EtcdError("tls", { url: clientUrl, reason: "certificate of another CA" }, undefined, undefined, false);
     if (!etcd.covers(process, "client", clientUrl))
-      throw new EtcdError("tls", `${clientUrl}: certificate of another address`, undefined, undefined, false);
+      throw new EtcdError(
+        "tls",
+        { url: clientUrl, reason: "certificate of another address" },
+        undefined,
+        undefined,
+        false,
+      );
     return process;
   };
   const isLearner = (process: FakeProcess): boolean =>
@@ -175,7 +181,8 @@ function fakeMember(clientUrl: string, { etcd, authority, now, alive }: Caller):
     },
     rewritesKeysAt: async (revision) => etcd.of(await voter()).rewrites.includes(Number(revision)),
     async readKeys() {
-      if (etcd.of(await voter()).hasLostValues) throw new EtcdError("unreachable", `${clientUrl}: connection lost`);
+      if (etcd.of(await voter()).hasLostValues)
+        throw new EtcdError("unreachable", { url: clientUrl, reason: "connection lost" });
       return true;
     },
     async isCompacted(revision) {

@@ -1,6 +1,7 @@
 import type { DrillReport } from "../../src/adapters/records/drill-report.js";
 import type { ExportRecord, Formed, Ledger, SavedSnapshot, ClientRecord } from "../../src/adapters/records/ledger.js";
 import type { MemberSpec, ListedMember } from "../../src/cluster-file/spec.js";
+import type { NotesByMember } from "../../src/cluster-file/start-script.js";
 import type { Clock } from "../../src/base/time/clock.js";
 
 /** An operator's records in memory. They are kept between runs, as files are. */
@@ -81,6 +82,16 @@ export class FakeLedger implements Ledger {
   async saveSnapshot(label: string, stream: AsyncIterable<Uint8Array>): Promise<void> {
     for await (const _blob of stream);
     this.#snapshots.push({ label, path: `/snapshots/${label}.db`, size: 0, at: this.clock.now() });
+  }
+
+  #scriptNotes: NotesByMember = {};
+
+  async scriptNotes(): Promise<NotesByMember> {
+    return this.#scriptNotes;
+  }
+
+  async recordScriptNotes(notes: NotesByMember): Promise<void> {
+    this.#scriptNotes = notes;
   }
 
   #exports: readonly ExportRecord[] = [];

@@ -478,7 +478,11 @@ describe("health", () => {
     const url = b.client.url;
     expect(
       await judged({
-        "member.proveQuorum": except("b", () => ({ tookMilliseconds: 1 }), refused(14, `${url}: no leader`)),
+        "member.proveQuorum": except(
+          "b",
+          () => ({ tookMilliseconds: 1 }),
+          new EtcdError("status", { url, reason: "no leader" }, 14),
+        ),
       }),
     ).toEqual([...[false, "a", [undefined, "no leader", undefined], []]]);
     expect(await verdict({ "member.connect": except("b", () => undefined, away) })).toEqual([

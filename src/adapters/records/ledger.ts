@@ -23,13 +23,13 @@ export interface Ledger {
   unexpectedMembers(): Promise<readonly ListedMember[]>;
   recordUnexpectedMembers(members: readonly ListedMember[]): Promise<void>;
   /** The notes of start scripts that were last seen beside each member's data. */
-  scriptNotes?(): Promise<NotesByMember>;
-  recordScriptNotes?(notes: NotesByMember): Promise<void>;
+  scriptNotes(): Promise<NotesByMember>;
+  recordScriptNotes(notes: NotesByMember): Promise<void>;
   /** What `quorate export` has given to clients. */
-  exports?(): Promise<readonly ExportRecord[]>;
-  recordExports?(exports: readonly ExportRecord[]): Promise<void>;
-  clients?(): Promise<readonly ClientRecord[]>;
-  recordClients?(clients: readonly ClientRecord[]): Promise<void>;
+  exports(): Promise<readonly ExportRecord[]>;
+  recordExports(exports: readonly ExportRecord[]): Promise<void>;
+  clients(): Promise<readonly ClientRecord[]>;
+  recordClients(clients: readonly ClientRecord[]): Promise<void>;
   /** Saved snapshots of the database, oldest first. */
   snapshots(): Promise<readonly SavedSnapshot[]>;
   /**

@@ -3,7 +3,7 @@ import { resolve } from "node:path";
 import { QuorateError } from "../../base/errors/errors.js";
 import { quorateText } from "../../base/errors/instructions.js";
 import { describeCluster, takeOver, type AdoptOptions } from "../../jobs/adopt/adopt.js";
-import type { AnyAdoption } from "../../jobs/adopt/report-types.js";
+import type { Adoption } from "../../jobs/adopt/report-types.js";
 import { demandFitTrust } from "../../jobs/connect/file-context.js";
 import { adoptionJson, adoptionLines } from "../../render/adoption-text.js";
 import { problemLines } from "../../render/error-text.js";
@@ -112,7 +112,7 @@ function jobOptionsOf(session: Session, hosts: readonly string[], options: Optio
 
 async function followTakeOver(
   session: Session,
-  adoption: AnyAdoption,
+  adoption: Adoption,
   { reading, open }: AdoptOptions,
   consent: () => Promise<void>,
 ): Promise<number> {

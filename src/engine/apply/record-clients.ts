@@ -8,7 +8,7 @@ export async function recordClients(
   when: "at-start" | "midway",
 ): Promise<void> {
   if (clients === undefined) return;
-  const earlier = (await ledger.clients?.()) ?? [];
+  const earlier = await ledger.clients();
   const records = Object.entries(clients).flatMap(([name, { state, isStale, uses, obstacle }]) => {
     if (obstacle?.usesOtherEtcd === true) return [];
     const kept = when === "midway" ? earlier.find((record) => record.name === name) : undefined;
@@ -18,5 +18,5 @@ export async function recordClients(
     // Which CAs a process has loaded is unknown once their file has changed.
     return [{ name, ...uses, presumed, cas: isStale ? undefined : uses.cas }];
   });
-  if (!equal(records, earlier)) await ledger.recordClients?.(records);
+  if (!equal(records, earlier)) await ledger.recordClients(records);
 }

@@ -15,6 +15,6 @@ export async function retiredUsers(
 ): Promise<RetiredUser[]> {
   const unnamed = (await passwords.created()).filter(({ user }) => !Object.hasOwn(users, user));
   if (unnamed.length === 0) return [];
-  const exports = ((await ledger.exports?.()) ?? []).filter(({ isForgotten }) => isForgotten !== true);
+  const exports = (await ledger.exports()).filter(({ isForgotten }) => isForgotten !== true);
   return unnamed.filter(({ user }) => !exports.some(({ given }) => given?.user.name === user));
 }

@@ -10,9 +10,9 @@ import { targetsOf, type Target } from "../connect/discovery/target.js";
 import type { FoundHere } from "../connect/here/find-here.js";
 import { adoptMembers, type AdoptRequest } from "./adopt-members.js";
 import { adoptionOf } from "./adoption.js";
-import { inspectAnyCluster, type InspectionRequest } from "./inspect-cluster.js";
+import { inspectCluster, type InspectionRequest } from "./inspect-cluster.js";
 import { readOwnTrust, type TrustFiles } from "./own-trust.js";
-import type { AnyAdoption } from "./report-types.js";
+import type { Adoption } from "./report-types.js";
 
 export interface AdoptOptions
   extends Partial<TrustFiles>, Pick<InspectionRequest, "gone" | "ssh" | "reading" | "open" | "warn"> {
@@ -27,7 +27,7 @@ export interface AdoptOptions
 }
 
 /** Changes nothing. A problem that refuses the adoption is in the result. */
-export async function describeCluster(options: AdoptOptions): Promise<AnyAdoption> {
+export async function describeCluster(options: AdoptOptions): Promise<Adoption> {
   const { file, cwd = process.cwd() } = options.reading;
   const here = options.hosts.length > 0 ? undefined : await onlyMemberHere(options.unit);
   const targets = here === undefined ? targetsOf(options.hosts) : [here.member.target];
@@ -42,12 +42,12 @@ export async function describeCluster(options: AdoptOptions): Promise<AnyAdoptio
     settingsOf: options.settingsOf,
     releaseFrom: here && programsOf(here),
   };
-  return adoptionOf(await inspectAnyCluster(request), request, options.reading, Date.now());
+  return adoptionOf(await inspectCluster(request), request, options.reading, Date.now());
 }
 
 /** Writes the member markers, and then the cluster file. Until that exists, the same command can be run again. */
 export async function takeOver(
-  { spec, text, members }: AnyAdoption,
+  { spec, text, members }: Adoption,
   options: Pick<AdoptOptions, "reading" | "open"> & Omit<AdoptRequest, "file" | "version">,
 ): ReturnType<typeof adoptMembers> {
   const { reading, open, ...taking } = options;

@@ -32,12 +32,12 @@ import { urlsIn } from "../../engine/observe/settings/urls.js";
  * Reads files and the environment only to validate the text of the cluster file.
  * @throws QuorateError or QuorateErrors E_ADOPT_* when a cluster file cannot describe the members
  */
-export function adoptionOf<Member extends InspectedMember>(
-  members: readonly Member[],
+export function adoptionOf(
+  members: readonly InspectedMember[],
   describing: Describing,
   reading: ReadOptions,
   now: number,
-): Adoption<Member> {
+): Adoption {
   if (areKubeadms(members)) return adoptionOfNodes(members, describing, reading, now);
   const { draft, problems, missing } = describe(members, describing);
   const text = writeSpec(draft);
@@ -61,12 +61,12 @@ export function adoptionOf<Member extends InspectedMember>(
 }
 
 /** No change of quorate will alter kubeadm's flags, so there are no differences to report. */
-function adoptionOfNodes<Member extends InspectedMember>(
-  members: readonly Member[],
+function adoptionOfNodes(
+  members: readonly InspectedMember[],
   describing: Describing,
   reading: ReadOptions,
   now: number,
-): Adoption<Member> {
+): Adoption {
   const text = writeSpec(describeNodes(members, describing));
   const { spec, warnings } = readBack(text, reading);
   const advice = advise({ ...advisedOf(members, now), site: siteOfCluster(spec) }).filter(

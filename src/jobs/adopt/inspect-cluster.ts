@@ -2,13 +2,14 @@
 import type { ListedMember } from "../../adapters/etcd/cluster.js";
 import { adviceWord } from "../../base/errors/advice.js";
 import { QuorateError, QuorateErrors } from "../../base/errors/errors.js";
+import { inWorkFolder } from "../../base/files/work-folder.js";
 import type { Draft, DraftMember } from "../../cluster-file/draft.js";
 import { fileContextOf, type ReadOptions } from "../../cluster-file/file-context.js";
 import { resolveSpec } from "../../cluster-file/resolve/resolve.js";
 import { memberNamed, type Spec } from "../../cluster-file/spec.js";
 import { MemberFiles } from "../../data/salvage/member-files.js";
+import { askAt } from "../../engine/observe/settings/routes.js";
 import type { World } from "../../world/world.js";
-import { askMember } from "./ask-member.js";
 import {
   dataFolderOf,
   nameOf,
@@ -16,16 +17,14 @@ import {
   type AskedMember,
   type DiscoveredMember,
   type InspectedMember,
-  type ServingMember,
 } from "../connect/discovery/discovered-member.js";
-import { inWorkFolder } from "../../base/files/work-folder.js";
-import { areKubeadms, withoutFounders } from "./kubeadm.js";
 import { kubeadmCertificates, podRefusal, stillWorks } from "../connect/discovery/pods.js";
-import { askAt } from "../../engine/observe/settings/routes.js";
-import { addressOf, listedName, listingOf, unread } from "./member-list.js";
 import { readListOnDisk } from "../connect/discovery/read-disk.js";
 import { readHost } from "../connect/discovery/read-host.js";
 import type { Target } from "../connect/discovery/target.js";
+import { askMember } from "./ask-member.js";
+import { areKubeadms, withoutFounders } from "./kubeadm.js";
+import { addressOf, listedName, listingOf, unread } from "./member-list.js";
 import { suppliedFiles, type OwnTrust } from "./trust.js";
 
 export interface InspectionRequest {
@@ -43,24 +42,11 @@ export interface InspectionRequest {
   readonly warn: (line: string) => void;
 }
 
-/** Like `inspectAnyCluster`, for callers that need the status of every member. @throws also E_NOT_SERVING */
-export async function inspectCluster(request: InspectionRequest): Promise<ServingMember[]> {
-  return together(await inspectAnyCluster(request), async (member) => {
-    const { status, alarms, listing, silence = "it did not list its alarms", target } = member;
-    if (status !== undefined && alarms !== undefined)
-      return { ...member, status, alarms, listing: { ...listing, clusterId: status.clusterId } };
-    throw new QuorateError("E_NOT_SERVING", `${nameOf(member)} does not serve: ${silence}`, {
-      where: target.host,
-      next: "start the member, or call the function `inspectAnyCluster`, which also accepts members that do not serve",
-    });
-  });
-}
-
 /**
  * Members may be stopped, have lost their data, or have no quorum.
  * @throws QuorateError or QuorateErrors E_ADOPT_*, E_USAGE, or the errors of hosts that cannot be reached
  */
-export async function inspectAnyCluster(request: InspectionRequest): Promise<InspectedMember[]> {
+export async function inspectCluster(request: InspectionRequest): Promise<InspectedMember[]> {
   let members = await ask(request, request.targets, []);
   const tried = new Set<string>();
   // A host that is read now may have a later member list than those before it.

@@ -2,8 +2,7 @@
 import type { Copied } from "../../data/backup/copied.js";
 import type { VaultProblem } from "../../data/backup/failure.js";
 import type { Pruned } from "./prune-backups.js";
-import { fill } from "./due-copies.js";
-import { takeBackup, type Taken, type TakeOptions } from "./take-backup.js";
+import type { takeBackup, Taken, TakeOptions } from "./take-backup.js";
 import type { Verified } from "./verify-backup.js";
 
 export interface Round {

@@ -31,7 +31,7 @@ async function replacePasswords(
 ): Promise<Problem[]> {
   const revoked = (Object.keys(clientKinds) as ClientName[]).filter((one) => names.includes(certificateNameOf(one)));
   const users = await context.inApi(async ({ auth }, { ledger }) =>
-    ((await ledger.exports?.()) ?? [])
+    (await ledger.exports())
       .flatMap(({ client, given }) => (revoked.some((one) => one === client) ? (given?.user.name ?? []) : []))
       .filter((user) => auth?.users[user]?.password?.kind === "generated"),
   );

@@ -15,9 +15,6 @@ import { endOfDrill, endOfRun } from "./under-load.js";
 
 const reportsKept = 200;
 
-/** The reports of this operator's last 200 drills, newest first. */
-export const listDrills = ({ ledger }: Pick<World, "ledger">): Promise<readonly DrillReport[]> => ledger.drills();
-
 export interface Drilled extends Report {
   readonly drill: DrillReport;
   /** undefined when the clients did not start. */

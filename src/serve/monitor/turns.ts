@@ -207,7 +207,7 @@ export function recordsTurn(): (watched: Watched) => Promise<void> {
       const { spec, world } = hosts;
       watched.drills &&= await drillsOf(spec, world);
       const [members, client] = [await world.ledger.knownMembers(), await world.authority.storedClient()];
-      const now = digestOf(JSON.stringify([members, client?.ca, client?.cert, await world.ledger.exports?.()]));
+      const now = digestOf(JSON.stringify([members, client?.ca, client?.cert, await world.ledger.exports()]));
       if (now !== (before ?? now)) {
         watched.kept.renew();
         watched.wake("duty", "api", "hosts");

@@ -16,7 +16,7 @@ export async function wouldOpenAllKeys(
     if (seen === undefined || seen.state === "unknown") return records[name]?.certificate?.user === user;
     return seen.delivered.certificate !== undefined;
   });
-  if (hasKey || (await world.ledger.exports?.())?.some(({ client }) => client === "flannel") === true) return false;
+  if (hasKey || (await world.ledger.exports()).some(({ client }) => client === "flannel")) return false;
   // Without the section, somebody may have enabled authentication by hand.
   if (spec.auth !== undefined || (await world.ledger.formed()) === undefined) return true;
   return (await readLiveUsers(spec, world))?.enabled !== true;

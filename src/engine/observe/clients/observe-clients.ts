@@ -21,10 +21,10 @@ export async function observeClients(
 ): Promise<Pick<Observation, "clients">> {
   const { spec, world } = site;
   if (spec.clients === undefined) return {};
-  const [known, places, records = []] = await Promise.all([
+  const [known, places, records] = await Promise.all([
     world.ledger.knownMembers(),
     world.ledger.places(),
-    world.ledger.clients?.(),
+    world.ledger.clients(),
   ]);
   const members = [...everyone(spec), ...known, ...places];
   const urls = members.flatMap(({ client, earlierUrls = [] }) => [client.url, ...earlierUrls]);

@@ -128,13 +128,6 @@ export interface InspectedMember extends AskedMember {
   readonly listing: MemberList;
 }
 
-/** A member of a cluster in which every member answers. */
-export interface ServingMember extends InspectedMember {
-  readonly status: MemberStatus;
-  readonly listing: MemberList & MemberListing;
-  readonly alarms: readonly Alarm[];
-}
-
 export const valueOf = (flags: Flags, name: string): string | undefined => flags[name]?.value;
 
 /** Name for messages: --name, or the host as the operator wrote it. */

@@ -115,14 +115,14 @@ export async function exportClientFiles(
 async function mayHaveFullAccess(spec: Spec, { ledger }: ExportWorld, request: ClientExport): Promise<boolean> {
   if (request.acceptFullAccess === true || !keysGiveAccess(spec)) return true;
   if (spec.clients?.some(({ acceptsFullAccess }) => acceptsFullAccess) === true) return true;
-  const isRecorded = (await ledger.exports?.())?.some(({ client }) => client === "flannel") === true;
+  const isRecorded = (await ledger.exports()).some(({ client }) => client === "flannel");
   return isRecorded || hasKeptClient(spec, certificateNameOf("flannel"));
 }
 
 /** For a client that needs only a prefix, and is to borrow a user. One that has had this user is always renewed. */
 async function demandNoRoot(spec: Spec, { ledger }: ExportWorld, request: ClientExport, user: string): Promise<void> {
   if (request.acceptFullAccess === true || spec.auth?.users[user]?.roles.includes("root") !== true) return;
-  const earlier = ((await ledger.exports?.()) ?? []).filter(({ client }) => client === request.client);
+  const earlier = (await ledger.exports()).filter(({ client }) => client === request.client);
   if (earlier.some(({ given }) => given === undefined || given.user.name === user)) return;
   const message = `the user ${user} has the role root, so ${request.client} could read and write all keys; nothing was written`;
   throw new QuorateError("E_FULL_ACCESS", message, {

@@ -11,13 +11,13 @@ export async function recordExport(ledger: Ledger, added: ExportRecord): Promise
     (record.given === undefined ||
       record.out === added.out ||
       (userOf(record) === userOf(added) && record.scope === added.scope));
-  const records = (await ledger.exports?.()) ?? [];
-  await ledger.recordExports?.([...records.filter((record) => !isReplaced(record)), added]);
+  const records = await ledger.exports();
+  await ledger.recordExports([...records.filter((record) => !isReplaced(record)), added]);
 }
 
 /** @returns the names of the clients @throws QuorateError E_USAGE when there is no such export */
 export async function forgetExports(ledger: Ledger, { client, scope, etcdUser }: ExportChoice): Promise<string[]> {
-  const records = (await ledger.exports?.()) ?? [];
+  const records = await ledger.exports();
   const chosen = records
     .filter((record) => record.client === client)
     .filter((record) => scope === undefined || record.scope === scope)
@@ -28,7 +28,7 @@ export async function forgetExports(ledger: Ledger, { client, scope, etcdUser }:
       found: known.join(", ") || "no export",
     });
   }
-  await ledger.recordExports?.(
+  await ledger.recordExports(
     records.map((record) => (chosen.includes(record) ? { ...record, isForgotten: true } : record)),
   );
   return chosen.map(nameOf);

@@ -13,7 +13,7 @@ import { flannel } from "../../../cluster-file/clients/flannel.js";
 type RecordsWorld = Pick<World, "ledger" | "passwords">;
 
 export async function knownClients(spec: Spec, world: RecordsWorld): Promise<KnownClient[]> {
-  const all = (await world.ledger.exports?.()) ?? [];
+  const all = await world.ledger.exports();
   const records = all.filter((record) => record.isForgotten !== true && !isListed(spec, record));
   return Promise.all(
     records.map(async (record) => ({

@@ -10,10 +10,10 @@ import type { World } from "../../../world/world.js";
 
 export async function withStartScripts(spec: Spec, { ledger }: World, observation: Observation): Promise<Spec> {
   if (!wasFound(spec)) return spec;
-  const recorded = (await ledger.scriptNotes?.()) ?? {};
+  const recorded = await ledger.scriptNotes();
   const known = knownNotes(spec.members, observation, recorded);
   const lasting = notesToRecord(known, recorded, observation.etcd);
-  if (!equal(lasting, recorded)) await ledger.recordScriptNotes?.(lasting);
+  if (!equal(lasting, recorded)) await ledger.recordScriptNotes(lasting);
   const placed = spec.workload?.members ?? spec.machines?.members ?? [];
   const clientUrls = spec.members.map(({ client }) => client.url);
   const entries = spec.members.flatMap((member): [string, StartScript][] => {
