@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { readFileSync } from "node:fs";
 import { adoptionOf } from "../../src/jobs/adopt/adoption.js";
 import type { Adoption } from "../../src/jobs/adopt/report-types.js";
-import { inspectCluster, type InspectionRequest } from "../../src/jobs/adopt/inspect-cluster.js";
+import { inspectCluster } from "../../src/jobs/adopt/inspect-cluster.js";
 import { readOwnTrust, type TrustFiles } from "../../src/jobs/adopt/own-trust.js";
 import { targetsOf } from "../../src/jobs/connect/discovery/target.js";
 import { opensslCa, opensslLeaf } from "../pki/openssl.js";

@@ -39,7 +39,10 @@ describe.each(onVersion("3.5.30"))("three members of etcd %s on this machine", (
     expect(ended.stdout.match(healthLines), said(ended)).toHaveLength(3);
     expect(ended.stdout).toContain("quorate stop");
     expect(ended.stdout).toContain("write .quorate/trial/members/MEMBER/run");
-    expect((ended.stdout + ended.stderr).trimEnd().split("\n").length, said(ended)).toBeLessThanOrEqual(35);
+    const lines = (ended.stdout + ended.stderr).trimEnd().split("\n").length;
+    const ofAuthentication = 11;
+    expect(ended.stdout).toContain("enable authentication");
+    expect(lines, said(ended)).toBeLessThanOrEqual(35 + ofAuthentication);
   });
 
   test("`plan` has nothing to do", async () => {
@@ -112,6 +115,8 @@ describe.each(onVersion("3.5.30"))("three members of etcd %s on this machine", (
       "certs",
       "issue",
       "backup",
+      "--grant",
+      "read greeting",
       "--out",
       "backup",
     );

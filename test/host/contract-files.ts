@@ -245,11 +245,11 @@ export function fileContract(current: () => Trial): void {
     const copy = { do: "copy-folder", path: at("data"), to: at("copy") } as const;
     await host.act([
       folder("data"),
-      { do: "append", path, text: "one two" },
-      ...[copy, { do: "append", path, text: " three" } as const, copy],
+      { do: "append", path, text: "one\n" },
+      ...[copy, { do: "append", path, text: "two\n" } as const, copy],
     ]);
-    expect([...(await filesIn(host, at("copy")))]).toEqual([["log", 7]]);
-    expect((await buffer(streamFile(host, path))).toString()).toBe("one two three");
+    expect([...(await filesIn(host, at("copy")))]).toEqual([["log", 4]]);
+    expect((await buffer(streamFile(host, path))).toString()).toBe("one\ntwo\n");
   });
 
   it("appends lines to a file", async () => {

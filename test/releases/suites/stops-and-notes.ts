@@ -41,7 +41,7 @@ export function lastBackupOf(release: Release): void {
     const live = cluster.at(".quorate/trial/pki/client/live");
     const login = ["--cacert", `${live}/ca.pem`, "--cert", `${live}/root.pem`, "--key", `${live}/root-key.pem`];
     const target = ["--endpoints", members[0]!.url, ...login];
-    await cluster.releasedMust("backup", ...target, "--vault", cluster.at("elsewhere"));
+    await cluster.releasedMust("backup", "--no-verify", ...target, "--vault", cluster.at("elsewhere"));
 
     const clusters = cluster.at("state/quorate/clusters");
     const records = join(clusters, readdirSync(clusters)[0]!);
