@@ -1,15 +1,17 @@
 // A stand-in for flanneld, with its settings and its start, and without a network. Flags win over FLANNELD_* variables,
 // the certificate is read once, and the start waits while PREFIX/config is missing. Then it logs each new value of
-// PREFIX/probe. It asks etcd's HTTP gateway, so that it needs no module.
+// PREFIX/probe. It sends its one gRPC request by hand, so that it needs no module. etcd's HTTP gateway would not do, since
+// it takes no user from a certificate.
 package main
 
 import (
 	"bytes"
 	"crypto/tls"
 	"crypto/x509"
-	"encoding/json"
+	"encoding/binary"
 	"flag"
 	"fmt"
+	"io"
 	"log"
 	"net"
 	"net/http"
@@ -74,26 +76,46 @@ func newClient(own options) *client {
 		log.Printf("Loaded the certificate %x", leaf.SerialNumber)
 	}
 	return &client{
-		http:      &http.Client{Timeout: 3 * time.Second, Transport: &http.Transport{TLSClientConfig: config}},
+		http:      &http.Client{Timeout: 3 * time.Second, Transport: &http.Transport{TLSClientConfig: config, ForceAttemptHTTP2: true}},
 		endpoints: strings.Split(own.etcdEndpoints, ","),
 	}
 }
 
 func (etcd *client) getFrom(endpoint, key string) (string, error) {
-	question, _ := json.Marshal(map[string][]byte{"key": []byte(key)})
-	answer, err := etcd.http.Post(endpoint+"/v3/kv/range", "application/json", bytes.NewReader(question))
+	request := append(binary.AppendUvarint([]byte{1<<3 | 2}, uint64(len(key))), key...)
+	framed := append(binary.BigEndian.AppendUint32([]byte{0}, uint32(len(request))), request...)
+	answer, err := etcd.http.Post(endpoint+"/etcdserverpb.KV/Range", "application/grpc", bytes.NewReader(framed))
 	if err != nil {
 		return "", err
 	}
 	defer answer.Body.Close()
-	if answer.StatusCode != http.StatusOK {
-		return "", fmt.Errorf("%s answers %s", endpoint, answer.Status)
-	}
-	var found struct{ Kvs []struct{ Value []byte } }
-	if err := json.NewDecoder(answer.Body).Decode(&found); err != nil || len(found.Kvs) == 0 {
+	body, err := io.ReadAll(answer.Body)
+	if err != nil {
 		return "", err
 	}
-	return string(found.Kvs[0].Value), nil
+	if answer.Trailer.Get("Grpc-Status") != "0" || len(body) < 5 {
+		why := answer.Header.Get("Grpc-Message") + answer.Trailer.Get("Grpc-Message")
+		return "", fmt.Errorf("%s answers %s: %s", endpoint, answer.Status, why)
+	}
+	const kvs, value = 2, 5
+	return string(field(field(body[5:], kvs), value)), nil
+}
+
+// field returns the first field with this number of a message that has only numbers and bytes, or else nil.
+func field(message []byte, wanted uint64) []byte {
+	for len(message) > 0 {
+		tag, tagBytes := binary.Uvarint(message)
+		number, numberBytes := binary.Uvarint(message[tagBytes:])
+		message = message[tagBytes+numberBytes:]
+		if tag&7 != 2 {
+			continue
+		}
+		if tag>>3 == wanted {
+			return message[:number]
+		}
+		message = message[number:]
+	}
+	return nil
 }
 
 // get waits until an endpoint answers. A missing key has the empty value.
@@ -104,6 +126,7 @@ func (etcd *client) get(key string) string {
 			return value
 		}
 		log.Print(err)
+		etcd.http.CloseIdleConnections()
 		etcd.current = (etcd.current + 1) % len(etcd.endpoints)
 		time.Sleep(pause)
 	}
