@@ -37,7 +37,7 @@ function deliveredClientOf({ folder }: Release): void {
     expect(planned).toMatchObject({ stages: [{ steps: [{ kind: "install-unit", member: "a" }] }] });
 
     await node.powerLoss();
-    const records = await openLedger(join(operator.folder, ".quorate/lab")).clients!();
+    const records = await openLedger(join(operator.folder, ".quorate/lab")).clients();
     const uses = { endpoints: urlsOf(lab, ["a"]), presumed: [], certificate: { user: "flannel" } };
     expect(records).toMatchObject([{ name: "flannel on n1", ...uses }]);
     const file = await readFile(operator.file, "utf8");

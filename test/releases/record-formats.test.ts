@@ -41,8 +41,8 @@ const records: Record<string, { read: () => unknown; write: () => Promise<unknow
     read: () => ledger().unexpectedMembers(),
     write: () => ledger().recordUnexpectedMembers([{ id: "1f" } as never]),
   },
-  "notes.json": { read: () => ledger().scriptNotes!(), write: () => ledger().recordScriptNotes!({ a: [] }) },
-  "exports.json": { read: () => ledger().exports!(), write: () => ledger().recordExports!([{ client: "flannel" }]) },
+  "notes.json": { read: () => ledger().scriptNotes(), write: () => ledger().recordScriptNotes({ a: [] }) },
+  "exports.json": { read: () => ledger().exports(), write: () => ledger().recordExports([{ client: "flannel" }]) },
   "drills.json": { read: () => ledger().drills(), write: () => ledger().recordDrills([{ run: "r" } as never]) },
   "replacements.json": {
     read: () => readReplacements(folder),

@@ -120,7 +120,7 @@ export function catalogueOf({ folder }: Release): void {
       b: [{ path: "/data/started", holds: "nothing" }],
     };
     const built = await importBuilt<{ openLedger: typeof openLedger }>(folder, "adapters/records/folder-ledger.js");
-    await built.openLedger(records).recordScriptNotes!(notes);
-    expect(await openLedger(records).scriptNotes!()).toEqual(notes);
+    await built.openLedger(records).recordScriptNotes(notes);
+    expect(await openLedger(records).scriptNotes()).toEqual(notes);
   });
 }

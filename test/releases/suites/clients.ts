@@ -26,7 +26,7 @@ export function exportedClientsOf(release: Release): void {
     await cluster.releasedMust("export", "patroni", "--out", "patroni", "--scope", "orders");
     await cluster.releasedMust("export", "patroni", "--forget");
 
-    const records = await openLedger(cluster.at(".quorate/trial")).exports!();
+    const records = await openLedger(cluster.at(".quorate/trial")).exports();
     expect(inFormatOne(records)).toEqual(entriesOf(cluster.at(".quorate/trial/exports.json")));
     expect(records).toMatchObject([
       { client: "flannel", hostDir: "/srv/flannel", given: { user: { name: "flannel" } } },
@@ -84,9 +84,9 @@ export function listedClientsOf({ folder }: Release): void {
       { name: "flannel on n1", endpoints: [], presumed: [], overrides: [], cas: undefined, certificate: undefined },
     ];
     const built = await importBuilt<{ openLedger: typeof openLedger }>(folder, "adapters/records/folder-ledger.js");
-    await built.openLedger(records).recordClients!(clients);
+    await built.openLedger(records).recordClients(clients);
     expect(entriesOf(join(records, "clients.json"))).toEqual(inFormatOne(clients));
-    expect(await openLedger(records).clients!()).toEqual(clients);
+    expect(await openLedger(records).clients()).toEqual(clients);
   });
 
   it("its listed clients keep their names and files, so that an update of quorate restarts none", async () => {
