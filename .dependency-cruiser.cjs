@@ -51,7 +51,7 @@ const topics = {
   unlock: ["unlock"],
   logs: ["log", "logs"],
   adopt: ["adopt"],
-  backup: ["backup", "backups", "control-plane", "copy", "pin", "prune", "schedule", "verify", "verify-snapshot"],
+  backup: ["backup", "backups", "control-plane", "copy", "pin", "ping", "prune", "schedule", "verify", "verify-snapshot"],
   archive: ["archive", "merge", "status", "verify"],
   keys: [
     "activity",

@@ -1,5 +1,6 @@
 /** Where backups go, how they are protected, and how long they are kept. */
 import { join } from "node:path";
+import type { Secret } from "../base/errors/secret.js";
 import type { VaultSpec } from "./vault-url.js";
 
 export const keepRules = ["last", "hourly", "daily", "weekly", "monthly", "yearly"] as const;
@@ -9,6 +10,9 @@ export type Keep = Readonly<Partial<Record<(typeof keepRules)[number], number>>>
 /** Its own `keep` replaces that of all locations. */
 export type LocationSpec = VaultSpec & { readonly keep?: Keep | undefined };
 
+/** Its URL is unknown on a machine that lacks the variable. */
+export type PingSpec = { readonly url: Secret } | { readonly whyUnknown: string };
+
 export interface BackupSpec {
   readonly to: readonly LocationSpec[];
   /** Without this and `at` there is no schedule, so nothing is ever overdue. */
@@ -17,6 +21,8 @@ export interface BackupSpec {
   readonly at?: string | undefined;
   /** The time zone of `at` and of the periods of `keep`. Absent: UTC. */
   readonly zone?: string | undefined;
+  /** The dead man's switch of the schedule. */
+  readonly ping?: PingSpec | undefined;
   /** Whether each new backup is proven. */
   readonly verify: boolean;
   /** Age at which the proof of the newest backup is repeated. */

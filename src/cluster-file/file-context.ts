@@ -15,6 +15,8 @@ export interface FileContext {
   readonly inspect: (path: string) => FileState;
   /** The fields with a `${NAME}`, as `pathText` writes them. */
   readonly substituted?: readonly string[];
+  /** Why `backup.ping` has no value on this machine. */
+  readonly whyNoPing?: string | undefined;
 }
 
 /** A file on the operator's machine. `worldWritable` is about the file itself, not its folder. */
@@ -23,7 +25,7 @@ export type FileState =
   | { readonly kind: "unreadable"; readonly why: string }
   | { readonly kind: "file" | "folder"; readonly worldWritable: boolean };
 
-export interface ReadOptions extends Partial<Omit<FileContext, "file" | "substituted">> {
+export interface ReadOptions extends Partial<Omit<FileContext, "file" | "substituted" | "whyNoPing">> {
   /** Path of the cluster file, for problems. Relative paths in the text start in its folder. */
   readonly file: string;
   /** Default: the current directory. */
@@ -72,6 +74,12 @@ function groupName(gid: number | undefined): string | undefined {
   } catch {
     return undefined;
   }
+}
+
+/** For a cluster file that arrives before the files that it names. */
+export function inspectIfThere(path: string): FileState {
+  const state = inspectFile(path);
+  return state.kind === "missing" ? { kind: "file", worldWritable: false } : state;
 }
 
 export function inspectFile(path: string): FileState {

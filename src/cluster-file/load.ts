@@ -21,6 +21,7 @@ import {
   type Plain,
 } from "./text/document.js";
 import { positionOf } from "./text/positions.js";
+import { pingPath } from "./text/secret-ping.js";
 import type { ClusterFile } from "./shape/schema.js";
 
 export { readNamed };
@@ -66,8 +67,13 @@ export function parseFile(text: string, options: ReadOptions): ParsedFile {
   const document = readDocument(text, options.file);
   if (Array.isArray(document)) throw new QuorateErrors(document);
   const outside = fileContextOf(options);
-  const { value, problems: unread, valueless, substituted } = plainValue(document.document, outside.env);
-  const context = { ...outside, substituted: substituted.map(pathText) };
+  const { value, problems, valueless, substituted } = plainValue(document.document, outside.env);
+  // Only the machine that runs the schedule needs this secret, and a restore must not wait for it.
+  const ofPing = problems.filter(
+    ({ code, path }) => code === "E_SPEC_VARIABLE" && pathText(path) === pathText(pingPath),
+  );
+  const unread = problems.filter((problem) => !ofPing.includes(problem));
+  const context = { ...outside, substituted: substituted.map(pathText), whyNoPing: ofPing[0]?.message };
   const locate = (problems: readonly Problem[]): QuorateError[] => locatedErrors(problems, document, options.file);
   if (unread.some((problem) => problem.code === "E_SPEC_TOO_LARGE")) throw new QuorateErrors(locate(unread));
   if (value === undefined) throw new QuorateErrors(locate([...unread, nothingHere]));

@@ -41,6 +41,8 @@ test.each<[object, string]>([
   [{ to: ["a", "./a"] }, "listed twice"],
   [{ to: [".quorate/trial/pki/vault"] }, "`quorate destroy` removes"],
   [{ every: "0s" }, "too short"],
+  [{ every: "1h", ping: "deadman.example.org/1" }, "no http or https URL"],
+  [{ ping: "https://deadman.example.org/1" }, "only a schedule sends the ping"],
   [{ keep: { last: 0 } }, "no rule keeps"],
   [{ encrypt: { identity: "key" } }, "either for recipients or with a passphrase"],
   [{ encrypt: { recipients: ["AGE-SECRET-KEY-1"] } }, "not an age recipient"],

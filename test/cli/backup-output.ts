@@ -60,6 +60,7 @@ export const backupAnswers = {
     tookMs: number.optional(),
     proven,
     removed: decisions,
+    ping: z.strictObject({ sent: flag, why: text.optional() }).optional(),
     problems,
     passedOver,
     unseen: z.array(text).optional(),

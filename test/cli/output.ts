@@ -248,6 +248,7 @@ export const answers = {
   "state import": answer({
     ...{ cluster: text, exportedAt: text, exportedBy: text, stateDir: text, movedTo: text.optional() },
     ...{ hasCaKey: z.boolean(), wroteClusterFile: z.boolean(), clusterFileDiffers: z.boolean() },
+    missing: texts,
   }),
   "state rebuild": answer({
     ...{ clusterId: text, read: texts, unread: z.array(z.strictObject({ member: text, why: text })) },

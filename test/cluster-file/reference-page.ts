@@ -24,7 +24,8 @@ const forms = `* Every value is read as it is written: \`3.10\` stays 3.10, \`on
   needs them.
 * A field without a value, with \`~\` or with \`null\` is as if it were not there. For a user, a role, a setting or a
   variable of \`service.environment\`, quorate warns about that.
-* \`\${NAME}\` is replaced by the environment variable NAME, which has to be set; \`$\${NAME}\` stays \`\${NAME}\`.
+* \`\${NAME}\` is replaced by the environment variable NAME, which has to be set, except in \`backup.ping\`;
+  \`$\${NAME}\` stays \`\${NAME}\`.
 * Times: ${durationForms}. A year has 365 days.
   Spaces and longer units are fine: \`30min\`, \`6 h\`, \`1h 30m\`, \`7 days\`. Months are refused, and so is \`1M\`, which
   could be a minute or a month.

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { describe, expect, test } from "vitest";
 import { downloadTo, fetchText } from "../../src/adapters/release/download.js";
-import { requestUrl } from "../../src/serve/monitor/notify/send.js";
+import { requestUrl } from "../../src/adapters/http/notify.js";
 import { failure } from "../release/support/failure.js";
 import { freshFolder } from "../release/support/folders.js";
 import { listen, startProxy, startSite, type Listening } from "./loopback.js";

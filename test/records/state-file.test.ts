@@ -71,6 +71,21 @@ describe("a state file", () => {
     expect(await readdir(join(there, ".quorate", "etcd", "pki"))).toEqual(["ca.pem", "client"]);
   });
 
+  it("is imported where the files that its cluster file names are missing, and names them", async () => {
+    await mkdir(join(here, "etcd-release"));
+    await writeFile(join(here, "id_ed25519"), "a key\n", { mode: 0o600 });
+    const text = `${clusterFile}release: { from: ./etcd-release }\nssh: { identity: ./id_ed25519 }\n`;
+    await writeFile(join(here, "cluster.yaml"), text);
+    expect(await exportTo("out.age")).toMatchObject({ code: 0 });
+    const imported = await importFrom(join(here, "out.age"));
+    expect(imported.code, imported.err).toBe(0);
+    expect(await readFile(join(there, "cluster.yaml"), "utf8")).toBe(text);
+    expect(await readFile(join(there, ".quorate", "etcd", "pki", "ca.pem"), "utf8")).toBe("certificate\n");
+    expect(imported.err).toContain(join(there, "etcd-release"));
+    expect(imported.err).toContain(join(there, "id_ed25519"));
+    expect(imported.out).toContain("Copy what is missing");
+  });
+
   it("is a regular age file", async () => {
     const { out } = await exportTo("-");
     const decrypter = new Decrypter();

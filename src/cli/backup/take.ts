@@ -51,7 +51,7 @@ export async function run(session: Session, _args: readonly string[], options: O
     if (round.verified?.proven.length === 0) return exit.trouble;
     const { v2Missing, controlPlaneMissing, stale } = round.taken?.backup.manifest ?? {};
     const lack = v2Missing ?? controlPlaneMissing ?? (options.allowStale === true ? undefined : stale);
-    const isWhole = round.problems.length === 0 && lack === undefined;
+    const isWhole = round.problems.length === 0 && lack === undefined && round.ping?.sent !== false;
     return isWhole ? exit.done : exit.degraded;
   } finally {
     // --quiet must not hide this: the first backup may well be a scheduled one.
@@ -91,7 +91,7 @@ function printBesideFailure(session: Session, done: Round): void {
 
 function print(
   session: Session,
-  { taken, verified, copied, pruned, problems }: Round,
+  { taken, verified, copied, pruned, ping, problems }: Round,
   connection: Connection,
   options: VaultOptions,
   now: number,
@@ -107,6 +107,7 @@ function print(
     proven: verified?.proven ?? [],
     copied,
     removed,
+    ping,
     problems,
     passedOver,
     unseen: taken?.unseen,
@@ -139,4 +140,6 @@ function print(
     for (const text of backupWarnings(taken.backup, passedOver, taken.unseen, connection))
       session.warn(...signedLines("!", text, layout));
   session.note(...vaultProblemLines(problems, layout));
+  if (ping?.sent === true) done("sent the ping");
+  else if (ping !== undefined) session.warn(...signedLines("!", `The ping was not sent: ${ping.why}.`, layout));
 }

@@ -38,6 +38,10 @@ export async function run(session: Session, [file = ""]: readonly string[], opti
   if (done.clusterFileDiffers) session.note(`! ${session.file} differs from the exported one; it was not changed`);
   if (done.movedTo !== undefined) session.print(`The earlier records are in ${done.movedTo}.`);
   if (!done.hasCaKey) session.note("! without the CA's key: certificates cannot be issued from this machine");
-  session.print(`Run ${quorateText(invocationOf(session), "plan")} to compare with the hosts.`);
+  for (const path of done.missing) session.note(`! ${session.file} names ${path}, which this machine does not have`);
+  const plan = `${quorateText(invocationOf(session), "plan")} to compare with the hosts`;
+  session.print(
+    done.missing.length === 0 ? `Run ${plan}.` : `Copy what is missing, or correct its path. Then run ${plan}.`,
+  );
   return exit.done;
 }

@@ -28,7 +28,7 @@ const take: Subcommand = {
       command,
       "Exit codes: 0 done. 1 not stored, or its test restore failed. " +
         "3 stored, but it is missing in a backup location, lacks its v2 keys or control-plane files, " +
-        "is stale without --allow-stale, or does not continue the last backup. " +
+        "is stale without --allow-stale, or does not continue the last backup; or `backup.ping` was not sent. " +
         "Without a cluster file, it is also 3 when there is no etcd for the test restore.",
     );
   },

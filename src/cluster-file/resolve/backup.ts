@@ -1,4 +1,5 @@
-import { backupOf, type BackupSpec, type Keep, type LocationSpec } from "../backup-spec.js";
+import { Secret } from "../../base/errors/secret.js";
+import { backupOf, type BackupSpec, type Keep, type LocationSpec, type PingSpec } from "../backup-spec.js";
 import { operatorPath, type FileContext } from "../file-context.js";
 import { parseDuration } from "../quantities.js";
 import type { ClusterFile } from "../shape/schema.js";
@@ -16,6 +17,7 @@ export function resolveBackup(written: Written, stateDir: string, context: FileC
     everyMs: parseDuration(written.every ?? ""),
     ...(written.at !== undefined && { at: written.at }),
     ...(written.zone !== undefined && { zone: written.zone }),
+    ...(written.ping !== undefined && { ping: resolvePing(written.ping, context) }),
     verify: written.verify !== "false",
     verifyEveryMs: parseDuration(written["verify-every"] ?? ""),
     ...(written["rehearse-every"] !== undefined && { rehearseEveryMs: parseDuration(written["rehearse-every"]) }),
@@ -40,6 +42,9 @@ function resolveLocation(
   const vault = parseVault(url, absolute);
   return typeof vault === "string" ? [] : [{ ...vault, ...(keep && { keep: resolveKeep(keep) }) }];
 }
+
+const resolvePing = (url: string, { whyNoPing }: FileContext): PingSpec =>
+  whyNoPing === undefined ? { url: new Secret(url) } : { whyUnknown: whyNoPing };
 
 const resolveKeep = (written: NonNullable<Written["keep"]>): Keep =>
   Object.fromEntries(Object.entries(written).map(([rule, count]) => [rule, Number(count)]));

@@ -14,7 +14,7 @@ interface WithBackup extends Pick<Candidate, "context"> {
 
 export function backup({ file: { backup: written, hosts }, spec, context }: WithBackup): Problem[] {
   if (written === undefined || spec.backup === undefined) return [];
-  const { recipients, passphraseFile, caKey, controlPlane, timeoutMs, rehearseEveryMs = Infinity } = spec.backup;
+  const { recipients, passphraseFile, caKey, controlPlane, ping, timeoutMs, rehearseEveryMs = Infinity } = spec.backup;
   const problems: Problem[] = [];
   const report = (path: YamlPath, message: string, expected: string): void =>
     void problems.push({ code: "E_SPEC", path: ["backup", ...path], message, expected });
@@ -48,6 +48,10 @@ export function backup({ file: { backup: written, hosts }, spec, context }: With
   if (fault !== undefined) report(["at"], fault, timesForms);
   else if (written.at !== undefined && written.every !== undefined)
     report(["at"], "`at` and `every` are two schedules", "only one of them");
+  if (ping !== undefined && "url" in ping && !isHttpUrl(ping.url.reveal()))
+    report(["ping"], "this is no http or https URL", "a URL that begins with http:// or https://");
+  else if (ping !== undefined && written.every === undefined && written.at === undefined)
+    report(["ping"], "only a schedule sends the ping", "`every` or `at` beside it");
   if (written.encrypt !== undefined && recipients.length > 0 === (passphraseFile !== undefined))
     report(["encrypt"], "age encrypts either for recipients or with a passphrase", "`recipients` or `passphrase-file`");
   for (const [index, recipient] of recipients.entries())
@@ -61,3 +65,5 @@ export function backup({ file: { backup: written, hosts }, spec, context }: With
     report(["control-plane"], "the control plane's keys are stored only in encrypted backups", "`encrypt` beside it");
   return problems;
 }
+
+const isHttpUrl = (text: string): boolean => /^https?:\/\/\S+$/i.test(text) && URL.canParse(text);

@@ -31,6 +31,10 @@ export const backupShape = z.strictObject({
     z.string().check(z.refine(isZone, "a time zone, for example Asia/Tokyo")),
     "Time zone of `at` and of the periods of `keep`, for example `Asia/Tokyo`. Default: UTC.",
   ),
+  ping: optional(
+    one("text", "").check(z.meta({ writeOnly: true })),
+    "A secret URL that is requested after each scheduled run that leaves a current, good backup. Default: none.",
+  ),
   verify: text("flag", "Test the restore of each new backup in a throw-away etcd. Default: true."),
   "verify-every": text("duration", "Test the newest backup again when its test restore is this old. Default: never."),
   "rehearse-every": text(

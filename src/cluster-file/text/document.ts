@@ -195,7 +195,8 @@ const isMember = (path: YamlPath): boolean => path.length === 2 && path[0] === "
 
 const reference = /(\$?)\$\{([^}]*)\}/g;
 
-const hasReference = (text: string): boolean => [...text.matchAll(reference)].some(([, escape]) => escape === "");
+export const hasReference = (text: string): boolean =>
+  [...text.matchAll(reference)].some(([, escape]) => escape === "");
 
 /** `${NAME}` becomes the variable's value, and `$${NAME}` the text `${NAME}`. */
 function substitute(text: string, path: YamlPath, env: Environment, problems: Problem[]): string {

@@ -3,6 +3,7 @@ import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Spec } from "../../cluster-file/spec.js";
 import { needsRecordedClient, specBehind, type Connection } from "../../cluster-file/connection.js";
+import { withoutPingUrl } from "../../cluster-file/text/secret-ping.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { leasesIn } from "../../adapters/etcd/database/leases.js";
 import type { Pages } from "../../adapters/etcd/database/pages.js";
@@ -41,7 +42,7 @@ export async function collectContext(request: ContextRequest): Promise<BackupCon
     answering.find(({ status }) => status.memberId === id)?.status.version;
   const granted = ifKept(() => leasesIn(bucketsOf(pages)));
   return {
-    clusterFile: spec === undefined ? "" : await readFile(spec.file, "utf8"),
+    clusterFile: spec === undefined ? "" : withoutPingUrl(await readFile(spec.file, "utf8")),
     members: source.listed.map((one) => ({ ...one, version: versionOf(one.id) })),
     auth: ifKept(() => authIn(bucketsOf(pages))),
     leases: await describeLeases(granted ?? new Map(), request),

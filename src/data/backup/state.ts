@@ -102,6 +102,12 @@ export function stateOf(
   };
 }
 
+/** Whether the latest backup is whole and in every location, and nothing is overdue or wrong. */
+export function isScheduleMet({ latest, lacking = [], overdue, problems }: BackupState): boolean {
+  const isWhole = latest !== undefined && latest.hasV2Keys !== false && latest.hasControlPlane !== false;
+  return isWhole && lacking.length === 0 && overdue.length === 0 && problems.length === 0;
+}
+
 /** A location that has lost all its backups may not be mounted. A copy would hide that, and fill the wrong disk. */
 function locationsToFill(
   { name, copies }: Backup,

@@ -3,6 +3,7 @@ import { randomBytes } from "node:crypto";
 import { QuorateError } from "../../base/errors/errors.js";
 import { hasClusterFile, type Connection } from "../../cluster-file/connection.js";
 import type { Spec } from "../../cluster-file/spec.js";
+import { withoutPingUrl } from "../../cluster-file/text/secret-ping.js";
 import { adviceFor } from "../../platforms/of-cluster.js";
 import { hasHosts, type RunWorld, type UpkeepWorld } from "../../world/upkeep-world.js";
 import type { World } from "../../world/world.js";
@@ -134,7 +135,7 @@ export async function apply(options: AnyRun): Promise<Report> {
       throw new QuorateError("E_CHANGED", "hosts or members have changed since the plan was made");
     const { command, file } = options;
     const { operator, machine } = holder;
-    emit({ type: "run-started", command, operator, machine, plan, file });
+    emit({ type: "run-started", command, operator, machine, plan, file: file && withoutPingUrl(file) });
     const formed = await keeper.recordStart?.(observation);
     await journal.synced();
     acting = true;

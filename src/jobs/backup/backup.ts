@@ -1,6 +1,6 @@
 /**
  * `quorate backup`, by hand or from a timer: retention makes room, the backup is stored and restore-tested, copies are
- * made, and retention runs again.
+ * made, and retention runs again. A scheduled run ends with the ping.
  */
 import { existsSync } from "node:fs";
 import { rm } from "node:fs/promises";
@@ -16,7 +16,7 @@ import type { Transfer } from "../../data/backup/fetch.js";
 import type { Decision } from "../../data/backup/retention.js";
 import { demandSchedule } from "../../data/backup/schedule.js";
 import { signingKeyPath } from "../../data/backup/signing-key.js";
-import { breakProblems } from "../../data/backup/state.js";
+import { breakProblems, isScheduleMet } from "../../data/backup/state.js";
 import type { ConnectedWorld } from "../../world/world.js";
 import type { Context } from "../connect/context.js";
 import { inTransfer, type JobOptions } from "../run/job.js";
@@ -25,6 +25,7 @@ import { inBackupTurn } from "./backup-turn.js";
 import { doAllButBackup } from "./due.js";
 import { copyRound, fill } from "./due-copies.js";
 import type { Needs, Round, RoundOptions } from "./options.js";
+import { sendPing, type Pinged } from "./ping.js";
 import { takeBackup } from "./take-backup.js";
 
 export interface BackupOptions extends JobOptions, Omit<RoundOptions, keyof Transfer | "allowLone" | "onFailure"> {}
@@ -44,11 +45,22 @@ export const backup = (context: Context, options: BackupOptions = {}): Promise<R
       if (world.sealer !== undefined)
         for (const path of await pruneSnapshots(world))
           context.options.warn?.(`removed ${path}: it was not encrypted, and a later backup is restore-tested`);
-      return round;
+      const ping = connection.backup?.ping;
+      if (options.ifDue !== true || ping === undefined) return round;
+      const isGood = await hasMetSchedule(world, round);
+      return { ...round, ping: isGood ? await sendPing(ping, context.options.env) : noGoodBackup };
     } finally {
       reportKey();
     }
   });
+
+const noGoodBackup: Pinged = { sent: false, why: "there is no current, good backup in every location" };
+
+/** The locations are read again, since only they show what the round has left. */
+async function hasMetSchedule(world: Needs, { taken, problems }: Round): Promise<boolean> {
+  if (problems.length > 0 || (taken !== undefined && isStale(taken.backup))) return false;
+  return isScheduleMet(await backupState(world, { recent: true }));
+}
 
 /**
  * Retention runs only with a backup, and not with one that does not continue the last.

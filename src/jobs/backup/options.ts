@@ -1,6 +1,7 @@
 /** The options and the result of `backup`. */
 import type { Copied } from "../../data/backup/copied.js";
 import type { VaultProblem } from "../../data/backup/failure.js";
+import type { Pinged } from "./ping.js";
 import type { Pruned } from "./prune-backups.js";
 import type { takeBackup, Taken, TakeOptions } from "./take-backup.js";
 import type { Verified } from "./verify-backup.js";
@@ -11,6 +12,8 @@ export interface Round {
   /** What a schedule has copied to locations that lacked it. */
   readonly copied?: Copied["copied"] | undefined;
   readonly pruned?: Pruned | undefined;
+  /** Present after a scheduled run with `backup.ping`. */
+  readonly ping?: Pinged | undefined;
   /** Everything that went wrong in single vaults. */
   readonly problems: readonly VaultProblem[];
 }

@@ -6,7 +6,7 @@ import { pkiFolder } from "../../adapters/pki/files.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { repeating, withoutCluster } from "../../base/errors/advice.js";
 import { makeRecordsFolder, syncFolder, writeNew } from "../../base/files/durable-file.js";
-import { inspectFile, type FileState } from "../../cluster-file/file-context.js";
+import { inspectIfThere } from "../../cluster-file/file-context.js";
 import { loadSpec } from "../../cluster-file/load.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import type { Backup } from "../../data/backup/backup.js";
@@ -63,9 +63,7 @@ export async function inheritRecords(context: Context, options: BackupChoice & J
 
 /** Files that the cluster file names may be in the backup, so they are reported as missing only afterwards. */
 function specWithoutFiles({ file, cwd, options: { env } }: Context): Promise<Spec> {
-  const inspect = (path: string): FileState =>
-    existsSync(path) ? inspectFile(path) : { kind: "file", worldWritable: false };
-  return loadSpec(file, { cwd, env, inspect });
+  return loadSpec(file, { cwd, env, inspect: inspectIfThere });
 }
 
 /**

@@ -5,6 +5,7 @@ import { dirname, join } from "node:path";
 import { makeRecordsFolder, replaceFile, syncFolder, temporaryName, writeNew } from "../../base/files/durable-file.js";
 import { ifThere } from "../../base/files/if-there.js";
 import { QuorateError } from "../../base/errors/errors.js";
+import { inspectIfThere, type FileState } from "../../cluster-file/file-context.js";
 import { parseSpec, readNamed } from "../../cluster-file/load.js";
 import { decodeText } from "../../cluster-file/text/document.js";
 import { parseBundle, type RecordsBundle } from "../../adapters/records/bundle.js";
@@ -33,6 +34,8 @@ export interface Imported {
   readonly hasCaKey: boolean;
   readonly wroteClusterFile: boolean;
   readonly clusterFileDiffers: boolean;
+  /** Absolute paths that the cluster file names, and that this machine does not have. */
+  readonly missing: readonly string[];
 }
 
 /** @throws QuorateError E_STATE_FILE, E_STATE_SEALED, E_STATE_EXISTS; QuorateErrors for an invalid cluster file */
@@ -40,7 +43,12 @@ export async function importRecords(options: ImportOptions): Promise<Imported> {
   const { where, clusterFile, cwd, env } = options;
   const bundle = parseBundle(await unseal(options.content, where, options.key), where);
   const here = existsSync(clusterFile) ? readClusterText(cwd, clusterFile) : undefined;
-  const spec = parseSpec(here ?? bundle.clusterFile, { file: clusterFile, cwd, env });
+  const named = new Set<string>();
+  function inspect(path: string): FileState {
+    named.add(path);
+    return inspectIfThere(path);
+  }
+  const spec = parseSpec(here ?? bundle.clusterFile, { file: clusterFile, cwd, env, inspect });
   if (spec.name !== bundle.cluster)
     throw new QuorateError("E_STATE_FILE", `${where} belongs to a different cluster than ${clusterFile}`, {
       where,
@@ -56,6 +64,7 @@ export async function importRecords(options: ImportOptions): Promise<Imported> {
     ...{ cluster, exportedAt, exportedBy, stateDir, movedTo, hasCaKey },
     wroteClusterFile: here === undefined,
     clusterFileDiffers: here !== undefined && here !== bundle.clusterFile.replace(/^\uFEFF/, ""),
+    missing: [...named].filter((path) => !existsSync(path)),
   };
 }
 

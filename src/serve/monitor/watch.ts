@@ -5,6 +5,7 @@ import { repeat } from "./loop.js";
 import { deliver, raiseAlerts } from "./notify/outbox.js";
 import { mayHaveNews } from "./observe/backup-signs.js";
 import { messageOf } from "./problems.js";
+import { backupPingTurn } from "./schedule/backup-ping.js";
 import { runDue } from "./schedule/run-due.js";
 import {
   apiTurn,
@@ -80,6 +81,7 @@ export function watch(watched: Watched, delayMs: number): void {
   withFile("records", () => (isRunning() ? paces.api : paces.standby), recordsTurn());
   withFile("journals", () => paces.standby, journalsTurn);
   withFile("schedules", () => paces.api, runDue);
+  withFile("ping", () => paces.api, backupPingTurn());
   withFile("healing", () => paces.api, healingTurn);
   withFile("spares", () => paces.standby, sparesTurn);
   withFile("markers", () => paces.api, markersTurn);

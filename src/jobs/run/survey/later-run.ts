@@ -5,6 +5,7 @@ import type { Observation } from "../../../engine/observe/observation.js";
 import type { Problem } from "../../../engine/plan/plan.js";
 import { hasClusterFile } from "../../../cluster-file/connection.js";
 import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
+import { withoutPingUrl } from "../../../cluster-file/text/secret-ping.js";
 import type { RunEvent } from "../../../engine/apply/events.js";
 import type { Ledger } from "../../../adapters/records/ledger.js";
 import { adviceFor } from "../../../platforms/of-cluster.js";
@@ -39,7 +40,7 @@ export async function laterRun(spec: Spec, world: Records, { hosts }: Observatio
     for (const run of asked) {
       const begun = applied(journals.get(run) ?? "", run);
       if (begun === undefined) continue;
-      const here = await readFile(spec.file, "utf8").catch(() => undefined);
+      const here = await readFile(spec.file, "utf8").then(withoutPingUrl, () => undefined);
       const sameFile = begun.file === undefined || here === undefined ? "unknown" : begun.file === here ? "yes" : "no";
       const { operator, machine, command, at } = begun;
       return { run, operator, machine, command, at, sameFile };

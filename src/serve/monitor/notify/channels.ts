@@ -3,7 +3,7 @@ import type { Notification } from "../memory.js";
 import type { MonitorOptions } from "../monitor.js";
 import { pacesOf } from "../settings.js";
 import { mailText } from "./mail.js";
-import { feed } from "./send.js";
+import { feed } from "./feed.js";
 import { webhookChannels } from "./webhooks.js";
 
 export interface Channel {

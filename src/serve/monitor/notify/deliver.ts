@@ -4,7 +4,7 @@ import { messageOf } from "../problems.js";
 import type { Watched } from "../watched.js";
 import { notificationOf, without } from "./alerts.js";
 import type { Channel } from "./channels.js";
-import { isRefusal } from "./send.js";
+import { isRefusal } from "../../../adapters/http/notify.js";
 
 type Entry = Memory["outbox"][number];
 

@@ -2,7 +2,7 @@
 import { repeat, type Loop } from "../loop.js";
 import { messageOf } from "../problems.js";
 import type { Shared, Watched } from "../watched.js";
-import { requestUrl } from "./send.js";
+import { requestUrl } from "../../../adapters/http/notify.js";
 
 export function startPing(url: string, { log, paces, channels, env }: Shared, clusters: () => Watched[]): Loop {
   const isStuck = ({ memory, ownsMemory }: Watched): boolean =>

@@ -5,7 +5,7 @@ import { milliseconds } from "../../../base/time/monotonic.js";
 import type { Notification } from "../memory.js";
 import type { Channel } from "./channels.js";
 import { alertmanagerAlert, pagerDutyEvent, slackMessage, teamsMessage } from "./formats.js";
-import { requestUrl } from "./send.js";
+import { requestUrl } from "../../../adapters/http/notify.js";
 import type { Webhook } from "./webhook-settings.js";
 
 /** An alert outlasts this many renewals that do not arrive, as during a restart of `quorate serve`. */

@@ -4,7 +4,7 @@ import { backupOf, keepIn, type BackupSpec } from "../../../cluster-file/backup-
 import { specBehind, type Connection } from "../../../cluster-file/connection.js";
 import { rowsOf, type BackupRow as CatalogueRow } from "../../../data/backup/rows.js";
 import { scheduleOf } from "../../../data/backup/schedule.js";
-import type { BackupState } from "../../../data/backup/state.js";
+import { isScheduleMet, type BackupState } from "../../../data/backup/state.js";
 import type { Store } from "../../../data/backup/store.js";
 import { inWords } from "../../../engine/diagnosis/advice/advice.js";
 import { adviseOnBackups } from "../../../engine/diagnosis/advice/checks/backups.js";
@@ -21,6 +21,7 @@ export interface VaultsState {
   readonly advice?: readonly AdviceState[];
   readonly due?: "backup" | "proof" | undefined;
   readonly lacking?: BackupState["lacking"];
+  readonly isScheduleMet?: boolean;
   /** When `state.list` was read. */
   readonly listedAt?: number | undefined;
   /** The rules from which the reasons in `state.list` follow, as JSON. */
@@ -55,7 +56,8 @@ export async function observeVaults(
   const store = await world.backups();
   const { records } = store;
   const signs = { ...ofVaults, ...signsOf(records === undefined ? [] : [records]) };
-  const { backups, latest, proven, due, lacking, overdue, problems } = await dueState(world);
+  const found = await dueState(world);
+  const { backups, latest, proven, due, lacking, overdue, problems } = found;
   const known = before.state?.list.map((row) => ({ ...row, keptFor: undefined })) ?? [];
   const isSame = JSON.stringify(backups.slice(0, 1).map(rowOf)) === JSON.stringify(known.slice(0, 1));
   const hasNews = JSON.stringify(signs) !== JSON.stringify(before.signs);
@@ -67,6 +69,7 @@ export async function observeVaults(
   return {
     due,
     lacking,
+    isScheduleMet: isScheduleMet(found),
     signs,
     retention,
     listedAt: keeps ? before.listedAt : Date.now(),

@@ -1,8 +1,6 @@
-/** One request, or one run of a program, within a timeout. Errors contain no URL, header or argument. */
-import { spawn } from "node:child_process";
-import type { Environment } from "../../../adapters/http/proxies.js";
-import { reasonOf, sendRequest, type HttpRequest } from "../../../adapters/http/request.js";
-import type { MonitorOptions } from "../monitor.js";
+/** One request to a receiver of notifications or pings, within a timeout. Errors contain no URL or header. */
+import type { Environment } from "./proxies.js";
+import { reasonOf, sendRequest, type HttpRequest } from "./request.js";
 
 const timeoutMs = 15_000;
 
@@ -43,20 +41,3 @@ export async function requestUrl(
   });
   if (status >= 300) throw new StatusError(status);
 }
-
-/** Runs a program without a shell. @throws Error unless it ends with 0 */
-export const feed = (
-  [program = "", ...words]: readonly string[],
-  input: string,
-  { cwd, env }: Pick<MonitorOptions, "cwd" | "env">,
-): Promise<void> =>
-  new Promise((resolve, reject) => {
-    const limit = { signal: AbortSignal.timeout(timeoutMs), killSignal: "SIGKILL" } as const;
-    const child = spawn(program, words, { cwd, env, stdio: ["pipe", "ignore", "inherit"], ...limit });
-    child.on("error", (error) =>
-      reject(limit.signal.aborted ? new Error(`it did not end within ${timeoutMs / 1000} s`) : error),
-    );
-    child.on("exit", (code, signal) => (code === 0 ? resolve() : reject(new Error(`it ended with ${code ?? signal}`))));
-    // A program need not read its input.
-    child.stdin.on("error", () => undefined).end(input);
-  });
