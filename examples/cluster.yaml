@@ -196,6 +196,8 @@ members:
   # Or at fixed times, in place of `every`: a time of day, or a cron expression.
   #at: "0 2 * * *"
   #zone: UTC
+  # Requested after each scheduled run that leaves a good backup; its receiver alerts when that stops.
+  #ping: ${BACKUP_PING}
   #verify: true
   #verify-every: 1d
   # `quorate serve` tries whether a restore would work; no member stops.

@@ -29,6 +29,7 @@ when it is given twice with different values.
 | \`QUORATE_PASSPHRASE_FILE\` | file with the passphrase of the CA's key |
 | \`QUORATE_SIGNING_KEY_FILE\` | file with the Ed25519 key that signs backups |
 | \`QUORATE_BACKUP_PASSPHRASE_FILE\` | file with the passphrase of backups |
+| \`QUORATE_BACKUP_PING\` | the URL of \`backup.ping\` in a cluster file that has come back from a backup |
 | \`QUORATE_SSH_CONFIG\` | an OpenSSH configuration file to use instead of \`~/.ssh/config\` |
 | \`HTTP_PROXY\`, \`HTTPS_PROXY\`, \`NO_PROXY\` | a proxy for downloads and webhooks, and the hosts to reach without it; also in lower case |
 | \`COLUMNS\` | the width of output that goes to no terminal; default: 80 |
