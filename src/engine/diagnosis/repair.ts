@@ -66,7 +66,7 @@ export interface NoRepair {
   /** The first of those that are left. */
   readonly finding?: Finding | undefined;
   /** There is a repair, and its plan is refused until a person has removed this. */
-  readonly obstacle?: RefusalEvidence | undefined;
+  readonly obstacle?: Pick<RefusalEvidence, "repair" | "code" | "message" | "next"> | undefined;
 }
 
 /**
@@ -74,9 +74,12 @@ export interface NoRepair {
  * go before those of the database's size: a member can pause for a defragmentation only while all others serve.
  */
 export function repairFor(diagnosis: Diagnosis, evidence: ClusterEvidence): Repair | NoRepair {
-  const { refusal: obstacle } = evidence;
-  if (obstacle !== undefined && obstacle.isIfGone !== true)
+  const { refusal } = evidence;
+  if (refusal !== undefined && refusal.isIfGone !== true) {
+    const { repair, code, message, next } = refusal;
+    const obstacle = { repair, code, message, next };
     return { kind: "none", reason: "person", finding: diagnosis.findings[0], obstacle };
+  }
   const unfinished = continuation(diagnosis, evidence);
   if (unfinished !== undefined) return unfinished;
   const choices = diagnosis.findings.flatMap((finding) => choiceFor(finding, evidence) ?? []);
