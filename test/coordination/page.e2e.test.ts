@@ -21,5 +21,5 @@ test("the page's plan for a lost quorum names the leader key that is left out", 
   const url = `http://127.0.0.1:${port}/api/clusters/trial/fix/plan`;
   const plan = async (): Promise<string> =>
     (await ask(url, { token: tokenIn(etcd.folder, "operator"), body: {} })).text;
-  await expect.poll(plan, { timeout: 120_000, interval: 1_000 }).toContain("Left out: /pg/leader");
+  await expect.poll(plan, { timeout: 120_000, interval: 1_000 }).toContain("left out  /pg/leader");
 });

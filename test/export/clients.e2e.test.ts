@@ -95,7 +95,9 @@ describe("with TLS and authentication", { timeout: timeoutMs }, () => {
     const user = "    own: { roles: [root], password: { file: patroni-password } }\n";
     writeFileSync(cluster.at("cluster.yaml"), read(cluster.at("cluster.yaml")).replace(/^ {2}users:\n/m, `$&${user}`));
     const flags = ["--scope", "billing", "--etcd-user", "own", "--host-dir", cluster.at("patroni")];
-    expect(said(await cluster.must("export", "patroni", ...flags))).not.toContain("#1");
+    const refused = await cluster.quorate("export", "patroni", ...flags);
+    expect(refused.stderr).toMatch(/E_FULL_ACCESS[^]*then creates; or add --accept-full-access/);
+    expect(said(await cluster.must("export", "patroni", ...flags, "--accept-full-access"))).not.toContain("#1");
     await cluster.expectPatroniLeads();
   });
 
@@ -151,7 +153,7 @@ describe("with TLS and authentication", { timeout: timeoutMs }, () => {
     expect(files.map(read)).toEqual(before);
     expect(modeOf(cluster.at("flannel", "flannel-key.pem"))).toBe(0o600);
     expect(subjectOf("flannel")).toMatch(/^CN=flannel$/m);
-    await cluster.export("flannel", { etcdUser: "kube-apiserver-etcd-client" });
+    await cluster.export("flannel", { etcdUser: "kube-apiserver-etcd-client", acceptFullAccess: true });
     expect(subjectOf("flannel")).toMatch(/^CN=kube-apiserver-etcd-client$/m);
   });
 
@@ -176,7 +178,7 @@ describe("with TLS and authentication", { timeout: timeoutMs }, () => {
     );
     renameSync(key, cluster.at("ca-key.pem"));
     const { certificate, warnings } = await cluster
-      .export("flannel", { out: "unsigned", etcdUser: "root" })
+      .export("flannel", { out: "unsigned", etcdUser: "root", acceptFullAccess: true })
       .finally(() => renameSync(cluster.at("ca-key.pem"), key));
     expect(certificate).toBeUndefined();
     expect(warnings.join("\n")).toMatch(/clientAuth with the CN root.*flannel\.pem and flannel-key\.pem/);
@@ -195,7 +197,7 @@ describe("a cluster without authentication", { timeout: timeoutMs }, () => {
   ])("gives %s its first key only on request, and every later one as before", async (client, certificate) => {
     const refused = await cluster.quorate("export", client, "--out", client);
     expect([refused.code, existsSync(cluster.at(client))]).toEqual([1, false]);
-    expect(refused.stderr).toMatch(/E_FULL_ACCESS[^]*enabled: true[^]*--accept-full-access/);
+    expect(refused.stderr).toMatch(/E_FULL_ACCESS[^]*enabled: true[^]*;\s+or\s+add\s+--accept-full-access/);
     await cluster.must("export", client, "--out", client, "--accept-full-access");
     await cluster.must("export", client, "--out", `${client}-again`);
     const advice = await (await cluster.library()).advise();

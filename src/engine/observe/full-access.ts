@@ -1,5 +1,5 @@
 /** Whether a certificate that quorate hands out opens all keys, which its holder does not need. */
-import { byHand, quorate } from "../../base/errors/advice.js";
+import { byHand, joined, quorate } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { ByHand } from "../../base/errors/remedy.js";
 import type { LiveUsers } from "../../cluster-file/auth-spec.js";
@@ -23,5 +23,5 @@ export const fullAccessRefused = (spec: Spec, key: string): QuorateError =>
   new QuorateError(
     "E_FULL_ACCESS",
     `authentication is off, so ${key} could read and write all keys, also Kubernetes' Secrets; nothing was written`,
-    { remedies: [enableAuth(spec), byHand`or add --accept-full-access`] },
+    { remedies: [enableAuth(spec), joined("; ", byHand`or add --accept-full-access`)] },
   );

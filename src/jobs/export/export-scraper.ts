@@ -11,7 +11,7 @@ import { entryPattern, ignoreInGit } from "../../base/files/git-ignore.js";
 import type { ClientIdentity } from "../../adapters/pki/authority.js";
 import { nowOf, type AuthorityOptions } from "../../adapters/pki/ca.js";
 import { hasKeptClient, isKeptClientValid, keptClient } from "../../adapters/pki/kept-client.js";
-import { byHand, quorate } from "../../base/errors/advice.js";
+import { byHand, joined, quorate } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { LiveUsers } from "../../cluster-file/auth-spec.js";
 import { readLiveUsers } from "../../engine/observe/auth.js";
@@ -79,7 +79,9 @@ function ownKeyRefused(spec: Spec): QuorateError {
   const betterWay = platformKeeps(spec, "settings")
     ? byHand`let a Prometheus on each node scrape etcd's listener for metrics, which needs no key`
     : byHand`write a listener without TLS under \`metrics\` in the cluster file, which serves only metrics, and run ${quorate("up")}`;
-  return new QuorateError("E_FULL_ACCESS", message, { remedies: [betterWay, byHand`or add --accept-full-access`] });
+  return new QuorateError("E_FULL_ACCESS", message, {
+    remedies: [betterWay, joined("; ", byHand`or add --accept-full-access`)],
+  });
 }
 
 const exportedFiles: readonly string[] = ["client-key.pem", "client.pem", "ca.pem", ".gitignore"];

@@ -5,7 +5,7 @@ import type { AuthorityOptions } from "../../../adapters/pki/ca.js";
 import { issuedClients } from "../../../adapters/pki/issued-clients.js";
 import { hasKeptClient, issuerOf, keptClient } from "../../../adapters/pki/kept-client.js";
 import { digestPassword } from "../../../adapters/pki/password-digest.js";
-import { byHand } from "../../../base/errors/advice.js";
+import { byHand, joined } from "../../../base/errors/advice.js";
 import { QuorateError } from "../../../base/errors/errors.js";
 import { quorateText } from "../../../base/errors/instructions.js";
 import { replaceFile } from "../../../base/files/durable-file.js";
@@ -128,7 +128,7 @@ async function demandNoRoot(spec: Spec, { ledger }: ExportWorld, request: Client
   throw new QuorateError("E_FULL_ACCESS", message, {
     remedies: [
       byHand`name a new user with --etcd-user, which quorate then creates`,
-      byHand`or add --accept-full-access`,
+      joined("; ", byHand`or add --accept-full-access`),
     ],
   });
 }
