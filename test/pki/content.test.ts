@@ -124,14 +124,13 @@ test("a peer certificate for loopback covers every name of loopback", async () =
   expect(under(peer, "Alternative Name")).toBe("IP Address:127.0.0.1, DNS:localhost, IP Address:0:0:0:0:0:0:0:1");
 });
 
-test("certificates of the root client and of the probe allow only client use and have no alternative names", async () => {
+test("the root client and the probe are no servers and have no alternative names, and only root signs documents", async () => {
   const { root, probe } = await issued();
   expect(root).toContain("Subject: CN=root,");
   expect(probe).toContain("Subject: CN=demo-peer,");
-  for (const client of [root, probe]) {
-    expect(under(client, "Extended Key Usage")).toBe("TLS Web Client Authentication");
-    expect(client).not.toContain("Alternative Name");
-  }
+  expect(under(root, "Extended Key Usage")).toBe("TLS Web Client Authentication, 1.3.6.1.5.5.7.3.36");
+  expect(under(probe, "Extended Key Usage")).toBe("TLS Web Client Authentication");
+  for (const client of [root, probe]) expect(client).not.toContain("Alternative Name");
 });
 
 test("RSA certificates also allow key encipherment", async () => {

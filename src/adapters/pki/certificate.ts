@@ -4,6 +4,7 @@ import { isIP } from "node:net";
 import type { TlsSpec } from "../../cluster-file/spec.js";
 import type { SigningKey } from "./keys.js";
 import { x509, type X509Library } from "./library.js";
+import { documentSigning } from "./operator-certificate.js";
 import type { Profile } from "./profile.js";
 import { usageIds } from "../../base/tls/certificate.js";
 import type { Validity } from "./validity.js";
@@ -53,7 +54,10 @@ export async function makeLeaf(request: Request & { profile: Profile; issuer: Is
     extensions: [
       new library.BasicConstraintsExtension(false, undefined, true),
       keyUsage(library, request.publicKey),
-      new library.ExtendedKeyUsageExtension(profile.usages.map((usage) => usageIds[usage])),
+      new library.ExtendedKeyUsageExtension([
+        ...profile.usages.map((usage) => usageIds[usage]),
+        ...(profile.isOperator === true ? [documentSigning] : []),
+      ]),
       ...alternativeNames(library, profile.names),
       new library.SubjectKeyIdentifierExtension(keyIdentifier(publicKey)),
       ...authorityKey(library, signer),

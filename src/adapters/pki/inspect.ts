@@ -2,11 +2,12 @@
 import type { X509Certificate } from "node:crypto";
 import type { CertificateFacts } from "./authority.js";
 import { describeKey } from "./keys.js";
+import { documentSigning } from "./operator-certificate.js";
 import { alternativeNames, subjectLine, validityOf } from "./pem.js";
 import { usageIds } from "../../base/tls/certificate.js";
 import { daysLeft } from "./validity.js";
 
-const usageNames = new Map(Object.entries(usageIds).map(([name, id]) => [id, name]));
+const usageNames = new Map(Object.entries({ ...usageIds, documentSigning }).map(([name, id]) => [id, name]));
 
 export function factsOf(certificate: X509Certificate, now: number): CertificateFacts {
   const { notBefore, notAfter } = validityOf(certificate);

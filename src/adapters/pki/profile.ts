@@ -12,6 +12,8 @@ export interface Profile {
   /** OU of a client certificate, instead of the cluster file's. */
   readonly unit?: string | undefined;
   readonly usages: readonly Usage[];
+  /** Its key may sign the shared records. */
+  readonly isOperator?: boolean | undefined;
   /** Subject alternative names: IP addresses and host names. */
   readonly names: readonly string[];
 }
@@ -55,7 +57,7 @@ export const memberProfiles = (
 ];
 
 /** quorate's own client identity. */
-export const rootProfile: Profile = { commonName: rootCommonName, usages: ["clientAuth"], names: [] };
+export const rootProfile: Profile = { commonName: rootCommonName, usages: ["clientAuth"], isOperator: true, names: [] };
 
 /** For checking whether a peer port responds. Without names, the certificate is accepted from any address. */
 export const probeProfile = (spec: Spec): Profile => ({
