@@ -174,6 +174,8 @@ export interface TrustAnchors {
   readonly signing: readonly string[];
   /** Names, as in `certs issue NAME`, of clients that still need a certificate of the desired CA. */
   readonly waiting: readonly string[];
+  /** Those of them that are people, as in `state export --for NAME`; absent when there are none. */
+  readonly waitingPeople?: readonly string[];
   /** When each trusted CA that has expired ended, ISO 8601; absent when none has. */
   readonly expired?: Readonly<Record<string, string>>;
 }
@@ -201,6 +203,13 @@ export interface TrustFile {
   readonly bytes: () => Promise<Uint8Array>;
 }
 
+/** The holder of a certificate from `state export --for`. */
+export interface Person {
+  readonly name: string;
+  /** The CA's key was handed over with it, or has renewed it on that person's machine. */
+  readonly hasCaKey: boolean;
+}
+
 export interface ClientIdentity {
   readonly ca: string;
   readonly cert: string;
@@ -212,6 +221,8 @@ export interface ClientIdentity {
   readonly probe: { readonly cert: string; readonly key: string; readonly ca?: string } | undefined;
   /** It is a member's, from `state rebuild`, and stands in until another CA issues quorate's own. */
   readonly isBorrowed?: true | undefined;
+  /** Absent for the certificate that all copies of the records share. */
+  readonly person?: Person | undefined;
   /** Absolute paths of `ca`, `cert` and `key`, for `export etcdctl`. */
   readonly files: { readonly ca: string; readonly cert: string; readonly key: string };
 }

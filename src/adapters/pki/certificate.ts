@@ -48,7 +48,7 @@ export async function makeLeaf(request: Request & { profile: Profile; issuer: Is
   const publicKey = spkiOf(request.publicKey);
   const signer = new library.X509Certificate(issuer.certificate);
   const fields = profile.unit === undefined ? request.subject : { ...request.subject, OU: profile.unit };
-  const subject = distinguishedName(library, fields, profile.commonName, profile.organizations);
+  const subject = distinguishedName(library, fields, profile.commonName, profile);
   return signed(library, issuer.key, {
     ...{ subject, issuer: signer.subjectName, publicKey, ...request.validity },
     extensions: [
@@ -129,7 +129,7 @@ function distinguishedName(
   library: X509Library,
   subject: Subject,
   commonName: string,
-  organizations?: readonly string[],
+  { organizations, title }: Pick<Profile, "organizations" | "title"> = {},
 ): Names {
   const { C, ST, L, O, OU } = subject;
   const parts: [string, string | undefined][] = [
@@ -137,6 +137,7 @@ function distinguishedName(
     ["ST", ST],
     ["L", L],
     ...(organizations ?? [O]).map((value): [string, string | undefined] => ["O", value]),
+    ["T", title],
     ["OU", OU],
     ["CN", commonName],
   ];

@@ -11,6 +11,8 @@ export interface Profile {
   readonly organizations?: readonly string[] | undefined;
   /** OU of a client certificate, instead of the cluster file's. */
   readonly unit?: string | undefined;
+  /** The title of a personal certificate. */
+  readonly title?: string | undefined;
   readonly usages: readonly Usage[];
   /** Its key may sign the shared records. */
   readonly isOperator?: boolean | undefined;

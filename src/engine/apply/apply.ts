@@ -124,7 +124,7 @@ export async function apply(options: AnyRun): Promise<Report> {
     emit,
     findCause: async (awaited) => (isOnHosts(options) ? causeNow(options.spec, options.world, awaited) : undefined),
   });
-  const holder = holderOf(options.command, run, begun);
+  const holder = holderOf(options.command, run, begun, spec);
   const lock = await keeper.lock(holder);
   journal.leaveOut(lock.unwritable ?? []);
   let acting = false;

@@ -3,12 +3,12 @@
  * with the quorate process, even after a crash. The first host (by name) decides between two runs that start together.
  * A host that cannot be written still tells who holds its lock. A run that writes nothing there goes on without it.
  */
-import { hostname } from "node:os";
-import { userName } from "../../base/files/user-name.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { again, byHand } from "../../base/errors/advice.js";
 import { awaitedLater } from "../../base/files/write-stream.js";
 import type { Host, LockHolder } from "../../adapters/host/host.js";
+import type { Connection } from "../../cluster-file/connection.js";
+import { actorOf } from "../../world/actor.js";
 
 export interface Lock {
   /** Resolves when all calls of `alongside` are done; rejects when one fails. */
@@ -77,10 +77,9 @@ const withNoHostLocked = ({ code, message, details }: QuorateError): QuorateErro
     remedies: [byHand`on one of the hosts, free some space or remount the disk read-write`, again],
   });
 
-/** @param at milliseconds since 1970 */
-export const holderOf = (command: string, run: string, at: number): LockHolder => ({
-  operator: userName(),
-  machine: hostname(),
+/** @param at milliseconds since 1970 @param cluster whose records may name the person */
+export const holderOf = (command: string, run: string, at: number, cluster?: Connection): LockHolder => ({
+  ...actorOf(cluster),
   pid: process.pid,
   ...{ command, since: new Date(at).toISOString(), run },
 });

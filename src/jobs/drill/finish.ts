@@ -54,7 +54,7 @@ async function tidyUp(
   const isKnown = spec.members.some(({ name }) => name === member);
   const host = world.host(isKnown ? member : firstOf(spec));
   const now = world.clock.now();
-  const lock = await takeLock([host], holderOf(command, runName(now), now));
+  const lock = await takeLock([host], holderOf(command, runName(now), now, spec));
   try {
     if (isKnown) await host.act([{ do: how }]);
     const urls = spec.members.flatMap(({ name, client }) => (name === member ? [] : client.url));

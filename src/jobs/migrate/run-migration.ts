@@ -35,7 +35,7 @@ const mostMovesPerMember = 20;
 
 /** @throws QuorateError E_MIGRATE, E_LOCKED, E_CHANGED, E_INTERRUPTED, E_CONTAINER, E_CONTAINER_DENIED */
 export async function runMigration(site: SetSite, upkeep: UpkeepWorld, run: MigrationRun): Promise<void> {
-  const release = await upkeep.lockRecords(holderOf(run.command, randomUUID(), upkeep.clock.now()));
+  const release = await upkeep.lockRecords(holderOf(run.command, randomUUID(), upkeep.clock.now(), site.connection));
   const lease = new LeaseLock({ spec: site.connection, world: upkeep }, true);
   try {
     await new Mover(site, run, lease).toEnd();

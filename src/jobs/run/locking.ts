@@ -24,10 +24,10 @@ export async function lockHolders(spec: Spec, world: World): Promise<HeldLock[]>
 }
 
 /** End the holders' sessions on these hosts and release the lock. Their runs are aborted midway. */
-export async function stealLock(world: World, held: readonly HeldLock[]): Promise<void> {
+export async function stealLock(world: World, held: readonly HeldLock[], spec?: Spec): Promise<void> {
   for (const { member } of held) {
     const host = world.host(member);
-    const holder = holderOf("quorate unlock --steal", randomUUID(), world.clock.now());
+    const holder = holderOf("quorate unlock --steal", randomUUID(), world.clock.now(), spec);
     await host.lock(holder, true).catch((error: unknown) => {
       // The holder's session has ended before anything is written, and that frees the lock.
       if (!isWriteFailure(error)) throw error;
@@ -43,7 +43,9 @@ export async function stealLock(world: World, held: readonly HeldLock[]): Promis
 export async function whileLocked<T>(spec: Spec, world: World, command: string, work: () => Promise<T>): Promise<T> {
   const looks = await observeHosts(spec, world);
   const hosts = Object.keys(looks).flatMap((name) => (looks[name]?.reach === "reachable" ? [world.host(name)] : []));
-  const lock = await takeLock(hosts, holderOf(command, randomUUID(), world.clock.now()), { writesOn: () => false });
+  const lock = await takeLock(hosts, holderOf(command, randomUUID(), world.clock.now(), spec), {
+    writesOn: () => false,
+  });
   try {
     return await work();
   } finally {

@@ -16,6 +16,6 @@ export const unlock = (context: Context, options: UnlockOptions = {}): Promise<H
     if (holders.length === 0) return holders;
     const text = "Abort this run and release the lock?";
     await obtainConsent(options, { cluster: spec.name, text, plan: undefined, needsName: false });
-    await stealLock(world, holders);
+    await stealLock(world, holders, spec);
     return holders;
   });

@@ -1,5 +1,6 @@
 /** Work that is repeated at a pace, and a limit for work that is done at once. */
 import { withoutAccess } from "../../world/access.js";
+import { asNobody } from "../../world/actor.js";
 
 export interface Loop {
   /** Start the next turn now, or right after the current one. */
@@ -24,7 +25,7 @@ export function repeat(turn: () => Promise<void>, pauseMs: () => number, firstAf
     again = false;
     // A run may have woken the loop, and may end before this turn.
     current = Promise.resolve()
-      .then(() => withoutAccess(turn))
+      .then(() => withoutAccess(() => asNobody(turn)))
       .finally(() => {
         current = undefined;
         after(again ? 0 : pauseMs());

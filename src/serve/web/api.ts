@@ -2,6 +2,7 @@
 import { Hono } from "hono";
 import { bodyLimit } from "hono/body-limit";
 import * as z from "zod/mini";
+import { asSignedIn } from "../../world/actor.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { expectedDuration, parseDuration } from "../../cluster-file/quantities.js";
 import { bodyOf, entryOf, secretOf, type Call, type Env, type Site } from "./context.js";
@@ -73,7 +74,9 @@ export function apiOf(site: Site): Hono<Env> {
       if (name !== monitor.get(id)?.name)
         throw new QuorateError("E_NOT_CONFIRMED", "nothing was changed", { next: "type the name of the cluster" });
       const who = await recordRequest(call);
-      const started = await monitor.perform(id, action, digest, who, acceptsLoss, acceptsNoAuth);
+      const started = await asSignedIn(entryOf(call, "requested").user, () =>
+        monitor.perform(id, action, digest, who, acceptsLoss, acceptsNoAuth),
+      );
       call.set("result", `started ${started.run}`);
       return call.json(started, 202);
     });

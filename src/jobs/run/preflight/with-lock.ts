@@ -17,7 +17,7 @@ export async function withLock<T>(surveyed: Survey, world: World, command: strin
   const hosts = members.map(({ name }) => world.host(name));
   const now = world.clock.now();
   // A trial on a host that cannot be written fails by itself, and says why.
-  const lock = await takeLock(hosts, holderOf(command, runName(now), now), { writesOn: () => false });
+  const lock = await takeLock(hosts, holderOf(command, runName(now), now, spec), { writesOn: () => false });
   try {
     const untouched = await Promise.all(members.map((member) => isUntouched(member, surveyed, world)));
     try {

@@ -37,7 +37,7 @@ export async function markersTurn(watched: Watched): Promise<void> {
 
 /** Under the host's lock, since runs write the marker too. @returns whether it was written */
 async function rewrite(spec: Spec, member: MemberSpec, host: Host): Promise<boolean> {
-  const holder = holderOf("quorate serve (member marker)", randomUUID(), Date.now());
+  const holder = holderOf("quorate serve (member marker)", randomUUID(), Date.now(), spec);
   if ((await host.lock(holder)) !== undefined) return false;
   try {
     const question = { ...questionAbout(member, spec.service), stats: dataFolders(member) };

@@ -27,7 +27,7 @@ export async function journalled(
     journal.record(event);
     listen(event);
   };
-  const { operator, machine, pid } = holderOf(command, run, clock.now());
+  const { operator, machine, pid } = holderOf(command, run, clock.now(), cluster.connection);
   // Not waited for: a full disk here must not prevent a backup to another machine.
   emit({ type: "job-started", command, operator, machine, pid });
   const end = await work((message) => emit({ type: "job-note", message })).then(
