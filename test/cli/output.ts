@@ -244,10 +244,14 @@ export const answers = {
     codes: z.array(z.strictObject({ code: text, title: text })).optional(),
   }),
   init: answer({ file: text, cluster: text, members: z.array(z.strictObject({ name: text, address: text })) }),
-  "state export": answer({ file: text, entries: z.number(), hasCaKey: z.boolean(), notIncluded: texts }),
+  "state export": answer({
+    ...{ file: text, entries: z.number(), hasCaKey: z.boolean(), notIncluded: texts },
+    person: z.strictObject({ name: text, serial: text, notAfter: text }).optional(),
+  }),
   "state import": answer({
     ...{ cluster: text, exportedAt: text, exportedBy: text, stateDir: text, movedTo: text.optional() },
     ...{ hasCaKey: z.boolean(), wroteClusterFile: z.boolean(), clusterFileDiffers: z.boolean() },
+    person: text.optional(),
     missing: texts,
   }),
   "state rebuild": answer({

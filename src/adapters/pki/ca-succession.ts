@@ -10,10 +10,11 @@ import type { AuthorityOptions, Ca } from "./ca.js";
 import { nowOf } from "./ca.js";
 import { chainTo } from "./chain.js";
 import { readRecord, writeRecord } from "./files.js";
-import { issuedClients } from "./issued-clients.js";
+import { issuedClients, type IssuedCertificate } from "./issued-clients.js";
 import { readTlsFile } from "./key-file.js";
 import { ownCa, ownCaCount } from "./own-ca.js";
 import { certificatesIn, fingerprintOf, joinPem, rootsIn, validityOf } from "./pem.js";
+import { personIn } from "./person.js";
 import { revokedSerials } from "./revocation-record.js";
 import { suppliedCa } from "./supplied.js";
 import { certificatesOnly } from "./supplied-pem.js";
@@ -167,20 +168,20 @@ export function succession({ desired, ...context }: Omit<TrustContext, "cas"> & 
   }
 
   /**
-   * Names of clients whose newest certificate the members accept now, but not with the desired CA alone.
+   * The clients whose newest certificate the members accept now, but not with the desired CA alone.
    * @param accepted the CAs that are trusted and have not expired, by fingerprint
    */
-  async function clientsOfOthers(accepted: readonly string[]): Promise<string[]> {
+  async function clientsOfOthers(accepted: readonly string[]): Promise<IssuedCertificate[]> {
     const acceptedCas = certificatesIn(bundle(accepted), desired.file);
     const desiredCas = certificatesIn(desired.trusted() ?? "", desired.file);
     const revoked = revokedSerials(folder);
     const clients = (await issuedClients(spec)).filter(({ isCurrent }) => isCurrent);
-    return clients.flatMap(({ name, cert }) => {
+    return clients.filter(({ name, cert }) => {
       const [leaf, ...between] = certificatesIn(cert, name);
       const isValid = leaf !== undefined && validityOf(leaf).notAfter.getTime() >= nowOf(options);
-      if (!isValid || revoked.has(leaf.serialNumber)) return [];
+      if (!isValid || revoked.has(leaf.serialNumber)) return false;
       const isAccepted = chainTo(acceptedCas, leaf, between) !== undefined;
-      return isAccepted && chainTo(desiredCas, leaf, between) === undefined ? [name] : [];
+      return isAccepted && chainTo(desiredCas, leaf, between) === undefined;
     });
   }
 
@@ -198,9 +199,15 @@ export function succession({ desired, ...context }: Omit<TrustContext, "cas"> & 
       const expired = expiredIn(now.trusted);
       const accepted = trusted.filter((root) => !(root in expired));
       const changing = accepted.some((root) => !target.includes(root));
-      const waiting = changing ? await clientsOfOthers(accepted) : [];
+      const clients = changing ? await clientsOfOthers(accepted) : [];
+      const waiting = clients.map(({ name }) => name);
+      const waitingPeople = clients.flatMap(({ cert }) => personIn(cert)?.name ?? []);
       const anchors = { first: now.first, desired: target, trusted, signing: now.signing, waiting };
-      return Object.keys(expired).length === 0 ? anchors : { ...anchors, expired };
+      return {
+        ...anchors,
+        ...(waitingPeople.length > 0 && { waitingPeople }),
+        ...(Object.keys(expired).length > 0 && { expired }),
+      };
     },
     isRecorded,
     async admit() {

@@ -7,9 +7,11 @@ import type { TrustContext } from "./ca-succession.js";
 import type { SuppliedPair } from "../../cluster-file/spec.js";
 import { checkLeaf, clientNeeds } from "./check-given.js";
 import { verdictOn, type Requirement } from "./judge.js";
+import { issuePerson } from "./issue-person.js";
 import { issueSet } from "./leaf.js";
 import { peerProbe, storedPeerProbe } from "./peer-probe.js";
 import { certificatesIn, validityOf } from "./pem.js";
+import { ownPerson, personIn } from "./person.js";
 import { throwAny } from "./problems.js";
 import { probeProfile, rootProfile, type Profile } from "./profile.js";
 import { revokedSerials } from "./revocation-record.js";
@@ -17,7 +19,8 @@ import { Secret } from "./secret.js";
 import { publishSet, readLive, type SetFiles } from "./sets.js";
 import { keysFit } from "./trust-files.js";
 
-const clientFiles = ["ca.pem", "root.pem", "root-key.pem", "probe.pem", "probe-key.pem"] as const;
+const personalFiles = ["ca.pem", "root.pem", "root-key.pem"] as const;
+const clientFiles = [...personalFiles, "probe.pem", "probe-key.pem"] as const;
 
 type ClientPart = Pick<Authority, "client" | "storedClient">;
 
@@ -28,9 +31,11 @@ export function clientIdentity(context: TrustContext): ClientPart {
   const paired = remembered();
 
   async function storedFiles(): Promise<SetFiles | undefined> {
-    const files = await readLive(folder, clientFiles);
+    const files = await readLive(folder, ownPerson(spec) === undefined ? clientFiles : personalFiles);
     if (files === undefined) return undefined;
-    return paired(textsIn(files), () => keysFit(files, ["root", "probe"])) ? files : undefined;
+    return paired(textsIn(files), () => keysFit(files, "probe.pem" in files ? ["root", "probe"] : ["root"]))
+      ? files
+      : undefined;
   }
 
   /** Whether the stored pairs are valid and issued by the CA that signs now. If it cannot sign, renewal may be due. */
@@ -47,10 +52,8 @@ export function clientIdentity(context: TrustContext): ClientPart {
         ...{ ...profile, what },
         ...(!ca.canSign() && { commonName: undefined }),
       });
-      const pairs = new Map([
-        [need("root", rootProfile), files["root.pem"] ?? ""],
-        [need("probe", probeProfile(spec)), files["probe.pem"] ?? ""],
-      ]);
+      const pairs = new Map([[need("root", rootProfile), files["root.pem"] ?? ""]]);
+      if ("probe.pem" in files) pairs.set(need("probe", probeProfile(spec)), files["probe.pem"] ?? "");
       const { state } = verdictOn(pairs, trusted, measure);
       return state === "ok" || (state === "renewal-due" && !ca.canSign());
     });
@@ -68,10 +71,20 @@ export function clientIdentity(context: TrustContext): ClientPart {
     // A cluster that leaves a supplied CA gets its own one first. That begins a rotation, in which the stored pair stays.
     if (stored !== undefined && cas.desired.trusted() === undefined) await cas.desired.signer();
     if (stored !== undefined && (fit(stored) || isCaExpired())) return identity(await withTrusted(stored));
-    const profiles = { root: rootProfile, probe: probeProfile(spec) };
-    const files = await issueSet(profiles, { ...context, ca: cas.signing() });
+    const person = ownPerson(spec);
+    if (stored !== undefined && person !== undefined && !mayRenewPersonal(stored))
+      return identity(await withTrusted(stored));
+    const files = await (person === undefined
+      ? issueSet({ root: rootProfile, probe: probeProfile(spec) }, { ...context, ca: cas.signing() })
+      : issuePerson({ ...person, hasCaKey: true }, context));
     await publishSet(folder, files);
     return identity(files);
+  }
+
+  /** A revocation shuts the person out. Without the CA's key, the members say whether the certificate still serves. */
+  function mayRenewPersonal(files: SetFiles): boolean {
+    const [leaf] = certificatesIn(files["root.pem"] ?? "", folder);
+    return cas.signing().canSign() && !revokedSerials(context.folder).has(leaf?.serialNumber ?? "");
   }
 
   /** Add the CAs that are trusted now to the stored pairs. The result is written only if `cas.json` exists. */
@@ -85,18 +98,21 @@ export function clientIdentity(context: TrustContext): ClientPart {
 
   function identity(files: SetFiles): ClientIdentity {
     const live = join(folder, "live");
+    const person = personIn(files["root.pem"]);
     return sealed({
       ...{ ca: files["ca.pem"]!, cert: files["root.pem"]!, key: files["root-key.pem"]! },
-      probe: { cert: files["probe.pem"]!, key: files["probe-key.pem"]! },
+      probe: person === undefined ? { cert: files["probe.pem"]!, key: files["probe-key.pem"]! } : undefined,
+      ...(person !== undefined && { person }),
       // quorate's own two certificates always differ.
       ...(files["root.pem"] === files["probe.pem"] && { isBorrowed: true }),
       files: { ca: join(live, "ca.pem"), cert: join(live, "root.pem"), key: join(live, "root-key.pem") },
     });
   }
 
-  /** The supplied client pair. If there is none and quorate cannot sign: a member's pair. */
+  /** The supplied client pair. If there is none and quorate can neither sign nor has a person's: a member's pair. */
   const suppliedPair = (): SuppliedPair | undefined =>
-    tls.suppliedClient ?? (cas.desired.canSign() ? undefined : Object.values(tls.supplied ?? {})[0]);
+    tls.suppliedClient ??
+    (cas.desired.canSign() || ownPerson(spec) !== undefined ? undefined : Object.values(tls.supplied ?? {})[0]);
 
   async function suppliedIdentity(pair: SuppliedPair): Promise<ClientIdentity> {
     const trusted = await cas.demandTrusted();
@@ -123,7 +139,10 @@ export function clientIdentity(context: TrustContext): ClientPart {
 
   if (peerCa === undefined) return { client: shared(client), storedClient: shared(storedClient) };
   return {
-    client: shared(async () => sealed({ ...(await client()), probe: await peerProbe(context, peerCa) })),
+    client: shared(async () => {
+      const own = await client();
+      return own.person === undefined ? sealed({ ...own, probe: await peerProbe(context, peerCa) }) : own;
+    }),
     storedClient: shared(async () => {
       const stored = await storedClient();
       return stored && sealed({ ...stored, probe: await storedPeerProbe(context) });

@@ -21,10 +21,14 @@ export async function storedPassword(stateDir: string, user: string): Promise<Se
 }
 
 /** @returns the stored password if there is one, so that two runs at once agree */
-export async function generatePassword(stateDir: string, user: string): Promise<Secret> {
+export const generatePassword = (stateDir: string, user: string): Promise<Secret> =>
+  storePassword(stateDir, user, new Secret(randomBytes(passwordBytes).toString("hex")));
+
+/** @returns the stored password, which is the earlier one if there was one */
+export async function storePassword(stateDir: string, user: string, password: Secret): Promise<Secret> {
   await makeRecordsFolder(stateDir);
   await makeFolder(folderOf(stateDir));
-  const text = await writeOnce(pathOf(stateDir, user), `${randomBytes(passwordBytes).toString("hex")}\n`);
+  const text = await writeOnce(pathOf(stateDir, user), `${password.reveal()}\n`);
   return new Secret(text.trim());
 }
 

@@ -1,14 +1,21 @@
-/** Issues more client certificates: `quorate certs issue NAME`. */
+/** Issues more client certificates: `quorate certs issue NAME` and `quorate state export --for NAME`. */
 import { join } from "node:path";
 import { QuorateError, invariant } from "../../base/errors/errors.js";
 import type { Spec } from "../../cluster-file/spec.js";
+import type { Person } from "./authority.js";
+import type { Succession } from "./ca-succession.js";
 import { nowOf, type AuthorityOptions } from "./ca.js";
 import { exportFiles } from "./export-files.js";
 import { issueSet } from "./leaf.js";
-import { peerNameOf } from "./names.js";
-import { clientsFolder } from "./issued-clients.js";
+import { issuePerson } from "./issue-person.js";
+import { pkiFolder } from "./files.js";
+import { readableCertificates } from "./leaf-certificate.js";
+import { personOf } from "./person.js";
+import { revokedSerials } from "./revocation-record.js";
+import { peerNameOf, rootCommonName } from "./names.js";
+import { clientsFolder, issuedClients } from "./issued-clients.js";
 import { successionOf } from "./open-authority.js";
-import { publishSet } from "./sets.js";
+import { publishSet, type SetFiles } from "./sets.js";
 import { demandWithin } from "./validity.js";
 
 export interface ClientRequest {
@@ -47,6 +54,7 @@ export async function issueClient(
   const { tls } = spec;
   invariant(tls !== undefined, `${spec.name} has TLS`);
   demandName(spec, name, request.commonName ?? name);
+  if ((await holdersOf(spec, name, options)).includes("person")) throw taken(name, "a person's certificate");
   const commonName = request.withoutCommonName === true ? "" : (request.commonName ?? name);
   const succession = successionOf(spec, tls, options);
   const ca = succession.signing();
@@ -63,10 +71,54 @@ export async function issueClient(
   await publishSet(folder, out === undefined ? issued : { "ca.pem": trusted, "client.pem": cert }, "keep");
   const at = out ?? join(folder, "live");
   const files = { ca: join(at, "ca.pem"), cert: join(at, `${called}.pem`), key: join(at, `${called}-key.pem`) };
-  const { desired, signing } = await succession.trustAnchors();
-  const isOfOldCa = signing.length > 0 && desired.length > 0 && !signing.some((root) => desired.includes(root));
+  const isOfOldCa = await signsWithOldCa(succession);
   return { cert, commonName, files, ...(isOfOldCa && { isOfOldCa }) };
 }
+
+/**
+ * Issue a person's certificate, under a name whose revocation concerns nobody else.
+ * @returns files: the set with which that person's machine connects
+ * @throws QuorateError E_CLIENT_NAME, and the errors of opening the CA
+ */
+export async function issueForPerson(
+  spec: Spec,
+  person: Person,
+  options: AuthorityOptions = {},
+): Promise<{ readonly files: SetFiles; readonly isOfOldCa: boolean }> {
+  const [{ tls }, { name }] = [spec, person];
+  invariant(tls !== undefined, `${spec.name} has TLS`);
+  demandName(spec, name, rootCommonName);
+  if (name === rootCommonName) throw taken(name, "the shared certificate");
+  if (spec.members.some((member) => member.name === name)) throw taken(name, "a member");
+  if (name.startsWith("export-")) throw taken(name, "the certificate of an exported client");
+  if ((await holdersOf(spec, name, options)).includes("client")) throw taken(name, "a client's certificate");
+  const cas = successionOf(spec, tls, options);
+  return { files: await issuePerson(person, { spec, tls, cas, options }), isOfOldCa: await signsWithOldCa(cas) };
+}
+
+async function signsWithOldCa(succession: Succession): Promise<boolean> {
+  const { desired, signing } = await succession.trustAnchors();
+  return signing.length > 0 && desired.length > 0 && !signing.some((root) => desired.includes(root));
+}
+
+/** Who has the certificates of this name that have neither ended nor been revoked. */
+async function holdersOf(spec: Spec, name: string, options: AuthorityOptions): Promise<("person" | "client")[]> {
+  const revoked = revokedSerials(pkiFolder(spec));
+  return (await issuedClients(spec))
+    .flatMap((issued) => (issued.name === name ? readableCertificates(issued.cert).slice(0, 1) : []))
+    .filter(({ serialNumber, validTo }) => !revoked.has(serialNumber) && Date.parse(validTo) > nowOf(options))
+    .map((leaf) => (personOf(leaf) === undefined ? "client" : "person"));
+}
+
+const taken = (name: string, by: string): QuorateError =>
+  new QuorateError(
+    "E_CLIENT_NAME",
+    `${JSON.stringify(name)}: is the name of ${by}, so both would be revoked together`,
+    {
+      where: name,
+      next: "choose another name",
+    },
+  );
 
 /** The name is also a file name: no slash, no leading dot, no character that a shell or a reader could misread. */
 const plainName = /^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$/;

@@ -22,7 +22,7 @@ const cleaned = (files: SetFiles): SetFiles =>
   );
 
 /** The first 16 hex digits of a SHA-256 over the certificates. It differs from the folder's name if one was altered. */
-function generationOf(files: SetFiles): string {
+export function generationOf(files: SetFiles): string {
   const digest = createHash("sha256");
   for (const name of Object.keys(files).filter(isCertificate).sort()) {
     digest.update(`${name}\0${String(files[name]?.length)}\0`).update(files[name] ?? "");

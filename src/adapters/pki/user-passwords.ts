@@ -12,8 +12,9 @@ import type { PasswordSource } from "../../cluster-file/auth-spec.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import type { PasswordDigest, Passwords } from "./passwords.js";
 import { digestPassword, matchesDigest } from "./password-digest.js";
-import { discardPassword, generatePassword, storedPassword } from "./generated-passwords.js";
+import { discardPassword, generatePassword, storedPassword, storePassword } from "./generated-passwords.js";
 import { writeRecord } from "./files.js";
+import { ownPerson } from "./person.js";
 import { Secret } from "./secret.js";
 
 /** "none": the user was created or updated without a password. */
@@ -53,7 +54,10 @@ export function openPasswords(
   async function isGeneratedCurrent(user: string): Promise<boolean> {
     const record = applied()[user];
     const stored = await storedPassword(stateDir, user);
-    if (due.has(user) || record === "none") return false;
+    if (due.has(user)) return false;
+    // A person's records come without the passwords, and do not learn of those that others have generated since.
+    if (stored === undefined && ownPerson({ stateDir }) !== undefined) return true;
+    if (record === "none") return false;
     if (stored === undefined || record === undefined) return stored === undefined && record === undefined;
     return matchesDigest(stored.reveal(), record);
   }
@@ -115,6 +119,24 @@ export function openPasswords(
       await write({ ...recorded(), users: rest });
     },
   };
+}
+
+/**
+ * Copy generated passwords to imported records, except those that these know to be replaced.
+ * @param fresh the directory of the imported records
+ */
+export async function keepCurrentPasswords({ stateDir }: Pick<Spec, "stateDir">, fresh: string): Promise<void> {
+  const imported = readUserRecords(fresh);
+  const kept: [string, Applied][] = [];
+  for (const [user, own] of Object.entries(readUserRecords(stateDir).users ?? {})) {
+    const stored = await storedPassword(stateDir, user);
+    const record = imported.users[user] ?? own;
+    if (stored === undefined || record === "none" || !(await matchesDigest(stored.reveal(), record))) continue;
+    await storePassword(fresh, user, stored);
+    kept.push([user, record]);
+  }
+  if (kept.length === 0) return;
+  await writeRecord(fresh, "users.json", { ...imported, users: { ...imported.users, ...Object.fromEntries(kept) } });
 }
 
 /** Format 1 has the users at the top. */

@@ -1,18 +1,23 @@
 /** `quorate state export [FILE]`. */
 import { resolve } from "node:path";
 import { count } from "../../base/errors/count.js";
-import { exportRecords } from "../../jobs/state/export.js";
-import { secretsOf, type SecretOptions } from "../secrets.js";
+import { quorateText } from "../../base/errors/instructions.js";
+import { checkExportOptions, exportRecords } from "../../jobs/state/export.js";
+import { obtainSecret, secretsOf, type SecretOptions } from "../secrets.js";
 import { exit, type Session } from "../session.js";
 import { specOf } from "../world.js";
 
 interface ExportOptions extends SecretOptions {
   readonly recipient?: readonly string[];
   readonly withoutCaKey?: boolean;
+  readonly for?: string;
+  readonly withCaKey?: boolean;
+  readonly caPassphraseFile?: string;
 }
 
 export async function run(session: Session, [file]: readonly string[], options: ExportOptions): Promise<number> {
   const spec = await specOf(session);
+  checkExportOptions(spec, options);
   const recipients = options.recipient ?? [];
   const lock =
     recipients.length > 0
@@ -21,16 +26,26 @@ export async function run(session: Session, [file]: readonly string[], options: 
   const target = file ?? `${spec.name}-state.age`;
   const exported = await exportRecords(spec, {
     lock,
-    withoutCaKey: options.withoutCaKey === true,
+    ...{ for: options.for, withCaKey: options.withCaKey, withoutCaKey: options.withoutCaKey },
+    passphrase: async (purpose) =>
+      purpose === "unlock"
+        ? obtainSecret(session, options.caPassphraseFile, "Passphrase of the CA's key: ", "--ca-passphrase-file")
+        : undefined,
+    warn: (line) => session.note(`! ${line}`),
     now: Date.now(),
     ...(target !== "-" && { path: resolve(session.terminal.cwd, target) }),
   });
   if (target === "-") session.terminal.out.write(exported.text);
   else {
-    const { entries, hasCaKey, outside } = exported;
-    session.answer({ file: target, entries, hasCaKey, notIncluded: outside });
+    const { entries, hasCaKey, outside, person } = exported;
+    session.answer({ file: target, entries, hasCaKey, notIncluded: outside, person });
     const key = hasCaKey ? "with" : "without";
     session.print(`Wrote ${target}: ${count(entries, "file")} of ${spec.name}, ${key} the CA's key, encrypted.`);
+    if (person !== undefined)
+      session.print(
+        `It has a certificate for ${person.name}, with all rights in etcd, until ${person.notAfter.slice(0, 10)}.`,
+        `To take it back, run ${quorateText(spec, "certs", "revoke", person.name)}.`,
+      );
   }
   session.note(...exported.outside.map((path) => `! ${path} is named by the cluster file and is not included`));
   return exit.done;

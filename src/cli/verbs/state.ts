@@ -15,16 +15,23 @@ const exportState: Subcommand = {
     declarePassphrase(command)
       .argument("[file]", "default: NAME-state.age; - is standard output")
       .option("--recipient <recipient>", "encrypt for this age recipient (age1…); repeatable", collect)
-      .option("--without-ca-key", "leave out the CA's private key, for instance for a CI secret");
+      .option("--for <name>", "give this person or runner a certificate of their own, and no other key to etcd")
+      .option("--with-ca-key", "with --for: include the CA's private key")
+      .option(
+        "--ca-passphrase-file <path>",
+        "with --for: file with the passphrase of the CA's key; else it is asked for",
+      )
+      .option("--without-ca-key", "without --for: leave out the CA's private key");
     examples(command, [
       ["quorate state export", "ask for a passphrase, write NAME-state.age"],
-      ["quorate state export --recipient age1… --without-ca-key -", "for a colleague or a CI secret"],
+      ["quorate state export --for ci --recipient age1… -", "for a colleague or a CI secret"],
       ["age --decrypt etcd-state.age", "read it without quorate"],
     ]);
     notes(
       command,
       "The file holds the cluster file, the CA and certificates with their keys, the journals and the other records; " +
-        "also the key that signs backups; not data of members, snapshots, backups, or files that are named elsewhere.",
+        "also the key that signs backups; not data of members, snapshots, backups, or files that are named elsewhere. " +
+        "With --for, its only keys are that person's and the one that signs backups.",
     );
   },
   run: loading(() => import("../state/export.js")),

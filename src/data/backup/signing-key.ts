@@ -47,6 +47,11 @@ async function recordOwn(stateDir: string, key: KeyObject): Promise<void> {
   await record(stateDir, "key.pub", publicPem(createPublicKey(await record(stateDir, "key.pem", keyPem(key)))));
 }
 
+/** Create the signing key, unless the records have one. */
+export async function provideSigningKey(stateDir: string): Promise<void> {
+  if (!existsSync(signingKeyPath(stateDir))) await recordOwn(stateDir, generateKeyPairSync("ed25519").privateKey);
+}
+
 /** Trust a key file from now on. A private key also becomes the signing key, unless the records have one. */
 export async function adoptSigningKey(stateDir: string, path: string): Promise<void> {
   const pem = publicPem(await keyIn(path, "public"));
@@ -75,7 +80,7 @@ export function signingKeys(
       const ofCluster = clusters && clusterId && signingKeyPath(join(clusters, clusterId));
       if (ofCluster && existsSync(ofCluster)) return keyIn(ofCluster, "private");
       if (stateDir === undefined) throw new QuorateError("E_BACKUP_KEY", "no signing key was supplied");
-      if (!existsSync(signingKeyPath(stateDir))) await recordOwn(stateDir, generateKeyPairSync("ed25519").privateKey);
+      await provideSigningKey(stateDir);
       return keyIn(signingKeyPath(stateDir), "private");
     },
     async trusted() {

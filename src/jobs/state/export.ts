@@ -1,24 +1,32 @@
 /** Export an operator's records of one cluster as one encrypted file. */
-import { readdir, readFile, readlink } from "node:fs/promises";
-import { hostname, userInfo } from "node:os";
+import { readdir, readFile, readlink, rm, stat } from "node:fs/promises";
 import { dirname, join, posix, relative } from "node:path";
-import { replaceFile, temporaryNames } from "../../base/files/durable-file.js";
+import { replaceFile, temporaryName, temporaryNames, writeNew } from "../../base/files/durable-file.js";
 import { ignoreFileInGit } from "../../base/files/git-ignore.js";
 import { ifThere } from "../../base/files/if-there.js";
 import { QuorateError } from "../../base/errors/errors.js";
-import { backupOf, defaultVault } from "../../cluster-file/backup-spec.js";
+import { defaultVault } from "../../cluster-file/backup-spec.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { platformKeeps } from "../../platforms/of-cluster.js";
 import { pkiFolder } from "../../adapters/pki/files.js";
 import { removeStrayKeys } from "../../adapters/pki/stray-keys.js";
 import { bundleText, type RecordsEntry } from "../../adapters/records/bundle.js";
 import { isCaKey, withoutCaKeys } from "../../adapters/records/ca-keys.js";
-import { seal, type Lock } from "../../adapters/records/seal.js";
+import { personalEntries } from "../../adapters/records/personal-entries.js";
+import { encrypterFor, seal, type Lock } from "../../adapters/records/seal.js";
+import type { AuthorityOptions } from "../../adapters/pki/ca.js";
+import { actorOf } from "../../world/actor.js";
+import { vaultsInRecords } from "./carry-over.js";
+import { demandPersonalCertificates, personalParts, type PersonalCertificate } from "./personal-export.js";
 
-export interface ExportOptions {
+export interface ExportOptions extends Pick<AuthorityOptions, "passphrase" | "warn"> {
   readonly lock: Lock;
   /** Leave out the private keys of the cluster's own CAs: the recipient can operate, but not sign. */
-  readonly withoutCaKey: boolean;
+  readonly withoutCaKey?: boolean | undefined;
+  /** The person or runner who gets a certificate of their own, and no other key that opens etcd. */
+  readonly for?: string | undefined;
+  /** With `for`: include the CA's key. */
+  readonly withCaKey?: boolean | undefined;
   /** Milliseconds since the epoch. */
   readonly now: number;
   /** Absolute path of the file to write, mode 0600; undefined: nothing is written, only the text is returned. */
@@ -32,26 +40,32 @@ export interface Exported {
   readonly hasCaKey: boolean;
   /** Files that the cluster file names but the export does not include; relative if they are below its folder. */
   readonly outside: readonly string[];
+  /** The certificate that was issued; only with `for`. */
+  readonly person?: PersonalCertificate;
 }
 
-/** @throws QuorateError E_STATE_ABSENT when there are no records of the cluster here, E_USAGE */
-export async function exportRecords(spec: Spec, { lock, withoutCaKey, now, path }: ExportOptions): Promise<Exported> {
-  const vaults = backupOf(spec).to.flatMap(({ kind, path }) =>
-    kind === "folder" ? relative(spec.stateDir, path) : [],
-  );
+/**
+ * @throws QuorateError E_STATE_ABSENT when there are no records of the cluster here, E_USAGE; with `for` also
+ * E_CLIENT_NAME, E_CA_KEY_ABSENT and E_CA_PASSPHRASE
+ */
+export async function exportRecords(spec: Spec, options: ExportOptions): Promise<Exported> {
+  const { lock, now, path } = options;
+  checkExportOptions(spec, options);
   await removeStrayKeys(pkiFolder(spec));
-  const all = await entriesBelow(spec.stateDir, "", [...left, ...vaults]);
+  const all = await entriesOf(spec);
   if (all.length === 0)
     throw new QuorateError("E_STATE_ABSENT", `there are no records of ${spec.name} in ${spec.stateDir}`, {
       where: spec.stateDir,
     });
-  const entries = withoutCaKey ? withoutCaKeys(spec, all) : all;
+  const personal = options.for === undefined ? undefined : await forPerson(spec, options.for, options);
+  const entries = personal?.entries ?? (options.withoutCaKey === true ? withoutCaKeys(spec, all) : all);
+  const { operator, machine } = actorOf(spec);
   const hasCaKey = entries.some((entry) => isCaKey(spec, entry));
   const bundle = {
     format: "quorate-state-1" as const,
     cluster: spec.name,
     exportedAt: new Date(now).toISOString(),
-    exportedBy: `${userInfo().username}@${hostname()}`,
+    exportedBy: `${operator}@${machine}`,
     clusterFile: await readFile(spec.file, "utf8"),
     ...{ hasCaKey, entries },
   };
@@ -60,8 +74,43 @@ export async function exportRecords(spec: Spec, { lock, withoutCaKey, now, path 
     await ignoreFileInGit(path);
     await replaceFile(path, text);
   }
-  return { text, entries: entries.length, hasCaKey, outside: filesOutside(spec) };
+  const outside = filesOutside(spec);
+  return { text, entries: entries.length, hasCaKey, outside, ...(personal && { person: personal.certificate }) };
 }
+
+/** @throws QuorateError E_USAGE */
+export function checkExportOptions(
+  spec: Spec,
+  options: Pick<ExportOptions, "for" | "withCaKey" | "withoutCaKey">,
+): void {
+  if (options.withCaKey === true && options.withoutCaKey === true)
+    throw new QuorateError("E_USAGE", "--with-ca-key and --without-ca-key exclude each other");
+  if (options.for !== undefined) demandPersonalCertificates(spec);
+  else if (options.withCaKey === true)
+    throw new QuorateError("E_USAGE", "--with-ca-key needs --for; without that, an export has every key");
+}
+
+async function forPerson(
+  spec: Spec,
+  name: string,
+  { lock, path, now, withCaKey = false, passphrase, warn }: ExportOptions,
+): Promise<{ readonly entries: RecordsEntry[]; readonly certificate: PersonalCertificate }> {
+  // A certificate that nobody gets would end the wait of a change of the CA for this person.
+  await encrypterFor(lock);
+  if (path !== undefined) await demandWritable(path);
+  const options = { passphrase, warn, clock: { now: () => now } };
+  const { certificate, ...parts } = await personalParts(spec, { name, hasCaKey: withCaKey }, options);
+  return { certificate, entries: personalEntries(spec, await entriesOf(spec), parts) };
+}
+
+async function demandWritable(path: string): Promise<void> {
+  if ((await ifThere(stat(path)))?.isDirectory() === true) throw new QuorateError("E_USAGE", `${path} is a directory`);
+  const trial = temporaryName(path);
+  await writeNew(trial, "\n").finally(() => rm(trial, { force: true }));
+}
+
+const entriesOf = (spec: Spec): Promise<RecordsEntry[]> =>
+  entriesBelow(spec.stateDir, "", [...left, ...vaultsInRecords(spec)]);
 
 /** Not exported: data of local members, programs, snapshots and vaults, which are large, and notes about vaults. */
 const left = ["members", "bin", "snapshots", defaultVault, "backup-notes"];

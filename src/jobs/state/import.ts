@@ -10,6 +10,10 @@ import { parseSpec, readNamed } from "../../cluster-file/load.js";
 import { decodeText } from "../../cluster-file/text/document.js";
 import { parseBundle, type RecordsBundle } from "../../adapters/records/bundle.js";
 import { unseal, type Key } from "../../adapters/records/seal.js";
+import { ownCertificateIn, personIn } from "../../adapters/pki/person.js";
+import { parseCertificate } from "../../base/tls/parse.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import { carryOver } from "./carry-over.js";
 
 export interface ImportOptions {
   readonly content: Uint8Array;
@@ -32,6 +36,8 @@ export interface Imported {
   readonly stateDir: string;
   readonly movedTo: string | undefined;
   readonly hasCaKey: boolean;
+  /** The name in this machine's certificate, if the export was made for a person. */
+  readonly person?: string;
   readonly wroteClusterFile: boolean;
   readonly clusterFileDiffers: boolean;
   /** Absolute paths that the cluster file names, and that this machine does not have. */
@@ -57,11 +63,13 @@ export async function importRecords(options: ImportOptions): Promise<Imported> {
       next: "import it in another directory, or name its cluster file with --file",
     });
   const { stateDir } = spec;
-  const movedTo = await placeRecords(bundle, stateDir, options);
+  const movedTo = await placeRecords(bundle, spec, options);
+  const person = personIn(certificateIn(bundle))?.name;
   if (here === undefined) await replaceFile(clusterFile, bundle.clusterFile, 0o644);
   const { cluster, exportedAt, exportedBy, hasCaKey } = bundle;
   return {
     ...{ cluster, exportedAt, exportedBy, stateDir, movedTo, hasCaKey },
+    ...(person !== undefined && { person }),
     wroteClusterFile: here === undefined,
     clusterFileDiffers: here !== undefined && here !== bundle.clusterFile.replace(/^\uFEFF/, ""),
     missing: [...named].filter((path) => !existsSync(path)),
@@ -72,16 +80,16 @@ const readClusterText = (cwd: string, file: string): string => decodeText(readNa
 
 /**
  * Put the records on this machine, completely or not at all.
- * @param stateDir absolute path of the folder where this machine's cluster file keeps its records
  * @param replace move existing records aside, to a name with the time
  * @returns where existing records were moved to; undefined when there were none
  * @throws QuorateError E_STATE_EXISTS
  */
 async function placeRecords(
   bundle: RecordsBundle,
-  stateDir: string,
+  spec: Spec,
   { replace, now }: { readonly replace: boolean; readonly now: number },
 ): Promise<string | undefined> {
+  const { stateDir } = spec;
   const there = (await ifThere(readdir(stateDir))) ?? [];
   const isThere = there.length > 0;
   if (there.includes("members"))
@@ -89,7 +97,7 @@ async function placeRecords(
       where: stateDir,
       next: "import into another directory, or destroy that cluster first",
     });
-  if (isThere && !replace)
+  if (isThere && !replace && !isUpdate(bundle, spec))
     throw new QuorateError("E_STATE_EXISTS", `there are records of ${bundle.cluster} in ${stateDir} already`, {
       where: stateDir,
       next: "check whether the records in that directory are newer than the state file; to import the file anyway, add --replace, which moves the existing records aside and deletes nothing",
@@ -98,6 +106,7 @@ async function placeRecords(
   const fresh = temporaryName(stateDir);
   try {
     await writeAll(bundle, fresh);
+    if (isThere) await carryOver(spec, fresh);
     const movedTo = isThere ? `${stateDir}.replaced-${new Date(now).toISOString().replace(/[:.]/g, "-")}` : undefined;
     if (movedTo === undefined) await rm(stateDir, { recursive: true, force: true });
     else await rename(stateDir, movedTo);
@@ -108,6 +117,22 @@ async function placeRecords(
   } finally {
     await rm(fresh, { recursive: true, force: true });
   }
+}
+
+/** A later certificate for the person whose records are here. The CA's key is moved aside only on request. */
+function isUpdate(bundle: RecordsBundle, spec: Spec): boolean {
+  const [present = "", next = ""] = [ownCertificateIn(spec), certificateIn(bundle)];
+  const person = personIn(present);
+  if (person === undefined || person.hasCaKey || person.name !== personIn(next)?.name) return false;
+  const startOf = (pem: string): number => Date.parse(parseCertificate(pem).validFrom);
+  return next !== present && startOf(next) >= startOf(present);
+}
+
+/** The certificate with which the imported records connect, in PEM. */
+function certificateIn({ entries }: RecordsBundle): string | undefined {
+  const live = entries.find(({ path }) => path === "pki/client/live");
+  const file = live && "link" in live && entries.find(({ path }) => path === `pki/client/${live.link}/root.pem`);
+  return file && "base64" in file ? Buffer.from(file.base64, "base64").toString() : undefined;
 }
 
 async function writeAll({ entries }: RecordsBundle, folder: string): Promise<void> {
