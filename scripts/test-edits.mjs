@@ -7,4 +7,5 @@ const namesLives = args.includes("--only") && !args[args.indexOf("--only") + 1]?
 
 install();
 await import("../test/support/typescript-loader.mjs");
-await import(args.includes("--lives") || namesLives ? "../test/edits/lives/main.ts" : "../test/edits/main.ts");
+if (args.includes("--team")) await import("../test/edits/team/main.ts");
+else await import(args.includes("--lives") || namesLives ? "../test/edits/lives/main.ts" : "../test/edits/main.ts");

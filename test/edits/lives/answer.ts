@@ -113,7 +113,7 @@ function documentsIn(json: string): Document[] {
 export async function answerOf(
   child: ChildProcess,
   words: readonly string[],
-  transcript: Transcript,
+  transcript: Pick<Transcript, "note" | "directory" | "seconds">,
   onEvent: (event: Document) => void,
 ): Promise<Answer> {
   const [lines, errors, documents]: [string[], string[], Document[]] = [[], [], []];

@@ -32,7 +32,7 @@ export interface Circumstances {
 }
 
 /** No command takes so long in this lab unless it waits for something that will not come. */
-const limitSeconds = 300;
+export const limitSeconds = 300;
 
 /** The time in which a cluster may still elect a leader after a command has ended. */
 export const electionSeconds = 10;
@@ -180,7 +180,7 @@ export class Commands {
   }
 }
 
-function restoredSpan({ documents }: Answer): Span | undefined {
+export function restoredSpan({ documents }: Answer): Span | undefined {
   const said = documents.find(({ type }) => type === "restore");
   return said === undefined ? undefined : { after: Number(said.revision), before: Number(said.bumpedTo) };
 }

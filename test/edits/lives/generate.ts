@@ -27,7 +27,7 @@ export const operationKinds = Object.keys(drawOperation) as readonly Operation["
 export const faultKinds: readonly Fault["kind"][] = ["full", "low", "read-only", "slow", "reboot", "hand", "kill"];
 
 /** Deals every card once before it deals one again, so that even one life has most of them. */
-function dealer<Card>(dice: Dice, cards: readonly Card[]): () => Card {
+export function dealer<Card>(dice: Dice, cards: readonly Card[]): () => Card {
   let left: Card[] = [];
   return () => {
     if (left.length === 0) left = [...cards];

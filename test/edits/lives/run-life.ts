@@ -28,7 +28,7 @@ async function begin(scene: Scene, commands: Commands, operator: Operator): Prom
   return commands.writer;
 }
 
-async function keepEvidence(site: Site, { directory }: Transcript): Promise<void> {
+export async function keepEvidence(site: Site, { directory }: Transcript): Promise<void> {
   const script = "df -m; systemctl cat etcd; ls -l /var/lib /mnt/*; journalctl --unit=etcd --lines=150 --no-hostname";
   for (const host of site.usedHosts.filter(({ isUp }) => isUp))
     writeFileSync(join(directory, `${host.address}.txt`), await host.exec(script).then(({ stdout }) => stdout, String));

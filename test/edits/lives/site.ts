@@ -15,6 +15,8 @@ import { application } from "./clients.js";
 import { clusterName, disks, edited, memberAt, urlOf, type LifeFile, type Member } from "./cluster-file.js";
 import { seats, type Life, type Seat, type Turn } from "./life.js";
 
+type Traits = Pick<Life, "data" | "lacksAuth">;
+
 export type Desk = "operator" | "colleague";
 
 /** A certificate that `quorate certs issue` has written, with its key and its CAs. */
@@ -40,7 +42,7 @@ export class Site {
   private constructor(
     readonly lab: Lab,
     private readonly build: string,
-    life: Life,
+    life: Traits,
   ) {
     const members = seats.map((seat) => memberAt(`etcd-${seat}`, lab.hosts[seat]!.address));
     this.file = edited(
@@ -58,8 +60,13 @@ export class Site {
   }
 
   /** No host runs yet. */
-  static async of(life: Life, build: string): Promise<Site> {
-    const length = life.turns.reduce((sum, turn) => sum + sparesFor(turn), seats.length);
+  static of(life: Life, build: string): Promise<Site> {
+    const spares = life.turns.reduce((sum, turn) => sum + sparesFor(turn), 0);
+    return Site.withSpares(spares, life, build);
+  }
+
+  static async withSpares(spares: number, life: Traits, build: string): Promise<Site> {
+    const length = seats.length + spares;
     // No address is the beginning of another one.
     const hosts = Array.from({ length }, (_, at) => ({ name: `h${at}`, address: `10.64.3.${100 + at}` }));
     return new Site(await createLab({ hosts, startsOff: true, quickSsh: true }), build, life);
@@ -118,9 +125,16 @@ export class Site {
   }
 
   startQuorate(words: readonly string[], desk: Desk): ChildProcess {
+    return this.startIn(this.directoryOf(desk), words);
+  }
+
+  /** @param hostname of the machine on which quorate believes to run; by default, this machine's */
+  startIn(cwd: string, words: readonly string[], hostname?: string): ChildProcess {
+    const rename = 'echo "$0" >/proc/sys/kernel/hostname && exec "$@"';
+    const named = hostname === undefined ? [] : ["unshare", "--uts", "sh", "-c", rename, hostname];
     const env = { QUORATE_CACHE: join(labFolder, "quorate-cache"), ...plainOutput };
     const main = join(this.build, "dist", "cli", "main.js");
-    return this.lab.start([process.execPath, main, ...words], { cwd: this.directoryOf(desk), env });
+    return this.lab.start([...named, process.execPath, main, ...words], { cwd, env });
   }
 
   /** Each call is a new process, and so a new connection. */

@@ -1,0 +1,62 @@
+/** Switches a host off, or puts it back to the disk of its first day in the cluster. */
+import { join } from "node:path";
+import { must } from "../../lab/execute.js";
+import type { LabHost } from "../../lab/host.js";
+import type { Member } from "../lives/cluster-file.js";
+import type { Seat } from "../lives/life.js";
+import { etcdOn } from "../lives/processes.js";
+import type { Fault } from "./life.js";
+import type { Team } from "./team.js";
+
+/** All that etcd and quorate write on a host, except the binaries, which never change in a life. */
+const copyState = `set -e
+for path in etc var/lib; do rm -rf "$2/$path"; mkdir -p "$2/$path"; cp -a --sparse=always "$1/$path/." "$2/$path"; done`;
+
+export class Faults {
+  /** The fault that nobody has mended yet. */
+  present: { readonly member: Member; readonly lacksSignatures: boolean } | undefined;
+  /** For each host with a kept disk, what the CA had signed for the hosts by then. */
+  readonly #kept = new Map<LabHost, string>();
+
+  constructor(private readonly team: Team) {}
+
+  /** Like the snapshot of a virtual machine, this pauses etcd for a moment. A host keeps its first one. */
+  async keepDisk(seat: Seat): Promise<void> {
+    const host = this.team.site.hostOf(this.team.site.memberIn(seat));
+    if (this.#kept.has(host)) return;
+    this.#kept.set(host, this.#signatures());
+    const pid = etcdOn(host)!;
+    process.kill(pid, "SIGSTOP");
+    await must(["sh", "-c", copyState, "sh", host.root, imageOf(host)]).finally(() => process.kill(pid, "SIGCONT"));
+  }
+
+  async strike({ kind, seat }: Fault): Promise<void> {
+    const { site, certificates, transcript, judge } = this.team;
+    const member = site.memberIn(seat);
+    const host = site.hostOf(member);
+    transcript.note(`fault: ${kind}, on the host of ${member.name}, ${host.address}`);
+    this.present = { member, lacksSignatures: kind === "older-disk" && this.#kept.get(host) !== this.#signatures() };
+    await host.powerLoss();
+    if (kind === "older-disk") {
+      await must(["sh", "-c", copyState, "sh", imageOf(host), host.root]);
+      certificates.forgetRefusalsOf(host);
+      await host.boot({ awaitsUnits: false });
+    }
+    if (!(await judge.servesClients(30))) throw new Error("the other two members do not serve");
+  }
+
+  async switchOn(): Promise<void> {
+    const host = this.present && this.team.site.hostOf(this.present.member);
+    if (host === undefined || host.isUp) return;
+    this.team.transcript.note(`fault: ${host.address} is switched on`);
+    await host.boot({ awaitsUnits: false });
+  }
+
+  #signatures(): string {
+    const { certificates, site } = this.team;
+    const revoked = certificates.all.filter(({ revocation }) => revocation !== "none");
+    return JSON.stringify([certificates.newestAuthority, site.file.tls, revoked.length]);
+  }
+}
+
+const imageOf = (host: LabHost): string => join(host.folder, "first-day");
