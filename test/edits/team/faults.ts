@@ -45,11 +45,20 @@ export class Faults {
     if (!(await judge.servesClients(30))) throw new Error("the other two members do not serve");
   }
 
-  async switchOn(): Promise<void> {
+  /** @returns whether the sick host was off */
+  async switchOn(): Promise<boolean> {
     const host = this.present && this.team.site.hostOf(this.present.member);
-    if (host === undefined || host.isUp) return;
+    if (host === undefined || host.isUp) return false;
     this.team.transcript.note(`fault: ${host.address} is switched on`);
     await host.boot({ awaitsUnits: false });
+    return true;
+  }
+
+  /** A disk from before a restore has another cluster, which quorate leaves to a person to stop. */
+  async stopEtcd(): Promise<void> {
+    const host = this.team.site.hostOf(this.present!.member);
+    this.team.transcript.note(`operator: stops etcd on ${host.address}`);
+    await host.must("systemctl stop etcd");
   }
 
   #signatures(): string {

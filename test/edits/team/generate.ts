@@ -97,6 +97,15 @@ const fixedLives: Readonly<Record<string, Omit<TeamLife, "id">>> = {
       { actor: "backup", operation: backup },
     ],
   },
+  /** One host with a disk from before a change of the CA must not lock out the machine that has the new one. */
+  "older-ca": {
+    keyHolders: [],
+    hasCrl: false,
+    turns: [
+      { actor: "laptop", operation: { kind: "rotate-ca", clients: "dropped" } },
+      { actor: "laptop", operation: issue, fault: { kind: "older-disk", seat: 0, mender: "laptop" } },
+    ],
+  },
   gate: {
     keyHolders: [],
     hasCrl: true,

@@ -23,6 +23,11 @@ describe("the judge of a refusal", () => {
     expect(reasonFor(refusal({ code: "E_LIST_FOREIGN" }), { ...calm, ...facts })).toBeUndefined();
   });
 
+  test("does not let a sick member excuse the claim that the newest records are old", () => {
+    const answer = refusal({ code: "E_TRUST_REPLACED", member: "etcd-1" });
+    expect(reasonFor(answer, { ...calm, sickMember: ["etcd-1"] })).toBeUndefined();
+  });
+
   test("takes no warning for the reason of a refusal", () => {
     const answer = refusal({ code: "E_CA_KEY_ABSENT", severity: "warn" }, { code: "E_LIST_FOREIGN" });
     expect(reasonFor(answer, { ...calm, lacksNeededKey: true })).toBeUndefined();

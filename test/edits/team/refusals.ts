@@ -45,6 +45,8 @@ export function reasonFor(answer: Answer, facts: Circumstances): Reason | undefi
   if (facts.meetsOtherRun && (has("E_LOCKED") || has("E_CHANGED"))) return "locked";
   if (facts.hasOldCa && has("E_TRUST_REPLACED")) return "old CA";
   if (facts.lacksNeededKey && has("E_CA_KEY_ABSENT")) return "no key";
+  // These would have been accepted above if they were true, and a sick member does not make them so.
+  if (["E_LOCKED", "E_TRUST_REPLACED", "E_CA_KEY_ABSENT"].some(has)) return undefined;
   if (facts.sickMember.some((name) => mentions(text, name))) return "sick member";
   return facts.changesCa && has("E_CA_WAITS") ? "clients" : undefined;
 }

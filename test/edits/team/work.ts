@@ -88,9 +88,9 @@ export class Work {
     if (team.faults.present === undefined || this.mender === undefined) return undefined;
     let machine = team.changer ?? this.mender;
     this.mender = undefined;
-    await team.faults.switchOn();
+    const wasOff = await team.faults.switchOn();
     if (machine.certificate === undefined || team.isShutOut(machine)) await this.admit(machine);
-    else await auditCertificates(team);
+    else if (wasOff) await auditCertificates(team);
     const isRestoring = heldUp?.job.words[0] === "restore" && hasRun(heldUp.answer);
     let job = (isRestoring ? advisedJob(heldUp.answer) : undefined) ?? upJob();
     for (let repairs = 0; ;) {
@@ -108,6 +108,10 @@ export class Work {
       }
       if ((repairs += 1) > mostRepairs)
         throw new Complaint(`after ${mostRepairs} rounds of advice, ${[...ailments, wordsOf(last.answer)].join("; ")}`);
+      if (allReports(last.answer).some(({ code }) => code === "E_FOREIGN_ETCD")) {
+        await team.faults.stopEtcd();
+        continue;
+      }
       const advised = isThrough ? undefined : advisedJob(last.answer);
       job = advised ?? (ailments.length === 0 ? undefined : advisedJob(await machine.look(doctor))) ?? upJob();
     }
