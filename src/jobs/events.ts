@@ -11,6 +11,7 @@ import type { SetAside } from "../engine/copies/set-aside.js";
 import type { NoRepair, Repair } from "../engine/diagnosis/repair.js";
 import type { Plan, Problem } from "../engine/plan/plan.js";
 import type { PreparedRestore } from "../engine/plan/restoration.js";
+import type { Person } from "../adapters/pki/authority.js";
 import type { Revocation } from "../adapters/pki/revoke.js";
 import type { SkippedKey } from "../data/coordination/live-writes.js";
 import type { Round } from "./backup/options.js";
@@ -131,5 +132,5 @@ export type JobEvent =
   | { readonly type: "drill-left-out"; readonly leftOut: LeftOutDrill }
   /** What is done about a drill that was killed. */
   | { readonly type: "finishing-drill"; readonly text: string }
-  | { readonly type: "revoked"; readonly revocation: Revocation }
+  | { readonly type: "revoked"; readonly revocation: Revocation; readonly people?: readonly Person[] }
   | { readonly type: "lock-holders"; readonly holders: readonly HeldLock[] };

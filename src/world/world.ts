@@ -49,7 +49,7 @@ export interface ConnectedWorld extends ConnectionWorld, BackupWorld {
 }
 
 /** What a client has of an authority. It issues nothing. The members' certificates need the operator's records. */
-export interface ClientTrust extends Pick<Authority, "trusted">, Partial<Pick<Authority, "stored">> {
+export interface ClientTrust extends Pick<Authority, "trusted">, Partial<Pick<Authority, "stored" | "ownCertificate">> {
   /** undefined when there is neither a CA nor a client certificate. */
   storedClient(): Promise<ClientPem | undefined>;
 }

@@ -1,4 +1,5 @@
 import type { LeafCertificate } from "../../base/tls/certificate.js";
+import type { OwnCertificate } from "../../base/tls/own-certificate.js";
 import type { ListedClient } from "../../cluster-file/clients/listed-client.js";
 import { Secret } from "./secret.js";
 
@@ -50,6 +51,8 @@ export interface Authority {
   client(): Promise<ClientIdentity | undefined>;
   /** Like client(), but undefined when there is no certificate yet. Never issues one. */
   storedClient(): Promise<ClientIdentity | undefined>;
+  /** Absent, or undefined, unless quorate has issued the stored certificate for itself. Never issues one. */
+  ownCertificate?(): OwnCertificate | undefined;
   /** Whether members use a CRL. */
   revokes(): boolean;
   /** The CRL in DER: the stored one while it is fit, otherwise a new one. Idempotent. */

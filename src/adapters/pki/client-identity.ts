@@ -9,6 +9,7 @@ import { checkLeaf, clientNeeds } from "./check-given.js";
 import { verdictOn, type Requirement } from "./judge.js";
 import { issuePerson } from "./issue-person.js";
 import { issueSet } from "./leaf.js";
+import { ownCertificate } from "./own-certificate.js";
 import { peerProbe, storedPeerProbe } from "./peer-probe.js";
 import { certificatesIn, validityOf } from "./pem.js";
 import { ownPerson, personIn } from "./person.js";
@@ -71,9 +72,8 @@ export function clientIdentity(context: TrustContext): ClientPart {
     // A cluster that leaves a supplied CA gets its own one first. That begins a rotation, in which the stored pair stays.
     if (stored !== undefined && cas.desired.trusted() === undefined) await cas.desired.signer();
     if (stored !== undefined && (fit(stored) || isCaExpired())) return identity(await withTrusted(stored));
+    if (stored !== undefined && mustStay()) return identity(await withTrusted(stored));
     const person = ownPerson(spec);
-    if (stored !== undefined && person !== undefined && !mayRenewPersonal(stored))
-      return identity(await withTrusted(stored));
     const files = await (person === undefined
       ? issueSet({ root: rootProfile, probe: probeProfile(spec) }, { ...context, ca: cas.signing() })
       : issuePerson({ ...person, hasCaKey: true }, context));
@@ -81,10 +81,11 @@ export function clientIdentity(context: TrustContext): ClientPart {
     return identity(files);
   }
 
-  /** A revocation shuts the person out. Without the CA's key, the members say whether the certificate still serves. */
-  function mayRenewPersonal(files: SetFiles): boolean {
-    const [leaf] = certificatesIn(files["root.pem"] ?? "", folder);
-    return cas.signing().canSign() && !revokedSerials(context.folder).has(leaf?.serialNumber ?? "");
+  /** One that cannot be replaced here is still used, so that commands can say that the members refuse it. */
+  function mustStay(): boolean {
+    const own = ownCertificate(context);
+    if (own === undefined || own.canRenew) return false;
+    return own.person !== undefined || own.revokedAt !== undefined || Date.parse(own.notAfter) < nowOf(options);
   }
 
   /** Add the CAs that are trusted now to the stored pairs. The result is written only if `cas.json` exists. */

@@ -53,7 +53,8 @@ export function handshakeFacts(
     },
     async upcoming(sets, now) {
       const members = spec.members.map(async ({ name }) => [name, await leavesOf(name, sets, now)] as const);
-      const canSign = { desired: cas.desired.canSign(), former: cas.signing().canSign() };
+      const forPeers = peerCa?.canSign() !== false;
+      const canSign = { desired: cas.desired.canSign() && forPeers, former: cas.signing().canSign() && forPeers };
       const { list } = readRevocations(folder);
       const isClientIssued = tls.suppliedClient === undefined && canSign.desired;
       // quorate issues its own certificate again whenever the stored one is not fit.

@@ -5,9 +5,10 @@ import type { Authority, TrustMemory } from "./authority.js";
 import type { AuthorityOptions, Ca } from "./ca.js";
 import { succession, type Succession, type TrustContext } from "./ca-succession.js";
 import { clientIdentity } from "./client-identity.js";
-import { suppliedCa } from "./supplied.js";
+import { asHeld, suppliedCa } from "./supplied.js";
 import { memberSets } from "./member-sets.js";
 import { ownCa } from "./own-ca.js";
+import { ownCertificate } from "./own-certificate.js";
 import { pkiFolder } from "./files.js";
 import { rootsIn } from "./pem.js";
 import { revocations } from "./revocations.js";
@@ -17,7 +18,7 @@ import { handshakeFacts } from "./handshake-facts.js";
 
 /** The CA that the cluster file specifies. Writes nothing. */
 export const caOf = (spec: Spec, tls: TlsSpec, options: AuthorityOptions): Ca =>
-  tls.ca.kind === "given" ? suppliedCa(tls.ca, options) : ownCa(spec, tls, pkiFolder(spec), options);
+  tls.ca.kind === "given" ? suppliedCa(asHeld(spec, tls.ca), options) : ownCa(spec, tls, pkiFolder(spec), options);
 
 /** The desired CA, and former CAs while clients or members depend on them. */
 export const successionOf = (spec: Spec, tls: TlsSpec, options: AuthorityOptions): Succession =>
@@ -34,7 +35,7 @@ export function openAuthority(spec: Spec, options: AuthorityOptions = {}): Autho
   const { tls } = spec;
   if (tls === undefined) return plaintext(spec);
   const cas = successionOf(spec, tls, options);
-  const peerCa = tls.peerCa && suppliedCa(tls.peerCa, options);
+  const peerCa = tls.peerCa && suppliedCa(asHeld(spec, tls.peerCa), options);
   const context = { spec, tls, cas, peerCa, folder: pkiFolder(spec), options };
   const client = clientIdentity(context);
   const { profilesFor, readyFor, ...sets } = memberSets(context);
@@ -52,6 +53,7 @@ export function openAuthority(spec: Spec, options: AuthorityOptions = {}): Autho
     ...sets,
     ...handshakeFacts(context, { ...client, ...lists, profilesFor, readyFor }),
     storedClient: client.storedClient,
+    ownCertificate: () => ownCertificate(context),
     async client() {
       await (cleaning ??= clean());
       return client.client();

@@ -1,9 +1,11 @@
 /** The CA, certificates and keys that the operator supplies. quorate never writes to their files. */
 import type { KeyObject, X509Certificate } from "node:crypto";
+import { existsSync } from "node:fs";
 import { nowOf, signerOf, untilFailure, type AuthorityOptions, type Ca, type Signer } from "./ca.js";
 import { checkCa, checkLeaf, clientNeeds, memberNeeds } from "./check-given.js";
 import { caKey, demandPrivate, readKeyFile } from "./key-file.js";
 import { keyAbsent } from "./own-ca.js";
+import { ownPerson } from "./person.js";
 import { throwAny, collect } from "./problems.js";
 import { readCertificateFile } from "./supplied-pem.js";
 import { QuorateError } from "../../base/errors/errors.js";
@@ -14,8 +16,19 @@ export async function openCaKey(path: string, options: AuthorityOptions): Promis
   return caKey(await readKeyFile(path), path, options.passphrase);
 }
 
+interface CaFiles {
+  readonly cert: string;
+  readonly key: string | undefined;
+}
+
+/** A team shares its cluster file, which names the CA's key. On a person's machine, a missing one is no mistake. */
+export const asHeld = (spec: Spec, { cert, key }: CaFiles): CaFiles => ({
+  cert,
+  key: key !== undefined && !existsSync(key) && ownPerson(spec) !== undefined ? undefined : key,
+});
+
 /** @param files absolute paths */
-export function suppliedCa(files: { cert: string; key: string | undefined }, options: AuthorityOptions): Ca {
+export function suppliedCa(files: CaFiles, options: AuthorityOptions): Ca {
   async function open(): Promise<Signer> {
     if (files.key === undefined) throw keyAbsent(files.cert, undefined);
     const key = await openCaKey(files.key, options);
@@ -40,14 +53,14 @@ export async function checkSupplied(spec: Spec, options: AuthorityOptions = {}):
   const problems: QuorateError[] = [];
   let trusted: readonly X509Certificate[] | undefined;
   if (tls.ca.kind === "given") {
-    trusted = await checkSuppliedCa(tls.ca, problems, options);
+    trusted = await checkSuppliedCa(asHeld(spec, tls.ca), problems, options);
   } else if (hasSuppliedLeaves(tls) || tls.suppliedClient !== undefined) {
     const expected = "tls.ca: the CA that signed them";
     problems.push(
       new QuorateError("E_CERT_CHAIN", "certificates are supplied without their CA", { where: spec.file, expected }),
     );
   }
-  if (tls.peerCa !== undefined) await checkSuppliedCa(tls.peerCa, problems, options);
+  if (tls.peerCa !== undefined) await checkSuppliedCa(asHeld(spec, tls.peerCa), problems, options);
   for (const member of spec.members) {
     const pair = tls.supplied?.[member.name];
     if (pair !== undefined) problems.push(...(await checkLeaf(pair, memberNeeds(member), trusted, now)).problems);
@@ -59,7 +72,7 @@ export async function checkSupplied(spec: Spec, options: AuthorityOptions = {}):
 
 /** @param problems receives what is wrong with the certificates or the key @returns the certificates */
 async function checkSuppliedCa(
-  { cert, key }: { readonly cert: string; readonly key: string | undefined },
+  { cert, key }: CaFiles,
   problems: QuorateError[],
   options: AuthorityOptions,
 ): Promise<readonly X509Certificate[]> {

@@ -139,6 +139,10 @@ export const trustCodes = define({
     title: "a certificate expires soon and quorate cannot renew it",
     next: "ask the certificate's issuer to renew it, or copy the CA's private key to this machine so that quorate can renew it",
   },
+  E_CERT_REFUSED: {
+    title: "this machine's certificate gives no access",
+    next: "get a new certificate for this machine from whoever has the CA's key",
+  },
   E_CERT_EXPIRED: { title: "a certificate has expired", next: "have it renewed, or correct this machine's clock" },
   E_CERT_NOT_YET_VALID: {
     title: "a certificate is not valid yet",

@@ -1,9 +1,13 @@
 /** `quorate certs revoke NAME|SERIAL`. */
+import type { Person } from "../../adapters/pki/authority.js";
+import { quorateText } from "../../base/errors/instructions.js";
+import type { Spec } from "../../cluster-file/spec.js";
 import { startsMember } from "../../engine/plan/hazards/stop-effects.js";
 import { hasEnded } from "../../jobs/run/result.js";
 import type { JobEvent } from "../../jobs/events.js";
 import { revokeCertificate, type RevokeOptions } from "../../jobs/certs/revoke.js";
 import { problemLines } from "../../render/error-text.js";
+import { fitted } from "../../render/wrap.js";
 import { followChange } from "../follow-change.js";
 import type { SecretOptions } from "../secrets.js";
 import type { Session } from "../session.js";
@@ -17,7 +21,12 @@ export async function run(
   options: SecretOptions & ChangeOptions & Pick<RevokeOptions, "reason" | "acceptDowntime">,
 ): Promise<number> {
   const context = contextOf(session, options);
-  const following = followChange(session, context, { ...options, onEvent: (event) => print(session, event) });
+  const people: Person[] = [];
+  function onEvent(event: JobEvent): void {
+    if (event.type === "revoked") people.push(...(event.people ?? []));
+    print(session, event);
+  }
+  const following = followChange(session, context, { ...options, onEvent });
   const { reason, acceptDowntime } = options;
   const result = await revokeCertificate(context, { ...following, certificate, reason, acceptDowntime });
   const unrevoked = result.problems.filter(({ code }) => code === "E_REVOKE_NEEDED" || code === "E_STILL_CONNECTED");
@@ -25,7 +34,28 @@ export async function run(
   const restarts = result.plan.stages.some(({ steps }) => steps.some(startsMember));
   if (reason !== "key-compromise" && hasEnded(result) && !restarts)
     session.note("Open connections stay. To end them, add `--reason key-compromise`.");
+  const spec = await context.readSpec();
+  session.warn(
+    ...fitted(
+      people.flatMap((person) => remainsOf(spec, person)),
+      session.layout.width,
+    ),
+  );
   return printTrustProblems(session, result);
+}
+
+function remainsOf(spec: Spec, { name, hasCaKey }: Person): string[] {
+  const rotation = quorateText(
+    spec,
+    "certs",
+    "rotate-ca",
+    ...(spec.tls?.ca.kind === "given" ? ["--replace-supplied"] : []),
+  );
+  return [
+    ...(hasCaKey ? [`! ${name} has the CA's key, and can issue new certificates: change the CA with ${rotation}`] : []),
+    `! ${name} keeps any SSH login to the hosts, where the members' keys are: remove it`,
+    `! ${name} keeps the key that signs backups: take away any access to the backup locations`,
+  ];
 }
 
 function print(session: Session, event: JobEvent): void {

@@ -38,7 +38,7 @@ export async function run(session: Session, [file = ""]: readonly string[], opti
   if (done.clusterFileDiffers) session.note(`! ${session.file} differs from the exported one; it was not changed`);
   if (done.person !== undefined) session.print(`This machine connects with the certificate of ${done.person}.`);
   if (done.movedTo !== undefined)
-    session.print(`The earlier records are in ${done.movedTo}. Their backups and journals are in the new ones too.`);
+    session.print(`The earlier records are in ${done.movedTo}.`, "Their backups and journals stay in use.");
   if (!done.hasCaKey) session.note("! without the CA's key: certificates cannot be issued from this machine");
   for (const path of done.missing) session.note(`! ${session.file} names ${path}, which this machine does not have`);
   const plan = `${quorateText(invocationOf(session), "plan")} to compare with the hosts`;

@@ -60,6 +60,7 @@ export const verb: Verb = {
     else session.print(...membersTable(rows, connection, session.layout, wide));
     session.print(...fitted(unexpectedLines(unexpected), session.layout.width));
     for (const problem of report.overrides ?? []) session.print("", ...problemLines(problem, session.layout));
+    if (report.ownEnd !== undefined) session.print("", ...problemLines(report.ownEnd, session.layout));
     if (backup !== undefined) session.print("", latestLine(backup), ...trouble);
     session.print(...idleHealingLines(healing, session.layout), ...clientLines(report.clients, session.layout));
     return codeOfStatus(report);

@@ -12,18 +12,22 @@ export function endpointAfter({ status, message, kind, cause }: EtcdError): Endp
   const isDenied = refusals.some((refusal) => refusal === status) || refusalIn(message) !== undefined;
   if (isDenied && code !== failureCodes.notEtcd) return { state: "denied", why: message };
   const isLeaderless = cause instanceof Error && "isLeaderless" in cause && cause.isLeaderless === true;
+  const isAfterHandshake = cause instanceof Error && "isAfterHandshake" in cause && cause.isAfterHandshake === true;
   return {
     state: "silent",
     why: message,
     kind,
     ...(typeof code === "string" && { code }),
     ...(isLeaderless && { isLeaderless }),
+    ...(isAfterHandshake && { isAfterHandshake }),
   };
 }
 
 /** Returns why quorate and a listener have refused each other's TLS. The member behind it may well serve its clients. */
 export const tlsRefusalOf = (endpoint: EndpointObservation | undefined): string | undefined =>
-  endpoint?.state === "silent" && endpoint.kind === "tls" ? endpoint.why : undefined;
+  endpoint?.state === "silent" && (endpoint.kind === "tls" || endpoint.isAfterHandshake === true)
+    ? endpoint.why
+    : undefined;
 
 /** A login by password needs a leader, so this may be all that a member without one can say. */
 export const saysNoLeader = (endpoint: EndpointObservation | undefined): boolean =>

@@ -8,6 +8,7 @@ import type { DataIdentity } from "../../data/lineage/identity.js";
 import type { AuthObservation } from "./auth.js";
 import type { Endpoints } from "./health.js";
 import type { TrustAnchors, CrlCheck, CertificateCheck, InstalledCertificates } from "../../adapters/pki/authority.js";
+import type { OwnCertificate } from "../../base/tls/own-certificate.js";
 import type { ClientsObservation } from "./clients/client-observation.js";
 
 export interface Observation {
@@ -32,6 +33,8 @@ export interface Observation {
   readonly revokes?: boolean;
   /** Absent without TLS. */
   readonly trustAnchors?: TrustAnchors | undefined;
+  /** This machine's certificate; absent unless quorate has issued it. */
+  readonly own?: OwnCertificate | undefined;
   /** Absent when the file has no section `auth`. */
   readonly auth?: AuthObservation | undefined;
   /** The listed clients; absent when there are none, or they do not matter to the job. */
@@ -127,6 +130,8 @@ export type EndpointObservation =
       readonly code?: string;
       /** It has refused the login because it knows no leader. */
       readonly isLeaderless?: true;
+      /** It has closed the connection right after it saw quorate's certificate, as it does for one on its CRL. */
+      readonly isAfterHandshake?: true;
       readonly url?: string;
     }
   /** The member serves, but refuses its status to this user, because authentication is enabled. */

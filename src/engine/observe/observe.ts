@@ -218,13 +218,15 @@ export async function observeTrust(
   world: World,
   hosts: Observation["hosts"],
   now: number,
-): Promise<Pick<Observation, "trust" | "certificates" | "lists" | "caCopies" | "revokes" | "trustAnchors">> {
+): Promise<Pick<Observation, "trust" | "certificates" | "lists" | "caCopies" | "revokes" | "trustAnchors" | "own">> {
   if (spec.tls === undefined) return { trust: {} };
   const caCopies = spec.members.flatMap(({ name, paths: { caCopy = "" } }) => {
     const pem = reachableHost({ hosts }, name)?.certificates?.[caCopy];
     return pem === undefined ? [] : [[name, world.authority.fingerprints?.(pem) ?? []] as const];
   });
+  const own = world.authority.ownCertificate?.();
   return {
+    ...(own !== undefined && { own }),
     ...(caCopies.length > 0 && { caCopies: Object.fromEntries(caCopies) }),
     trust: judgeAll(spec, world, hosts, now),
     certificates: world.authority.describe?.(installedSets(spec, hosts), now),

@@ -5,6 +5,7 @@ import type { Facts } from "../observe/facts.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { goalFor } from "./goals/goals.js";
 import { expiryHazards } from "./hazards/expiry.js";
+import { shutOutHazards } from "./hazards/own-certificate.js";
 import { otherFilesHazards, ownershipHazards } from "./hazards/ownership.js";
 import { unfinishedHazards } from "./hazards/unfinished.js";
 import type { Goal, Problem } from "./plan.js";
@@ -46,6 +47,8 @@ export function hazards(context: HazardContext): Problem[] {
   if (unfinished.length > 0) return unfinished;
   const expired = expiryHazards(context);
   if (expired.length > 0) return expired;
+  const shutOut = shutOutHazards(context);
+  if (shutOut.length > 0) return shutOut;
   const problems = goal.hazards.flatMap((check) => check(context));
   return changesHosts ? withRefusals(problems, otherFilesHazards(context, goal, problems)) : problems;
 }

@@ -1,5 +1,5 @@
 /** What a finished plan does not reach of the state in the cluster file, with the reasons. */
-import { again, byHand, namesText, onlyIf, quorate, repeating, withBlank } from "../../base/errors/advice.js";
+import { again, byHand, joined, namesText, onlyIf, quorate, repeating, withBlank } from "../../base/errors/advice.js";
 import type { Instructions, Remedy } from "../../base/errors/remedy.js";
 import { generally } from "../../base/errors/instructions.js";
 import { adviceFor } from "../../platforms/of-cluster.js";
@@ -159,18 +159,36 @@ function trustUnmetGoals(request: PlanRequest, after: Facts, severity: Problem["
     // Each listed client has a problem of its own.
     if (waiting.length === 0) return [];
     const message = `${change} waits for clients with certificates of ${others.join(" and ")}: ${waiting.join(", ")}`;
-    const ca = request.spec.tls?.ca;
-    const advice = adviceFor(
-      request.spec,
-      ca?.kind === "given" && ca.key === undefined
-        ? byHand`give each a certificate from the new CA's owner, and run ${quorate("up", "--drop-old-ca")}`
-        : byHand`give each a new one with ${withBlank(quorate("certs", "issue", "NAME"))}, together with its ca.pem, and run ${quorate("up")} again; or go on without them with --drop-old-ca`,
-    );
+    const advice = adviceFor(request.spec, ...forWaiting(request, waiting));
     return [{ code: "E_CA_WAITS", member: undefined, message, severity: "degraded", ...advice }];
   }
   const late = unsettledMember(request, after);
   const message = `${change} needs every member${late === undefined ? "" : `, and waits for ${late}`}`;
   return [{ code: "E_CA_WAITS", member: late, message, severity }];
+}
+
+function forWaiting({ spec, trustAnchors }: PlanRequest, waiting: readonly string[]): Remedy[] {
+  const ca = spec.tls?.ca;
+  if (ca?.kind === "given" && ca.key === undefined)
+    return [byHand`give each a certificate from the new CA's owner, and run ${quorate("up", "--drop-old-ca")}`];
+  const issuing = withBlank(quorate("certs", "issue", "NAME"));
+  const people = waiting.filter((name) => trustAnchors?.waitingPeople?.includes(name));
+  if (people.length === 0)
+    return [
+      byHand`give each a new one with ${issuing}, together with its ca.pem, and run ${quorate("up")} again; or go on without them with --drop-old-ca`,
+    ];
+  const clients = waiting.filter((name) => !people.includes(name));
+  const exporting =
+    people.length === 1
+      ? quorate("state", "export", "--for", ...people)
+      : withBlank(quorate("state", "export", "--for", "NAME"));
+  return [
+    byHand`give ${namesText(people)} a new export from ${exporting}`,
+    ...(clients.length === 0
+      ? []
+      : [joined("; ", byHand`give ${namesText(clients)} a new certificate from ${issuing}, together with its ca.pem`)]),
+    byHand`run ${quorate("up")} again; or go on without them with --drop-old-ca`,
+  ];
 }
 
 /** Users and roles that a finished plan does not change, and why. @param severity of goals that are not reached */

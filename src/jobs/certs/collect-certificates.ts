@@ -13,6 +13,7 @@ import { servedCertificate } from "../../adapters/pki/served.js";
 import { readCertificateFile } from "../../adapters/pki/supplied-pem.js";
 import { platformKeeps } from "../../platforms/of-cluster.js";
 import { here, needsAttention, type CertificateRow, type Certificates } from "./certificate-rows.js";
+import { peopleRemarks } from "./people-remarks.js";
 import { observeHosts } from "../run/survey/observe-hosts.js";
 import { textOn } from "../../engine/observe/observation.js";
 import type { Endpoint, MemberSpec, Spec } from "../../cluster-file/spec.js";
@@ -49,7 +50,9 @@ export async function collectCertificates(spec: Spec, world: World): Promise<Cer
     .map((row) => withRevocation(row, revoked))
     .filter((row) => isAccepted(row, world.clock.now()));
   const current = rows.map((row) => withRevocation(row, revoked));
-  const issuedRemarks = [...current.filter(isLeftBehind).map(leftBehindRemark), ...replaced.map(replacedRemark)];
+  const ofPeople = await peopleRemarks(spec, world, current);
+  const ofClients = current.filter((row) => isLeftBehind(row) && !ofPeople.has(row.serial)).map(leftBehindRemark);
+  const issuedRemarks = [...ofPeople.values(), ...ofClients, ...replaced.map(replacedRemark)];
   return {
     rows: [...current, ...replaced],
     remarks: [...remarks, ...issuedRemarks, ...crlRemarks],
@@ -126,7 +129,10 @@ async function inStore(spec: Spec, { authority }: World): Promise<FoundCertifica
     }
   }
   const client = await authority.storedClient();
-  note(platformKeeps(spec, "certificates") ? "copy of healthcheck-client" : "client root", client?.cert);
+  note(
+    platformKeeps(spec, "certificates") ? "copy of healthcheck-client" : `client ${client?.person?.name ?? "root"}`,
+    client?.cert,
+  );
   note("peer probe", client?.probe?.cert);
   for (const { name, cert, isCurrent } of await issuedClients(spec)) if (isCurrent) note(`client ${name}`, cert);
   return certificates;

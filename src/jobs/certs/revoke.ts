@@ -14,6 +14,7 @@ import { whileLocked } from "../run/locking.js";
 import type { Allowances } from "../run/options.js";
 import { hasEnded, type ChangeResult } from "../run/result.js";
 import { findCertificates, type FoundCertificate } from "./collect-certificates.js";
+import { checkOwnCertificate, revokedPeople } from "./revoked-holders.js";
 import { shutOut } from "./shut-out.js";
 import { demandRealRun, type TrustOptions } from "./trust-options.js";
 import { unrecordedCertificates } from "./unrecorded-certificates.js";
@@ -34,11 +35,13 @@ export async function revokeCertificate(context: Context, options: RevokeOptions
   const { result, names, unrecorded } = await context.inWorld({ check: true }, async (spec, world) => {
     demandRealRun(options);
     demandTls(spec, context.file);
+    checkOwnCertificate(spec, certificate, context.options.warn);
     const text = `Revoke ${certificate}? This cannot be undone.`;
     await obtainConsent(options, { cluster: spec.name, text, plan: undefined, needsName: false });
     demandNotAborted(options);
     const revocation = await revoke(spec, world, certificate, { reason, passphrase: context.options.passphrase });
-    options.onEvent?.({ type: "revoked", revocation });
+    const people = await revokedPeople(spec, revocation, await world.authority.trusted());
+    options.onEvent?.({ type: "revoked", revocation, ...(people.length > 0 && { people }) });
     const planning = { downtime: options.acceptDowntime };
     const revoked = [...new Set([...revocation.added, ...revocation.already].map(({ name }) => name))];
     return {

@@ -4,7 +4,7 @@ import { refusalIn } from "../../adapters/etcd/keys/error-names.js";
 import { QuorateError, QuorateErrors, type ErrorCode } from "../../base/errors/errors.js";
 import { needsRecordedClient, specBehind, type Connection } from "../../cluster-file/connection.js";
 import type { ConnectionWorld } from "../../world/world.js";
-import { askForCause, isByHand } from "./explain-no-quorum.js";
+import { askForCause, askForRefusal, isByHand } from "./explain-no-quorum.js";
 
 type Failure = QuorateError | EtcdError;
 
@@ -17,10 +17,10 @@ export async function explainAccess<Thrown>(
   connection: Connection,
   api: Pick<ConnectionWorld, "cluster" | "authority" | "clock">,
 ): Promise<Thrown | QuorateError> {
-  if (!isByHand(connection)) return failure;
   const problems: readonly unknown[] = failure instanceof QuorateErrors ? failure.problems : [failure];
   const [suspect] = problems.filter(isSuspect);
   if (suspect === undefined) return failure;
+  if (!isByHand(connection)) return (await askForRefusal(suspect, connection, api).catch(() => undefined)) ?? failure;
   // Files that have become unreadable must not hide the failure.
   const client = await api.authority.storedClient().catch(() => undefined);
   if (client === undefined && (needsRecordedClient(connection) || connection.login?.ca !== undefined)) return failure;

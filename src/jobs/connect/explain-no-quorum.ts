@@ -3,6 +3,8 @@ import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
 import { specBehind, type Connection } from "../../cluster-file/connection.js";
 import type { Observed } from "../../engine/diagnosis/evidence/of-observation.js";
 import { explainCauses } from "../../engine/diagnosis/explain.js";
+import { tlsRefusalOf } from "../../engine/observe/failed-request.js";
+import type { Observation } from "../../engine/observe/observation.js";
 import { observeEndpoint, perMember } from "../../engine/observe/observe.js";
 import { observeAnswers } from "../../engine/diagnosis/verdict/observe-answers.js";
 import type { ConnectionWorld } from "../../world/world.js";
@@ -12,30 +14,43 @@ import { certificatesInPem } from "../../base/tls/parse.js";
 /** Milliseconds per request: the members have had their time, and a refusal comes at once. */
 const timeoutMs = 2_000;
 
+type Api = Pick<ConnectionWorld, "cluster" | "authority" | "clock">;
+
 /**
  * For a command that has only asked the members' API: any cause explains more than its failure does.
  * @returns the error to report; the same one unless it is E_NO_QUORUM and a cause is found
  */
-export async function explainSilence(
-  failure: unknown,
-  connection: Connection,
-  api: Pick<ConnectionWorld, "cluster" | "authority" | "clock">,
-): Promise<unknown> {
+export async function explainSilence(failure: unknown, connection: Connection, api: Api): Promise<unknown> {
   if (!isNoQuorum(failure)) return failure;
   return (await askForCause(failure, connection, api)) ?? failure;
 }
 
 /** Asks the members again. @returns an error that names the cause of the failure; undefined when none is found */
-export async function askForCause(
+export const askForCause = async (
   failure: Error,
   connection: Connection,
-  api: Pick<ConnectionWorld, "cluster" | "authority" | "clock">,
+  api: Api,
+): Promise<QuorateError | undefined> =>
+  withCause(failure, await observeAnswers(connection, api, await askAgain(connection, api), timeoutMs));
+
+/** For any command, which may know that members are lost. @returns undefined unless this machine is what they refuse */
+export async function askForRefusal(
+  failure: Error,
+  connection: Connection,
+  api: Api,
 ): Promise<QuorateError | undefined> {
+  const observation = await askAgain(connection, api);
+  const endpoints = Object.values(observation.etcd);
+  if (endpoints.some(({ state }) => state === "serving") || !endpoints.some(tlsRefusalOf)) return undefined;
+  const explained = await withCause(failure, await observeAnswers(connection, api, observation, timeoutMs));
+  return explained?.code === "E_CERT_REFUSED" ? explained : undefined;
+}
+
+async function askAgain(connection: Connection, api: Api): Promise<Observation> {
   const etcd = await perMember(connection.members, ({ client }) =>
     observeEndpoint(api.cluster.member(client.url), timeoutMs),
   );
-  const observation = { at: api.clock.now(), hosts: {}, trust: {}, etcd };
-  return withCause(failure, await observeAnswers(connection, api, observation, timeoutMs));
+  return { at: api.clock.now(), hosts: {}, trust: {}, etcd };
 }
 
 /**
@@ -80,13 +95,16 @@ async function withCause(failure: Error, evidence: Observed): Promise<QuorateErr
   const { spec: connection } = evidence;
   // The failure may speak of a quorum, about which nothing is known while quorate cannot ask.
   const isUnasked = causes.every(({ id, onlyQuorate }) => onlyQuorate === true || id === "no-answer");
-  const symptom = isByHand(connection) && isUnasked ? `quorate cannot ask ${connection.name}` : failure.message;
-  return new QuorateError(codeFor(ids, connection), `${symptom}. ${text}`, { ...instructions, cause: failure });
+  const code = codeFor(ids, connection);
+  const saysNothing = (isByHand(connection) && isUnasked) || code === "E_CERT_REFUSED";
+  const symptom = saysNothing ? `quorate cannot ask ${connection.name}` : failure.message;
+  return new QuorateError(code, `${symptom}. ${text}`, { ...instructions, cause: failure });
 }
 
 /** With a cluster file and its certificates, scripts expect E_NOT_SERVING for a refused login. */
 function codeFor(ids: readonly string[], connection: Connection): ErrorCode {
   if (ids.includes("ca-expired") || ids.includes("certificate-expired")) return "E_CERT_EXPIRED";
+  if (specBehind(connection) !== undefined && ids.includes("client-certificate")) return "E_CERT_REFUSED";
   if (isByHand(connection) && ids.includes("login-refused")) return "E_AUTH_REFUSED";
   return ids.includes("login-needs-quorum") ? "E_NO_QUORUM" : "E_NOT_SERVING";
 }

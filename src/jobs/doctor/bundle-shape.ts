@@ -62,6 +62,7 @@ const api = z.discriminatedUnion("state", [
     code: text.optional(),
     listener: text.optional(),
     hasLeader: flag.optional(),
+    isAfterHandshake: flag.optional(),
   }),
   object({
     state: z.literal("serving"),
@@ -223,6 +224,15 @@ const compared = optional({
 
 const login = optional({
   certificate,
+  own: object({
+    person: text.optional(),
+    notAfter: text,
+    isDue: flag,
+    revokedAt: text.optional(),
+    hasCaKey: flag,
+    canRenew: flag,
+    listDueBy: text.optional(),
+  }),
   user: text,
   isToken: flag,
   isOfFile: flag,

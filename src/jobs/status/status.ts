@@ -4,6 +4,7 @@ import { observeMembers } from "../../engine/observe/observe-members.js";
 import { observe } from "../../engine/observe/observe.js";
 import { observeVerdict, verdictOnMembers } from "../../engine/diagnosis/verdict/observe-answers.js";
 import { clientProblemsNow, type ClientsStatus } from "../../engine/plan/clients/client-problems.js";
+import { ownEndProblems } from "../../engine/plan/hazards/own-certificate.js";
 import { overrideProblems } from "../../engine/plan/overridden.js";
 import type { Problem } from "../../engine/plan/plan.js";
 import { knownClients } from "../run/survey/known-clients.js";
@@ -31,6 +32,8 @@ export interface Status {
   readonly clients?: ClientsStatus | undefined;
   /** Drop-ins and running processes that override the cluster file; undefined when there are none. */
   readonly overrides?: readonly Problem[] | undefined;
+  /** This machine's certificate ends soon; undefined when it does not, or is renewed here. */
+  readonly ownEnd?: Problem | undefined;
   /** The free space on each member's disks. A member whose host was not read has no entry. */
   readonly disks?: DisksByMember | undefined;
   /** The members of the cluster file, or else etcd's, under the names that the observation uses. */
@@ -57,7 +60,9 @@ export async function status(context: Context): Promise<Status> {
     const unknown = clients.filter(({ endpoints }) => endpoints === undefined).map(({ name }) => name);
     const hasClients = clients.length > 0 || hosts !== undefined;
     const overrides = overrideProblems(spec, observation);
+    const [ownEnd] = ownEndProblems(spec, observation);
     return {
+      ...(ownEnd !== undefined && { ownEnd }),
       verdict,
       observation,
       backup,

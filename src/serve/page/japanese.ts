@@ -231,6 +231,7 @@ export const japanese = {
   "host-unreachable": "ホストに到達できません",
   "bad-version": "重大な不具合のあるバージョン",
   "certificate-due": "証明書の更新時期",
+  "own-certificate-refused": "このマシンの証明書が拒否されています",
   "certificate-expiring": "証明書の期限切れ間近",
   "plan-overdue": "未適用の変更",
   "file-invalid": "クラスターファイルのエラー",

@@ -7,7 +7,7 @@ import type { TLSSocket } from "node:tls";
 import { EtcdError, type Through } from "../cluster.js";
 import { parseAddress, type Address } from "./address.js";
 import { dial, mayDialAgain, readyEvent, type TlsMaterial } from "./dial.js";
-import { closedEarly, connectFailure, deadlineError, notSent } from "./failure.js";
+import { afterHandshake, closedEarly, connectFailure, deadlineError, notSent } from "./failure.js";
 import { IdentityTime } from "./identity-time.js";
 import { firstSession } from "./redial.js";
 import { defaultTimeoutMs, Session, windowBytes, type Timeouts } from "./session.js";
@@ -187,13 +187,15 @@ function openSession(request: SessionRequest, isFirst = true): Promise<Session> 
       clearTimeout(timer);
       signal.removeEventListener("abort", closed);
     };
+    const hasShownCertificate = (): boolean =>
+      session !== undefined && address.secure && material?.cert !== undefined && !signal.aborted;
     const fail = (error: unknown): void => {
       if (done) return;
       end();
       session?.destroy();
       socket.destroy();
       if (isFirst && mayDialAgain(error)) resolve(openSession(request, false));
-      else reject(connectFailure(address.url, error));
+      else reject(connectFailure(address.url, hasShownCertificate() ? afterHandshake(error) : error));
     };
     const timer = setTimeout(() => {
       fail(notSent("unreachable", { url: address.url, reason: `no connection within ${timeouts.connect} ms` }));

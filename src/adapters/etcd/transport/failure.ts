@@ -35,6 +35,19 @@ export const coded = (code: string): Error => Object.assign(new Error(code), { c
 /** For a connection that closed without an error before the server responded. */
 export const closedEarly = (): Error => Object.assign(new Error("the connection was closed"), { code: "ECONNRESET" });
 
+/**
+ * etcd compares a client's certificate with its CRL after the handshake, and closes without an alert.
+ * @param error of a connection that had completed a handshake with a client certificate
+ */
+export function afterHandshake(error: unknown): unknown {
+  const { code } = error as CodedError;
+  if (code !== "ECONNRESET" && code !== "EPIPE") return error;
+  return Object.assign(new Error("the connection was closed after the TLS handshake"), {
+    code,
+    isAfterHandshake: true,
+  });
+}
+
 function kindOf(code: string): EtcdError["kind"] {
   if (code === "ECONNREFUSED") return "refused";
   if (code in constants.errno || nameLookup.has(code) || code.startsWith("ERR_HTTP2") || code === "")

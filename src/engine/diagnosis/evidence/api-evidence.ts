@@ -54,6 +54,8 @@ export interface Silence {
   readonly kind?: string | undefined;
   /** The code of the underlying error, such as CERT_HAS_EXPIRED or E_SSH_DENIED. */
   readonly code?: string | undefined;
+  /** It has closed the connection right after it saw quorate's certificate. */
+  readonly isAfterHandshake?: boolean | undefined;
   /** What a probe has found at the port, such as "peer-port". */
   readonly listener?: string | undefined;
   /** By its metrics, which are read when a login is not completed. */

@@ -34,12 +34,13 @@ export async function gatherLogin(
     if (endpoint?.state !== "silent" || endpoint.code !== failureCodes.loginStalled) return undefined;
     return saysNoLeader(endpoint) ? false : hasLeader(cluster.member(endpoint.url ?? client.url));
   });
-  const observed: Observed = { spec, observation, led, client: identity && { ca: identity.ca, cert: identity.cert } };
+  const client = identity && { ca: identity.ca, cert: identity.cert };
+  const observed: Observed = { spec, observation, led, client, own: authority.ownCertificate?.() };
   if (specBehind(spec) !== undefined) return observed;
   const listeners = await perMember(spec.members, async ({ name, client }) => {
     const endpoint = observation.etcd[name];
     if (endpoint?.state !== "silent" || !deservesProbe(endpoint, observation.etcd)) return undefined;
-    if (isFounder(endpoint)) return undefined;
+    if (isFounder(endpoint) || endpoint.isAfterHandshake === true) return undefined;
     return cluster.listenerAt?.(endpoint.url ?? client.url, probeMs);
   });
   return { ...observed, listeners };

@@ -1,9 +1,12 @@
 /** What only a cluster file, and quorate's own login, let it see. Types only. */
+import type { OwnCertificate } from "../../../base/tls/own-certificate.js";
 import type { CertificateEvidence } from "./api-evidence.js";
 
 /** How quorate logs in. */
 export interface LoginEvidence {
   readonly certificate?: CertificateEvidence | undefined;
+  /** What the records say about it, where quorate has issued it. */
+  readonly own?: OwnCertificate | undefined;
   /** The user that logs in with a password or a token. */
   readonly user?: string | undefined;
   readonly isToken?: boolean | undefined;

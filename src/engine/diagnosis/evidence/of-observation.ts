@@ -33,6 +33,7 @@ export interface Observed {
   readonly reads?: Readonly<Record<string, Read | undefined>>;
   /** quorate's own certificate and the CAs that it trusts, in PEM. */
   readonly client?: { readonly ca?: string | undefined; readonly cert?: string | undefined } | undefined;
+  readonly own?: LoginEvidence["own"];
   /** By member: the certificates that its listeners present, in PEM. */
   readonly served?: Readonly<Record<string, string>>;
   /** By member: what listens at its client URL, where its calls fail. */
@@ -80,11 +81,12 @@ export function evidenceOf(observed: Observed, verdict?: ClusterVerdict): Cluste
   };
 }
 
-export function loginOf({ spec, client }: Pick<Observed, "spec" | "client">): LoginEvidence {
+export function loginOf({ spec, client, own }: Pick<Observed, "spec" | "client" | "own">): LoginEvidence {
   const tls = specBehind(spec)?.tls;
   const hasOneCa = tls !== undefined && tls.peerCa === undefined;
   return {
     certificate: certificatesInPem(client?.cert).map(described)[0],
+    ...(own !== undefined && { own }),
     user: spec.login?.user?.name,
     isToken: spec.login?.user?.isToken,
     isOfFile: spec.file !== undefined,
@@ -157,8 +159,9 @@ function apiOf({ observation, reads, listeners, led }: Answers, name: string, ur
     return { state: "unseen", url, why: "quorate has no client certificate yet", kind: "not-asked" };
   if (endpoint.state === "denied") return { state: "denied", url, why: endpoint.why };
   if (endpoint.state === "serving") return statusOf(endpoint, url, reads[name]);
-  const { why, kind, code } = endpoint;
-  return { state: "silent", url, why, kind, code, listener: listeners?.[name], hasLeader: led?.[name] };
+  const { why, kind, code, isAfterHandshake } = endpoint;
+  const probed = { listener: listeners?.[name], hasLeader: led?.[name] };
+  return { state: "silent", url, why, kind, code, ...probed, ...(isAfterHandshake && { isAfterHandshake }) };
 }
 
 const ifReported = (value: bigint): number | undefined => (value > 0n ? Number(value) : undefined);

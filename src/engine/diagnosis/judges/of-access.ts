@@ -1,10 +1,9 @@
 /** Why quorate cannot ask members, which may serve all other clients. */
 import { failureCodes, type Listener } from "../../../adapters/etcd/cluster.js";
 import { refusalIn, type Refusal } from "../../../adapters/etcd/keys/error-names.js";
-import { byHand, joined, namesText, onlyIf, quorate, withBlank } from "../../../base/errors/advice.js";
+import { byHand, namesText, onlyIf, quorate } from "../../../base/errors/advice.js";
 import { catalogue } from "../../../base/errors/catalogue.js";
 import type { ErrorCode } from "../../../base/errors/errors.js";
-import type { Remedy } from "../../../base/errors/remedy.js";
 import { remediesOf } from "../../../base/errors/advised.js";
 import { isTimeout } from "../../observe/observation.js";
 import { userFlags } from "../evidence/access.js";
@@ -14,14 +13,7 @@ import type { LoginEvidence } from "../evidence/installation-evidence.js";
 import type { Judge } from "../finding.js";
 import { platformOf } from "../site-of.js";
 import { firstWhy, givenMembers, judgeBySight, namesIn, silentMembers, type Sighting } from "./of-observed.js";
-import { underExpiredCa } from "./tls/expiry.js";
-import { refusesQuorate } from "./tls/own-handshakes.js";
-import { timeText } from "./tls/refusals.js";
-
-const importRecords = withBlank(quorate("state", "import", "FILE"));
-
-/** quorate logs in with a copy of a certificate from a member's host. */
-const hasCopiedLogin = (evidence: ClusterEvidence): boolean => platformOf(evidence).certificatesOf !== undefined;
+import { clientCertificate, hasCopiedLogin, importRecords } from "./own-certificate.js";
 
 const noClientCertificate = judgeBySight({
   id: "no-client-certificate",
@@ -66,47 +58,6 @@ const sshLogin = judgeBySight({
       return [{ members, what, evidence: firstWhy(affected), remedies, onlyQuorate: true }];
     }),
 });
-
-const clientCertificate = judgeBySight({
-  id: "client-certificate",
-  texts: ["tls: bad certificate", "tls: certificate required"],
-  cause: "the members refuse quorate's client certificate, or it has none",
-  remedy: "use one of a CA that they trust",
-  sight(evidence) {
-    const affected = silentMembers(evidence).filter(refusesQuorate);
-    if (affected.length === 0 || underExpiredCa(evidence).length > 0) return [];
-    const members = namesIn(affected);
-    const common = { members, evidence: firstWhy(affected), onlyQuorate: true } as const;
-    const own = evidence.login?.certificate;
-    const hasFile = evidence.access.kind === "cluster-file";
-    if (own === undefined || own.notAfter >= evidence.at) {
-      const refusal = own || hasFile ? "refuses quorate's client certificate" : "requires a client certificate";
-      return [{ ...common, what: `etcd on ${namesText(members)} ${refusal}`, remedies: toBeAccepted(evidence) }];
-    }
-    const whose = hasCopiedLogin(evidence)
-      ? "healthcheck-client, with which quorate logs in,"
-      : "quorate's own client certificate";
-    const remedy: Remedy = hasFile ? { kind: "renew-certificates", members } : byHand`get a new one from its issuer`;
-    return [{ ...common, what: `${whose} expired on ${timeText(own.notAfter)}`, remedies: [remedy] }];
-  },
-});
-
-function toBeAccepted(evidence: ClusterEvidence): Remedy[] {
-  if (evidence.access.kind !== "cluster-file")
-    return [byHand`name a client certificate of a CA that the members trust, with --cert and --key`];
-  if (hasCopiedLogin(evidence))
-    return [
-      byHand`see the issuers with ${quorate("certs")}`,
-      onlyIf(
-        "the nodes have a new CA",
-        byHand`run ${quorate("certs", "renew")}, which also copies the nodes' client certificate to this machine again`,
-      ),
-    ];
-  return [
-    onlyIf("the CA was rotated from another machine", byHand`import the cluster's state file with ${importRecords}`),
-    joined("; ", byHand`${quorate("certs")} shows the issuers`),
-  ];
-}
 
 const loginRefused = judgeBySight({
   id: "login-refused",

@@ -7,6 +7,7 @@ import { adviceFor } from "../../../platforms/of-cluster.js";
 import { isPaused } from "../../observe/clients/client-facts.js";
 import type { Facts } from "../../observe/facts.js";
 import type { PlanRequest } from "../request.js";
+import { upWithKey } from "../hazards/own-certificate.js";
 import { phaseOf } from "../trust-phase.js";
 import { awaitedClients } from "./awaited-clients.js";
 import { safeUpdate } from "./client-stages.js";
@@ -142,6 +143,7 @@ function remedyForClient(scene: ClientScene, listed: ClientWithFacts, now: Facts
   const overrides = foreignOverrides(scene, own);
   if (overrides.length > 0)
     return byHand`the client uses the same certificate for the other etcd at ${overrides.join(", ")}, which may not accept quorate's files; give the client CAs and a certificate that work with both etcd clusters, and run ${up}`;
+  if (scene.observation.own?.person !== undefined && !scene.canIssue(now)) return upWithKey;
   if (scene.spec.tls !== undefined && !scene.canIssue(now))
     return byHand`have the CA's owner issue a certificate for clientAuth with the CN ${client.user}, put it on the host as ${client.paths.cert} and ${client.paths.key}, and run ${up}`;
   return byHand`bring the members back, or undo the edit of the cluster file that cuts this client off; then run ${up}`;

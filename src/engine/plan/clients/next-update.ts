@@ -76,11 +76,16 @@ function allowedByOverrides(scene: ClientScene, listed: ClientWithFacts, now: Fa
   };
 }
 
-function needsPair(scene: ClientScene, listed: ClientWithFacts, now: Facts): boolean {
-  if (scene.spec.tls === undefined || !scene.canIssue(now)) return false;
+const needsPair = (scene: ClientScene, listed: ClientWithFacts, now: Facts): boolean =>
+  scene.canIssue(now) && lackOfPair(scene, listed, now) !== undefined;
+
+/** Why a client is to get a new certificate, if there is a key to sign it with. "due": its present one still serves. */
+export function lackOfPair(scene: ClientScene, listed: ClientWithFacts, now: Facts): "due" | "unfit" | undefined {
+  if (scene.spec.tls === undefined) return undefined;
   const { state, issuer, user } = listed.own.files.certificate ?? {};
-  const isFit = state === "fit" && issuer === now.signing && user === listed.client.user;
-  return !isFit && allowedByOverrides(scene, listed, now).pair;
+  const isRight = issuer === now.signing && user === listed.client.user;
+  if ((isRight && state === "fit") || !allowedByOverrides(scene, listed, now).pair) return undefined;
+  return isRight && state === "due" ? "due" : "unfit";
 }
 
 function settingsUpdate(

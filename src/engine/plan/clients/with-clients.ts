@@ -1,17 +1,20 @@
 /** The rules, the hazard and the waits by which a goal looks after the listed clients. Without any, they do nothing. */
 import type { ErrorCode } from "../../../base/errors/errors.js";
+import { adviceFor } from "../../../platforms/of-cluster.js";
 import type { Facts } from "../../observe/facts.js";
 import { isLive, isVoter } from "../../observe/quorum.js";
 import { isClientStep } from "../../steps/kinds.js";
 import type { ClientCare } from "../goals/goal.js";
 import type { HazardCheck } from "../hazards.js";
-import type { Problem } from "../plan.js";
+import { upWithKey } from "../hazards/own-certificate.js";
+import { refuse, type Problem } from "../plan.js";
 import type { PlanRequest, Rule } from "../request.js";
 import { membersAt } from "../restoration.js";
 import { pauseApiServers, type ClientRule } from "./client-stages.js";
 import { waitOfStage, waitsOfCaChange, waitsOfRestarts } from "./client-waits.js";
 import { unfitClients } from "./listed-problems.js";
-import type { ClientScene } from "./scene.js";
+import { lackOfPair } from "./next-update.js";
+import { clientsIn, type ClientScene } from "./scene.js";
 import { nextWithoutStranding } from "./stranding.js";
 
 const sceneToChange = ({ clientScene }: PlanRequest): ClientScene | undefined =>
@@ -46,12 +49,25 @@ export const pauseForUndo: Rule = (request, now) =>
   membersAt(request, now, "checked").length > 0 ? optionally(pauseApiServers)(request, now) : undefined;
 
 /** An unfit client refuses a change, but not a run that brings a voter back. */
-export const unfitClientHazards: HazardCheck = ({ request, facts }) => {
-  const isRepair = Object.values(facts.members).some((member) => isVoter(member) && !isLive(member));
-  return sceneToChange(request) === undefined || (isRepair && facts.formed !== "no")
-    ? []
-    : unfitClients(facts, "refuse");
+export const unfitClientHazards: HazardCheck = ({ request, facts }) =>
+  sceneToChange(request) === undefined || isRepair(facts) ? [] : unfitClients(facts, "refuse");
+
+/** So does a client that needs a certificate, on the machine of a person who cannot sign one. */
+export const unsignedClientHazards: HazardCheck = ({ spec, request, facts, observation }) => {
+  const scene = sceneToChange(request);
+  if (scene === undefined || observation.own?.person === undefined || scene.canIssue(facts) || isRepair(facts))
+    return [];
+  return clientsIn(spec, facts).flatMap((listed): Problem[] => {
+    const { client, own } = listed;
+    if (own.state === "unknown" || own.obstacle !== undefined || lackOfPair(scene, listed, facts) !== "unfit")
+      return [];
+    const message = `${client.name} needs a new certificate, and the CA's key is not on this machine`;
+    return [{ ...refuse("E_CA_KEY_ABSENT", undefined, message, adviceFor(spec, upWithKey)), client: client.name }];
+  });
 };
+
+const isRepair = ({ members, formed }: Facts): boolean =>
+  formed !== "no" && Object.values(members).some((member) => isVoter(member) && !isLive(member));
 
 /** @param ofMembers the goal's rules @returns these, kept from stranding a client, and then the clients' own */
 export function rulesWithClients(

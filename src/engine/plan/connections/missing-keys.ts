@@ -2,6 +2,7 @@
 import { byHand, quorate } from "../../../base/errors/advice.js";
 import { adviceFor } from "../../../platforms/of-cluster.js";
 import { replacesCertificates, type Step } from "../../steps/kinds.js";
+import { upWithKey } from "../hazards/own-certificate.js";
 import { refuse, type Plan, type Problem } from "../plan.js";
 import type { TlsContext } from "./simulate.js";
 
@@ -21,6 +22,10 @@ function caKeyOf(step: Step, context: TlsContext): Problem | undefined {
   const signer = signerFor(step, context);
   if (signer === undefined || context.outlook.canSign[signer]) return undefined;
   const needs = `${step.member} needs ${step.kind === "put-list" ? "a new CRL" : "new certificates"}`;
+  const lack = `${needs}, and the CA's key is not on this machine`;
+  const { own } = context.observation;
+  if (own?.person !== undefined && !own.hasCaKey)
+    return refuse("E_CA_KEY_ABSENT", step.member, lack, adviceFor(context.spec, upWithKey));
   if (signer === "former") {
     const message = `${needs} before the members trust the new CA, and the key of the former CA is not on this machine`;
     const remedy = byHand`put \`tls.ca\` back, and run ${quorate("up")} for the other changes; then change the CA`;
@@ -30,7 +35,7 @@ function caKeyOf(step: Step, context: TlsContext): Problem | undefined {
     step.kind === "put-list"
       ? "copy the CA's private key to this machine, or set `tls.revocation` to false, which makes revoked certificates valid again"
       : undefined;
-  return refuse("E_CA_KEY_ABSENT", step.member, `${needs}, and the CA's key is not on this machine`, next);
+  return refuse("E_CA_KEY_ABSENT", step.member, lack, next);
 }
 
 /** @returns undefined when the step installs nothing that has yet to be signed */

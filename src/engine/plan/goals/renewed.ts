@@ -1,3 +1,4 @@
+import { dueHazards } from "../hazards/own-certificate.js";
 import { ownerHazards, unitHazards } from "../hazards/places.js";
 import { reachHazards } from "../hazards/reach.js";
 import { foreignListLeft, tlsOffHazards, trustHazards } from "../hazards/trust.js";
@@ -30,7 +31,7 @@ export const renewed: GoalKind<"renewed"> = {
   goal: "renewed",
   rules: [renew, listNext],
   clients: { rules: [forClients(updateClients("certificate"))], updates: "certificate" },
-  hazards: [unitHazards, reachHazards, tlsOffHazards, ownerHazards, trustHazards],
+  hazards: [unitHazards, reachHazards, tlsOffHazards, ownerHazards, trustHazards, dueHazards],
   unmended: foreignListLeft,
   nothingToDo: (cluster, but) =>
     `Nothing to do: no certificate of a member of ${cluster} is due${but}; --force renews them anyway.`,

@@ -8,6 +8,7 @@ import { lockedOutHazards } from "../hazards/locked-out.js";
 import { machineHazards } from "../hazards/machine.js";
 import { membershipHazards, removedHazards, unlistedHazards } from "../hazards/membership.js";
 import { networkHazards } from "../hazards/network.js";
+import { dueHazards } from "../hazards/own-certificate.js";
 import { pendingHazards, replacedHazards } from "../hazards/replaced.js";
 import { closedHazards, ownerHazards, unitHazards } from "../hazards/places.js";
 import { formHazards, reachHazards } from "../hazards/reach.js";
@@ -37,7 +38,7 @@ import { crashLoopingMembers } from "../crash-looping.js";
 import type { GoalKind } from "./goal.js";
 import { isPaused } from "../../observe/clients/client-facts.js";
 import { resumeApiServers, updateClients, updateConfigMap } from "../clients/client-stages.js";
-import { forClients, unfitClientHazards } from "../clients/with-clients.js";
+import { forClients, unfitClientHazards, unsignedClientHazards } from "../clients/with-clients.js";
 import { forgetEndedStops } from "../rules/stop-records.js";
 import { unenforcedCrl } from "../unenforced-crl.js";
 
@@ -95,6 +96,7 @@ export const running: GoalKind<"running"> = {
     replacedHazards,
     pendingHazards,
     trustHazards,
+    dueHazards,
     replacementHazards,
     lockedOutHazards,
     tlsOffHazards,
@@ -108,6 +110,7 @@ export const running: GoalKind<"running"> = {
     authHazards,
     foundingHazards,
     unfitClientHazards,
+    unsignedClientHazards,
   ],
   clients: {
     guardsStages: true,

@@ -27,7 +27,9 @@ export const lockedOutHazards: HazardCheck = (context) => {
   if (first.obstacles[0]?.kind === "issuer") {
     const message =
       "the members do not trust the CA of the cluster file yet, so they refuse quorate's supplied certificate";
-    return outlook.isClientIssued ? [] : [refuse("E_TRUST_REPLACED", undefined, message, adviceFor(spec, threeRuns))];
+    // For a person's records, the check of the members' CA says all.
+    const isIssued = outlook.isClientIssued || observation.own?.person !== undefined;
+    return isIssued ? [] : [refuse("E_TRUST_REPLACED", undefined, message, adviceFor(spec, threeRuns))];
   }
   const remedy = byHand`name a certificate that the members accept as \`tls.client\`, and keep it until ${quorate("up")} has changed their settings`;
   return [refuse("E_CUT_OFF", undefined, connectionText(first, "cannot"), adviceFor(spec, remedy))];

@@ -7,8 +7,10 @@ import { reachableHost, type Observation } from "../../observe/observation.js";
 import { wasFound } from "../../../cluster-file/target.js";
 import type { CertificateCheck } from "../../../adapters/pki/authority.js";
 import { factsAbout, type Facts } from "../../observe/facts.js";
+import { newExport } from "../../observe/own-certificate.js";
 import { isBehind } from "../rules/roll.js";
 import type { HazardCheck, HazardContext } from "../hazards.js";
+import { upWithKey } from "./own-certificate.js";
 import { type Plan, type Problem, refuse } from "../plan.js";
 import type { PlanRequest } from "../request.js";
 import { inPhase, phaseOf } from "../trust-phase.js";
@@ -105,14 +107,17 @@ export const trustHazards: HazardCheck = ({ spec, observation, facts, recordedCl
         const unnamed = `${member.name} runs with certificates of a CA that the cluster file does not name, and quorate has no CA of its own`;
         return [{ ...problem, message: unnamed, ...adviceFor(spec, nameCaAgain) }];
       }
+      if (observation.own?.person !== undefined)
+        return [{ ...problem, ...adviceFor(spec, newExport(observation.own)) }];
       if (spec.tls?.ca.kind === "own" && recordedClusterId !== undefined)
         return [{ ...problem, ...adviceFor(spec, newestRecords(spec)) }];
       // With an own CA, the records that belong to this cluster may only be missing.
       return [certificates.caExpired === true && spec.tls?.ca.kind === "given" ? { ...problem, ...advice } : problem];
     }
-    return isBeyondUs(certificates)
-      ? [{ code: "E_CERT_DUE", member: member.name, message: formatDue(member.name, certificates), severity: "warn" }]
-      : [];
+    if (!isBeyondUs(certificates)) return [];
+    const isIssued = observation.own?.person !== undefined && spec.tls?.supplied?.[member.name] === undefined;
+    const due = { member: member.name, message: formatDue(member.name, certificates) };
+    return [{ code: "E_CERT_DUE", ...due, severity: "warn", ...(isIssued && adviceFor(spec, upWithKey)) }];
   });
 
 /** A new CA restarts a member also when all its settings stay. */

@@ -57,6 +57,9 @@ function withCauses(message: string, verdict: ClusterState["verdict"], member?: 
 const causesIn = (verdict: ClusterState["verdict"], member?: string): readonly Cause[] =>
   (verdict?.causes ?? []).filter(({ members }) => member === undefined || members.includes(member));
 
+const ownRefusal = (verdict: ClusterState["verdict"]): Cause | undefined =>
+  causesIn(verdict).find(({ id }) => id === "client-certificate");
+
 /** The IDs of the causes that the message of an alert names. */
 export function namedCauses(kind: string, subject: string, { verdict }: ClusterState): Pick<Alert, "named"> {
   const causes = kind === "cluster-down" ? causesIn(verdict) : kind === "member-down" ? causesIn(verdict, subject) : [];
@@ -86,6 +89,12 @@ export const conditions: Readonly<Record<string, Condition>> = {
   "cluster-down": critical("quorate status", (state) => {
     if (isOutage(state)) return withCauses(state.verdict?.summary ?? "no member serves", state.verdict);
     return state.health === "unknown" ? undefined : false;
+  }),
+  "own-certificate-refused": critical("quorate doctor", (state) => {
+    const refusal = ownRefusal(state.verdict);
+    if (refusal !== undefined)
+      return `${refusal.what}; the cluster may serve others, but cannot be watched or backed up from here`;
+    return state.observed.api.stale ? undefined : false;
   }),
   "member-down": memberWarning("quorate status", (state, now) =>
     // While the cluster is down, a message for each member would add nothing.
@@ -174,7 +183,11 @@ export const conditions: Readonly<Record<string, Condition>> = {
   ),
   "not-observed": warning("quorate status", ({ observed, members, verdict }) =>
     Object.entries(observed).map(([source, { at, stale, error }]) => {
-      const hidden = source === "api" ? members.find(({ role, unseen }) => role === "unknown" && !unseen) : undefined;
+      // A refused certificate has its own alert.
+      const hidden =
+        source === "api" && ownRefusal(verdict) === undefined
+          ? members.find(({ role, unseen }) => role === "unknown" && !unseen)
+          : undefined;
       const denied = hidden?.why && withCauses(hidden.why, verdict, hidden.name);
       const why = error ?? denied ?? (at === undefined ? undefined : stale && "the last observation is too old");
       return [source, why && `the ${source} cannot be observed: ${why}`];

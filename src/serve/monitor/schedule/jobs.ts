@@ -7,6 +7,7 @@ import { issuerOf, platformKeeps } from "../../../platforms/of-cluster.js";
 import { dueBackup, dueCopies, dueProof } from "../runs/backup-tasks.js";
 import { renewal, scheduledDrill } from "../runs/goal-tasks.js";
 import { rehearsalCommand, rehearsalTask } from "../runs/rehearsal-task.js";
+import { ownPerson } from "../../../adapters/pki/person.js";
 import type { Task } from "../runs/task.js";
 import type { Job } from "../state.js";
 import type { Watched } from "../watched.js";
@@ -37,12 +38,17 @@ const hourMs = 3_600_000;
 /** The certificates that a renewal covers, as last observed, each with the time from which it is due. */
 function renewable({ spec, hosts }: Watched): { readonly dueAt: number; readonly notAfter: number }[] {
   if (spec?.tls === undefined || issuerOf(spec)?.canIssue !== true) return [];
+  const person = ownPerson(spec);
+  if (person?.hasCaKey === false) return [];
   const { renewAt } = spec.tls;
   const uses = spec.members.flatMap(({ name }) => [`${name} server`, `${name} peer`]);
   const ofClients = spec.clients?.map(({ name }) => name) ?? [];
   return (hosts.value?.certificates ?? [])
     .filter(
-      ({ use, places }) => uses.includes(use) || use === "client root" || places.some((one) => ofClients.includes(one)),
+      ({ use, places }) =>
+        uses.includes(use) ||
+        use === `client ${person?.name ?? "root"}` ||
+        places.some((one) => ofClients.includes(one)),
     )
     .map(({ notBefore, notAfter }) => ({ notAfter, dueAt: Math.ceil(notAfter - renewAt * (notAfter - notBefore)) }));
 }

@@ -19,6 +19,7 @@ import { lastingLinks, linkLine, oddOneOut, type FailedLink } from "../peers/fai
 import { outageOf } from "../peers/outage.js";
 import { namesOf, placeOf, type Peer } from "../peers/roster.js";
 import { caExpired, certificateExpired } from "./expiry.js";
+import { underUnknownCa } from "./own-handshakes.js";
 import { aboutRefusals, dateIn, refusals, timeText } from "./refusals.js";
 
 const seeThemAll = withFile(joined("; ", byHand`${quorate("certs")} shows them all`));
@@ -159,9 +160,11 @@ export const certificateRefused = judgeBySight({
       .flatMap(({ members }) => members);
     const reasons = [...(Object.keys(errorsOf) as Reason[]), "other" as Reason];
     const dials = hasFile ? lastingLinks(evidence, ...reasons).filter(({ error }) => error.includes("x509: ")) : [];
+    const areRecordsOld = underUnknownCa(evidence).length > 0;
     return givenMembers(evidence).flatMap((member) => {
       const { name } = member;
-      const signs = [...dials.filter(({ to }) => to.name === name).map(linkLine), ...ownRefusals(member)];
+      const ofQuorate = areRecordsOld ? [] : ownRefusals(member);
+      const signs = [...dials.filter(({ to }) => to.name === name).map(linkLine), ...ofQuorate];
       if (signs.length === 0 || expired.includes(name)) return [];
       const isAboutTime = signs.some((sign) => sign.includes("not yet valid"));
       return {
