@@ -28,7 +28,11 @@ export async function run(
   }
   const following = followChange(session, context, { ...options, onEvent });
   const { reason, acceptDowntime } = options;
-  const result = await revokeCertificate(context, { ...following, certificate, reason, acceptDowntime });
+  const warn = (line: string): void => session.warn(...fitted([`! ${line}`], session.layout.width));
+  const result = await revokeCertificate(
+    { ...context, options: { ...context.options, warn } },
+    { ...following, certificate, reason, acceptDowntime },
+  );
   const unrevoked = result.problems.filter(({ code }) => code === "E_REVOKE_NEEDED" || code === "E_STILL_CONNECTED");
   session.warn(...unrevoked.flatMap((problem) => ["", ...problemLines(problem, session.layout)]));
   const restarts = result.plan.stages.some(({ steps }) => steps.some(startsMember));

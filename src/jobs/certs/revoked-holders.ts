@@ -23,7 +23,7 @@ export function checkOwnCertificate(spec: Spec, what: string, warn: ((line: stri
   if (isOwn && person !== undefined) throw ofItself(spec, what);
   if ((isOwn || what === rootCommonName) && spec.tls?.suppliedClient === undefined)
     warn?.(
-      `every copy of the records from a plain ${quorateText(spec, "state", "export")} shares the certificate of root. A copy with the CA's key issues itself a new one; the others are shut out until they get one from ${quorateText(spec, "state", "export", "--for", "NAME")}`,
+      `all copies of the records that were made with a plain ${quorateText(spec, "state", "export")} share this certificate. Those with the CA's key issue themselves a new one; the others are shut out until they get one from ${quorateText(spec, "state", "export", "--for", "NAME")}`,
     );
 }
 

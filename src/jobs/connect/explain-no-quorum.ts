@@ -14,6 +14,8 @@ import { certificatesInPem } from "../../base/tls/parse.js";
 /** Milliseconds per request: the members have had their time, and a refusal comes at once. */
 const timeoutMs = 2_000;
 
+const ownRefusal = "client-certificate";
+
 type Api = Pick<ConnectionWorld, "cluster" | "authority" | "clock">;
 
 /**
@@ -42,8 +44,7 @@ export async function askForRefusal(
   const observation = await askAgain(connection, api);
   const endpoints = Object.values(observation.etcd);
   if (endpoints.some(({ state }) => state === "serving") || !endpoints.some(tlsRefusalOf)) return undefined;
-  const explained = await withCause(failure, await observeAnswers(connection, api, observation, timeoutMs));
-  return explained?.code === "E_CERT_REFUSED" ? explained : undefined;
+  return withCause(failure, await observeAnswers(connection, api, observation, timeoutMs), ownRefusal);
 }
 
 async function askAgain(connection: Connection, api: Api): Promise<Observation> {
@@ -86,25 +87,29 @@ export const isByHand = (connection: Connection): boolean =>
 const isNoQuorum = (failure: unknown): failure is QuorateError =>
   failure instanceof QuorateError && failure.code === "E_NO_QUORUM";
 
-async function withCause(failure: Error, evidence: Observed): Promise<QuorateError | undefined> {
+/** @param needed the ID of a cause without which the others do not count */
+async function withCause(failure: Error, evidence: Observed, needed?: string): Promise<QuorateError | undefined> {
   const { findConnectionCauses } = await import("../../engine/diagnosis/verdict/causes.js");
   const causes = findConnectionCauses(evidence);
-  if (causes.length === 0) return undefined;
+  if (!causes.some(({ id }) => needed === undefined || id === needed)) return undefined;
   const { text, ...instructions } = explainCauses(causes, "");
   const ids = causes.map(({ id }) => id);
   const { spec: connection } = evidence;
   // The failure may speak of a quorum, about which nothing is known while quorate cannot ask.
   const isUnasked = causes.every(({ id, onlyQuorate }) => onlyQuorate === true || id === "no-answer");
-  const code = codeFor(ids, connection);
-  const saysNothing = (isByHand(connection) && isUnasked) || code === "E_CERT_REFUSED";
+  const code = codeFor(ids, evidence);
+  const saysNothing = (isByHand(connection) && isUnasked) || ids.includes(ownRefusal);
   const symptom = saysNothing ? `quorate cannot ask ${connection.name}` : failure.message;
   return new QuorateError(code, `${symptom}. ${text}`, { ...instructions, cause: failure });
 }
 
-/** With a cluster file and its certificates, scripts expect E_NOT_SERVING for a refused login. */
-function codeFor(ids: readonly string[], connection: Connection): ErrorCode {
+/** With a cluster file and its certificates, scripts expect E_NOT_SERVING for a refused login, and for a TLS alert. */
+function codeFor(ids: readonly string[], { spec: connection, observation, own }: Observed): ErrorCode {
   if (ids.includes("ca-expired") || ids.includes("certificate-expired")) return "E_CERT_EXPIRED";
-  if (specBehind(connection) !== undefined && ids.includes("client-certificate")) return "E_CERT_REFUSED";
+  const isClosed = Object.values(observation.etcd).some(
+    (one) => one.state === "silent" && one.isAfterHandshake === true,
+  );
+  if (ids.includes(ownRefusal) && (isClosed || own?.person !== undefined)) return "E_CERT_REFUSED";
   if (isByHand(connection) && ids.includes("login-refused")) return "E_AUTH_REFUSED";
   return ids.includes("login-needs-quorum") ? "E_NO_QUORUM" : "E_NOT_SERVING";
 }
