@@ -30,3 +30,15 @@ test("a rejected peer is still a fault", () => {
 test("so is a rejected client, where quorate was not refused", () => {
   expect(causesOf("client", "key-usage", "ECONNRESET")).toContain("key-usage");
 });
+
+test("a close after the handshake is blamed on quorate's certificate only while no member answers", () => {
+  const closing = (name: string): MemberEvidence => ({
+    name,
+    api: { state: "silent", why: "closed", kind: "unreachable", code: "ECONNRESET", isAfterHandshake: true },
+  });
+  const obstaclesOf = (...members: MemberEvidence[]): string[] =>
+    diagnose({ ...withSilent(["a", "b", "c"]), login: {}, members }).obstacles.map(({ id }) => id);
+  expect(obstaclesOf(closing("a"), closing("b"), closing("c"))).toEqual(["client-certificate"]);
+  const denied: MemberEvidence = { name: "c", api: { state: "denied", why: "permission denied" } };
+  expect(obstaclesOf(closing("a"), closing("b"), denied)).not.toContain("client-certificate");
+});

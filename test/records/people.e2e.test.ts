@@ -57,8 +57,12 @@ class Team {
       `release: { sources: [given], from: ${etcdFolder(version)} }`,
     ];
     writeFileSync(this.laptop.file, `${[...lines, more].join("\n")}\n`);
-    const clock = { now: () => Date.now() - issuedDaysAgo * dayMs };
-    if (issuedDaysAgo > 0) await openAuthority(await this.laptop.spec(), { clock }).client();
+    if (issuedDaysAgo > 0) {
+      const spec = await this.laptop.spec();
+      const earlier = (days: number) => openAuthority(spec, { clock: { now: () => Date.now() - days * dayMs } });
+      await earlier(issuedDaysAgo).issue("m0");
+      if (spec.tls?.revocation === true) await earlier(80).revocations();
+    }
     await this.laptop.ends(0, "up", "--yes");
   }
 
@@ -157,6 +161,19 @@ test("a plan that needs a signature is refused before it starts, and what is onl
   const withKey = await team.give("ann", { daysAgo: 370, withCaKey: true });
   await withKey.ends(0, "plan");
   expect(await team.isServed(withKey)).toBe(true);
+}, 600_000);
+
+test("a renewal and a CRL that are only due hold up no other change", async () => {
+  const laptop = await start("3.5.30", "tls: { revocation: true, renew-at: 0.05 }", 300);
+  const runner = await team.give("ci");
+  runner.edit(", renew-at: 0.05", "");
+  runner.edit("version: 3.5.30", "version: 3.5.30, settings: { snapshot-count: 20000 }");
+  const served = (): string => readFileSync(join(laptop.folder, "host/certificates/trust/live/server.pem"), "utf8");
+  const before = served();
+  const text = await runner.ends(0, "up", "--yes", "--accept-downtime");
+  expect(text).toMatch(/E_CERT_DUE.*certificates of m0 end on .*the CRL is to be renewed by .*restart m0/);
+  expect(served()).toBe(before);
+  await runner.ends(0, "plan");
 }, 600_000);
 
 test.each(["3.4.23", "3.7.3"])(

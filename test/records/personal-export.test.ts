@@ -10,6 +10,7 @@ import { issuedClients } from "../../src/adapters/pki/issued-clients.js";
 import { makeNextCa } from "../../src/adapters/pki/next-ca.js";
 import { openAuthority } from "../../src/adapters/pki/open-authority.js";
 import { writeRevocations } from "../../src/adapters/pki/revocation-record.js";
+import { openPasswords, type PasswordOptions } from "../../src/adapters/pki/user-passwords.js";
 import { parseBundle } from "../../src/adapters/records/bundle.js";
 import { parseSpec } from "../../src/cluster-file/load.js";
 import type { Spec } from "../../src/cluster-file/spec.js";
@@ -196,6 +197,56 @@ test.each([
   expect(await importing("--replace")).toMatchObject({ code: 0 });
   expect(await readFile(join(colleague.stateDir, "backups/b"), "utf8")).toBe("a backup");
   expect(existsSync(join(colleague.stateDir, "pki/ca-key.pem"))).toBe(false);
+});
+
+const withUsers = (spec: Spec): Spec => {
+  const users = {
+    app: { roles: [], password: { kind: "generated" } },
+    typed: { roles: [], password: { kind: "prompt" } },
+    named: { roles: [], password: { kind: "env", name: "NAMED" } },
+  } as const;
+  return { ...spec, auth: { enabled: true, exclusive: false, roles: {}, users } };
+};
+
+async function generate(spec: Spec, anew: string[] = []): Promise<string | undefined> {
+  const passwords = openPasswords(withUsers(spec), { anew });
+  const password = await passwords.of("app", true);
+  await passwords.record("app", password);
+  return password?.reveal();
+}
+
+test("a password that the person's machine cannot know counts as set, unless a new one is asked for", async () => {
+  const { laptop, colleague, handOver } = await team();
+  await generate(laptop);
+  await handOver("--for", "ci");
+  const current = (options: PasswordOptions): Promise<boolean[]> =>
+    Promise.all(["app", "typed", "named"].map((user) => openPasswords(withUsers(colleague), options).isCurrent(user)));
+  expect(await current({ env: {} })).toEqual([true, true, true]);
+  expect(await current({ env: { NAMED: "given" }, anew: ["app", "typed"] })).toEqual([false, false, false]);
+});
+
+test("a password that the person has generated outlasts an import, until another machine has replaced it", async () => {
+  const { laptop, colleague, handOver } = await team();
+  await handOver("--for", "ci");
+  const own = await generate(colleague);
+  const stored = async () => (await openPasswords(withUsers(colleague), {}).of("app"))?.reveal();
+  await handOver("--for", "ci");
+  expect([await stored(), await openPasswords(withUsers(colleague), {}).isCurrent("app")]).toEqual([own, true]);
+  await generate(laptop, ["app"]);
+  await handOver("--for", "ci");
+  expect(await stored()).toBeUndefined();
+});
+
+test("reads the passphrase of the CA's key from a file of its own", async () => {
+  const { folder, laptop, exporting } = await team();
+  const keyFile = join(laptop.stateDir, "pki/ca-key.pem");
+  const key = createPrivateKey(await readFile(keyFile));
+  await put(keyFile, String(key.export({ type: "pkcs8", format: "pem", cipher: "aes-256-cbc", passphrase: "of CA" })));
+  expect((await exporting("--for", "ci")).err).toContain("--ca-passphrase-file");
+  await put(join(folder, "ca-passphrase"), "of CA\n");
+  expect(await exporting("--for", "ci", "--ca-passphrase-file", join(folder, "ca-passphrase"))).toMatchObject({
+    code: 0,
+  });
 });
 
 test("the actor is the page's user, else the person of the certificate, else the user of the machine", async () => {

@@ -145,6 +145,7 @@ export const slowUnitFiles: readonly string[] = [
   "proof/upkeep",
   "properties/small-worlds",
   "properties/worlds",
+  "records/personal-export",
   "records/state-file",
   "repairs/dead-hosts",
   "repairs/recorded",

@@ -71,6 +71,13 @@ export function openPasswords(
     return answer;
   }
 
+  /** For a user that was added after a person's export. Only a password that can be read here is applied again. */
+  const isSetElsewhere = async (
+    user: string,
+    source: Exclude<PasswordSource, { kind: "generated" }>,
+  ): Promise<boolean> =>
+    source.kind === "prompt" ? !due.has(user) : (await obtain(user, source).catch(() => undefined)) === undefined;
+
   const write = async (next: UserRecords): Promise<void> => {
     records = next;
     await makeRecordsFolder(stateDir);
@@ -88,6 +95,7 @@ export function openPasswords(
       const record = applied()[user];
       if (source === undefined) return record === undefined || record === "none";
       if (source.kind === "generated") return isGeneratedCurrent(user);
+      if (record === undefined && ownPerson({ stateDir }) !== undefined) return isSetElsewhere(user, source);
       if (record === undefined || record === "none") return false;
       if (source.kind === "prompt") return !due.has(user);
       const text = await obtain(user, source).catch(() => undefined);
