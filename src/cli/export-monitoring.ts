@@ -6,7 +6,7 @@ import { defaultServeUrl, type ServeTarget } from "../jobs/export/formats/promet
 import { wrap } from "../render/wrap.js";
 import { secretsOf, type SecretOptions } from "./secrets.js";
 import { exit, type Session } from "./session.js";
-import { inCluster } from "./world.js";
+import { contextOf, inCluster } from "./world.js";
 
 export interface MonitoringOptions extends SecretOptions, ServeTarget {
   readonly out?: string;
@@ -31,6 +31,7 @@ export async function exportMonitoring(
   options: MonitoringOptions,
 ): Promise<number> {
   const { exportGrafana, exportPrometheus } = await import("../jobs/export/monitoring.js");
+  const { withSharedRecords } = await import("../jobs/state/share.js");
   const { cwd } = session.terminal;
   const { out = "monitoring", serve, acceptFullAccess } = options;
   const folder = resolve(cwd, out);
@@ -40,7 +41,9 @@ export async function exportMonitoring(
   const request = { serve, serveTokenFile, serveCa, acceptFullAccess, warn, passphrase };
   const files = await (what === "grafana"
     ? exportGrafana(folder)
-    : inCluster(session, (spec, api) => exportPrometheus(spec, api, folder, request)));
+    : withSharedRecords(contextOf(session), {}, () =>
+        inCluster(session, (spec, api) => exportPrometheus(spec, api, folder, request)),
+      ));
   session.answer({ files });
   session.print(...files.map((path) => join(out, relative(folder, path))));
   if (what === "grafana") session.note("", "In Grafana: Dashboards, New, Import.");

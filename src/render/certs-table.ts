@@ -30,6 +30,7 @@ export function certsTable({ rows, remarks }: Certificates, layout: TextLayout, 
 const issuerOf = ({ subject, issuer }: CertificateRow): string => (issuer === subject ? "itself" : issuer);
 
 function expiry({ daysLeft, notAfter, revoked }: CertificateRow, style: TextLayout["style"]): string {
+  if (revoked?.pending === true) return style.yellow("revocation pending");
   if (revoked !== undefined) return style.red(`revoked ${revoked.at.slice(0, 10)}`);
   const text =
     daysLeft < 0 ? `expired ${count(-daysLeft, "day")} ago` : `${count(daysLeft, "day")} (${notAfter.slice(0, 10)})`;

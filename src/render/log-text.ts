@@ -1,4 +1,5 @@
 /** Journals of runs, one line per run or one run in full. */
+import type { AccessEntry } from "../adapters/records/shared/shared-records.js";
 import { count } from "../base/errors/count.js";
 import type { RunEvent } from "../engine/apply/events.js";
 import { elapsed } from "./duration.js";
@@ -45,6 +46,24 @@ export function runsTable(runs: readonly RunSummary[], layout: TextLayout): stri
     TOOK: milliseconds === undefined ? "-" : elapsed(milliseconds),
   }));
   return titledTable(rows, layout, ["COMMAND"]);
+}
+
+const accessWords: Readonly<Record<AccessEntry["action"], string>> = {
+  issued: "issued",
+  revoked: "revoked",
+  refused: "tried to revoke",
+  exported: "exported",
+  "changed-ca": "created the CA",
+};
+
+/** Below the runs; nothing where nobody has got access. */
+export function accessTable(access: readonly AccessEntry[], layout: TextLayout): string[] {
+  const rows = access.map(({ at, operator, machine, action, name, detail }) => ({
+    TIME: `${at.slice(0, 19)}Z`,
+    BY: `${operator}@${machine}`,
+    ACCESS: `${accessWords[action]} ${name}${detail === undefined || detail === "unspecified" ? "" : ` (${detail})`}`,
+  }));
+  return rows.length === 0 ? [] : ["", ...titledTable(rows, layout, ["ACCESS"])];
 }
 
 export function runLines(events: readonly RunEvent[], { style, width }: TextLayout): string[] {

@@ -13,9 +13,11 @@ import type { Host } from "../adapters/host/host.js";
 import type { Authority } from "../adapters/pki/authority.js";
 import { x509 } from "../adapters/pki/library.js";
 import { thisArch } from "../adapters/release/arch.js";
-import { openAuthority } from "../adapters/pki/open-authority.js";
+import { openAuthority, successionOf } from "../adapters/pki/open-authority.js";
 import type { AskPassphrase, Secret } from "../adapters/pki/secret.js";
 import { withFormer, withPlaces } from "../cluster-file/former-members.js";
+import { sharesRecords } from "../cluster-file/local-cluster.js";
+import { withReplacements } from "../cluster-file/replacements.js";
 import { plainListeners } from "../cluster-file/plaintext.js";
 import { specBehind, type Connection } from "../cluster-file/connection.js";
 import { everyone, everyPlace, memberNamed, type MemberSpec, type Spec } from "../cluster-file/spec.js";
@@ -159,7 +161,11 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
   // Without a client certificate, certificates will be issued soon: load the library while the hosts are observed.
   if (spec.tls !== undefined && (await api.authority.storedClient()) === undefined)
     setTimeout(() => void x509(), requestsSentAfterMs).unref();
-  const members = everyPlace(withPlaces(spec, knownMembers, places));
+  let members = everyPlace(withPlaces(spec, knownMembers, places));
+  const shared = await sharedRecordsOf(spec, { ...api, ledger }, options, async () => {
+    const healed = withReplacements(spec, world.shared?.newReplacements() ?? []);
+    members = [...everyPlace(withPlaces(healed, await ledger.knownMembers(), await ledger.places())), ...members];
+  });
   const vaults = backupsForRepair(spec, options, api.cluster);
   const ofMembers = wasFound(spec)
     ? (await import("./member-programs.js")).openMemberPrograms(spec, options.sudoPassword)
@@ -205,6 +211,7 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
     withJoiningData: async (...given) => (await import("../data/salvage/joining-data.js")).withJoiningData(...given),
     release: openRelease(spec.release, process.env, options.notice),
     ledger,
+    ...(shared && { shared }),
     passwords: openPasswords(spec, { ask: options.userPassword, anew: options.newPasswords }),
     async close() {
       await Promise.allSettled([...hosts.values(), vaults, ofMembers, clients].map(async (opened) => opened?.close()));
@@ -212,6 +219,27 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
     },
   };
   return world;
+}
+
+/** @param onChange called when the records may name other members */
+async function sharedRecordsOf(
+  spec: Spec,
+  { ledger, authority }: Pick<World, "ledger" | "authority">,
+  options: OpenOptions,
+  onChange: () => Promise<void>,
+): Promise<World["shared"]> {
+  if (!sharesRecords(spec)) return undefined;
+  const { openSharedRecords } = await import("../adapters/records/shared/open-shared-records.js");
+  const tls = platformKeeps(spec, "certificates") ? undefined : spec.tls;
+  return openSharedRecords({
+    spec,
+    ledger,
+    cas: tls && (() => successionOf(spec, tls, {})),
+    storedClient: () => authority.storedClient(),
+    now: () => clock.now(),
+    warn: (line) => options.warn?.(line),
+    onChange,
+  });
 }
 
 /** The journals in a directory of records, which need not exist. */

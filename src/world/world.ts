@@ -9,6 +9,7 @@ import type { Authority, ClientIdentity, ClientIssuer } from "../adapters/pki/au
 import type { OwnProgram, Release } from "../adapters/release/release.js";
 import type { Passwords } from "../adapters/pki/passwords.js";
 import type { Ledger, Sealer } from "../adapters/records/ledger.js";
+import type { SharedRecords } from "../adapters/records/shared/shared-records.js";
 import type { MemberSpec } from "../cluster-file/spec.js";
 import type {
   DatabaseCopies,
@@ -66,6 +67,8 @@ export interface World {
   foundLogin?: ClientTrust;
   release: Release;
   ledger: Ledger;
+  /** Only with a cluster file whose members do not live inside this machine's records. */
+  shared?: SharedRecords;
   passwords: Passwords;
   /** The vaults and their keys. Opened on first use. */
   backups(): Promise<Store>;

@@ -167,7 +167,7 @@ export const answers = {
         ...{ use: text, subject: text, issuer: text, serial: text, key: text, fingerprint: text, isCA: z.boolean() },
         ...{ sans: texts, usages: texts, places: texts, chain: texts.optional() },
         ...{ notBefore: text, notAfter: text, daysLeft: z.number() },
-        revoked: z.strictObject({ at: text, reason: text }).optional(),
+        revoked: z.strictObject({ at: text, reason: text, pending: z.literal(true).optional() }).optional(),
       }),
     ),
   }),
@@ -205,6 +205,12 @@ export const answers = {
       z.strictObject({
         ...{ run: text, at: text, operator: text, command: text, outcome: text, steps: z.number() },
         milliseconds: z.number().optional(),
+      }),
+    ),
+    access: z.array(
+      z.strictObject({
+        action: z.enum(["issued", "revoked", "refused", "exported", "changed-ca"]),
+        ...{ at: text, name: text, operator: text, machine: text, serial: text.optional(), detail: text.optional() },
       }),
     ),
   }),

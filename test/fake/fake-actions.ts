@@ -229,6 +229,8 @@ const actions: { readonly [K in HostAction["do"]]: Perform<K> } = {
     if (machine.files.isFolder(state)) answer(holder);
   },
   "read-lease": (_machine, { answer }) => answer(false),
+  "read-records": ({ files }, { paths, answer }) =>
+    answer(paths.map((path) => files.text(path)).map((text) => (text === undefined ? "absent" : Buffer.from(text)))),
   "read-file": ({ files }, { path, answer }) => answer(files.text(path) ?? ""),
   "make-key": (machine, { path, algorithm, owner, group, csr }) => {
     if (!machine.openssl) throw new Error("openssl is not installed");

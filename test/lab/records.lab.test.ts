@@ -48,13 +48,13 @@ describe("an operator's records", () => {
     expect(plan.code, said(plan)).toBe(0);
     const log = await later.quorate(["log"]);
     expect(log.stdout).toContain("quorate up");
-    const rotated = await later.quorate(["certs", "rotate-ca", "--yes"]);
-    expect(rotated.code, said(rotated)).toBe(0);
+    // The hosts know the client that the colleague has issued a certificate to.
+    expect(await expectExit(later, 3, "certs", "rotate-ca", "--yes")).toMatch(/E_CA_WAITS[^]*backup/);
+    const issued = await later.quorate(["certs", "issue", "backup"]);
+    expect(issued.code, said(issued)).toBe(0);
     const after = await later.quorate(["up", "--yes"]);
     expect(after.code, said(after)).toBe(0);
     for (const host of lab.hosts) expect(after.stdout).toMatch(healthLine(host.address));
-    const issued = await later.quorate(["certs", "issue", "backup"]);
-    expect(issued.code, said(issued)).toBe(0);
     newest = later;
   });
 

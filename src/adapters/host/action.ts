@@ -28,6 +28,8 @@ export interface DataDirectory {
   readonly isOwners?: boolean | undefined;
 }
 
+export type RecordContent = Buffer | "absent" | "unreadable";
+
 /** One action on a host. File contents are fetched only when they are sent, and are never logged. */
 export type HostAction =
   | ClientAction
@@ -225,6 +227,12 @@ export type HostAction =
     }
   /** Whether anybody holds that lease; there is no answer when that cannot be told. */
   | { readonly do: "read-lease"; readonly state: string; readonly answer: (isHeld: boolean) => void }
+  /** Read several files of at most 8 MiB each, with one answer for each. */
+  | {
+      readonly do: "read-records";
+      readonly paths: readonly string[];
+      readonly answer: (contents: readonly RecordContent[]) => void;
+    }
   /** Read a file of at most 8 MiB, which may be a key; "" when it is not there. Never logged. */
   | {
       readonly do: "read-file";

@@ -8,14 +8,14 @@
 import type { QuorateError } from "../../base/errors/errors.js";
 import type { MachinePlace } from "../../cluster-file/place.js";
 import type { ServiceSpec } from "../../cluster-file/spec.js";
-import type { DataDirectory, Firewall, HostAction, Route } from "./action.js";
+import type { DataDirectory, Firewall, HostAction, RecordContent, Route } from "./action.js";
 import type { BesideData, DataAge, StopEffect } from "./in-place.js";
 import type { NodeFact } from "./node.js";
 import type { DataUser, EtcdStart, OwnStart, ProcessFact, UnitFact } from "./process-facts.js";
 
 export type { PemFile } from "./certificates/actions.js";
 export type { FoundFile, NodePrograms } from "./kubeadm/actions.js";
-export type { DataDirectory, Firewall, HostAction, Route };
+export type { DataDirectory, Firewall, HostAction, RecordContent, Route };
 export type * from "./places/container/container.js";
 export type * from "./clients/actions.js";
 export type * from "./examine/examination.js";

@@ -7,14 +7,14 @@ import { nowOf, type AuthorityOptions } from "./ca.js";
 import { chainTo } from "./chain.js";
 import { pkiFolder } from "./files.js";
 import { issueClient } from "./issue-client.js";
-import { clientsFolder } from "./issued-clients.js";
+import { clientsFolder, issuedClients } from "./issued-clients.js";
 import { certificatesIn, fingerprintOf, validityOf } from "./pem.js";
 import { revokedSerials } from "./revocation-record.js";
 import { readLive, type SetFiles } from "./sets.js";
 
 /**
- * The stored certificate of this name, or a new one if that is due, revoked, for another user, or not of the CA that
- * signs now.
+ * The stored certificate of this name, or a new one if that is due, revoked, replaced by another machine, for another
+ * user, or not of the CA that signs now.
  * @param commonName "" for none
  * @returns `ca.pem`, `client.pem` and `client-key.pem` @throws the errors of `issueClient`
  */
@@ -29,7 +29,8 @@ export async function keptClient(
   const pem = (await stored())?.["client.pem"];
   const subject = commonName === "" ? { withoutCommonName: true } : { commonName };
   // No organization: the one in the cluster file may grant rights in Kubernetes.
-  if (pem === undefined || userOf(pem) !== commonName || !(await isFit(pem, spec, authority, nowOf(options))))
+  const isKept = pem !== undefined && pem === (await currentClient(spec, name)) && userOf(pem) === commonName;
+  if (!isKept || !(await isFit(pem, spec, authority, nowOf(options))))
     await issueClient(spec, name, { ...subject, organizations: [] }, options);
   const [files, trusted] = [await stored(), await authority.trusted()];
   invariant(files !== undefined && trusted !== undefined, `${name} has a certificate`);
@@ -39,13 +40,17 @@ export async function keptClient(
 const storedClient = (spec: Spec, name: string): Promise<SetFiles | undefined> =>
   readLive(join(clientsFolder(spec), name), ["ca.pem", "client.pem", "client-key.pem"]);
 
+/** The newest certificate of this name, whichever machine has issued it. */
+const currentClient = async (spec: Spec, name: string): Promise<string | undefined> =>
+  (await issuedClients(spec)).find((one) => one.name === name && one.isCurrent)?.cert;
+
 /** Whether a certificate of this name was ever issued, also if it has expired since. */
 export const hasKeptClient = async (spec: Spec, name: string): Promise<boolean> =>
-  (await storedClient(spec, name)) !== undefined;
+  (await currentClient(spec, name)) !== undefined;
 
-/** Whether the stored certificate of this name exists, and has neither expired nor been revoked. */
+/** Whether the newest certificate of this name exists, and has neither expired nor been revoked. */
 export async function isKeptClientValid(spec: Spec, name: string, now: number): Promise<boolean> {
-  const pem = (await storedClient(spec, name))?.["client.pem"];
+  const pem = await currentClient(spec, name);
   const [leaf] = pem === undefined ? [] : certificatesIn(pem, "client.pem");
   if (leaf === undefined || revokedSerials(pkiFolder(spec)).has(leaf.serialNumber)) return false;
   return validityOf(leaf).notAfter.getTime() > now;

@@ -7,7 +7,8 @@ import type { TrustAnchors } from "./authority.js";
 import type { AuthorityOptions } from "./ca.js";
 import { pkiFolder } from "./files.js";
 import { successionOf } from "./open-authority.js";
-import { caFiles, ownCa, ownCaCount } from "./own-ca.js";
+import { caFiles, keyAbsent, ownCa, ownCaCount } from "./own-ca.js";
+import { ownPerson } from "./person.js";
 
 const hasExpired = ({ desired, expired }: TrustAnchors): boolean =>
   desired.some((root) => expired?.[root] !== undefined);
@@ -36,7 +37,7 @@ export function demandOwnCa({ file, tls }: Spec): void {
  * Create the CA that the cluster is to change to, unless a CA rotation is in progress. `up` distributes it to the
  * members.
  * @returns whether a CA was created
- * @throws QuorateError E_CA_GIVEN, E_CA_NONE, and the errors of creating a CA
+ * @throws QuorateError E_CA_GIVEN, E_CA_NONE, E_CA_KEY_ABSENT, and the errors of creating a CA
  */
 export async function makeNextCa(spec: Spec, options: AuthorityOptions = {}): Promise<boolean> {
   const { tls } = spec;
@@ -49,7 +50,10 @@ export async function makeNextCa(spec: Spec, options: AuthorityOptions = {}): Pr
       where: folder,
       remedies: [byHand`run ${quorate("up")} first`],
     });
-  if (isRotating(await successionOf(spec, tls, options).trustAnchors())) return false;
+  const cas = successionOf(spec, tls, options);
+  if (isRotating(await cas.trustAnchors())) return false;
+  // Whoever has the key is to change the CA: a runner would take the only key of the new one with it.
+  if (ownPerson(spec) !== undefined && !cas.desired.canSign()) throw keyAbsent(cas.desired.file, undefined);
   await ownCa(spec, tls, folder, options, count + 1).signer();
   await successionOf(spec, tls, options).admit();
   return true;

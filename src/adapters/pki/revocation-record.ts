@@ -13,6 +13,15 @@ export const reasons = [
   "withdrawn",
 ] as const satisfies readonly Reason[];
 
+/** The name of a revoked certificate of which only the serial is known. */
+export const unknownName = "unknown";
+
+/** Their numbers in a CRL. */
+export const reasonCodes = { unspecified: 0, "key-compromise": 1, superseded: 4, cessation: 5, withdrawn: 9 } as const;
+
+/** Number of earlier CRLs that the records keep the digests of. */
+export const rememberedLists = 100;
+
 /** The newest CRL. The CRL itself is in `revoked.crl`. */
 export interface ListRecord {
   readonly number: number;

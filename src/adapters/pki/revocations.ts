@@ -16,6 +16,8 @@ import { makeFolder } from "./files.js";
 import { certificatesIn, fingerprintOf, rootsIn } from "./pem.js";
 import {
   readRevocations,
+  reasonCodes,
+  rememberedLists,
   writeRevocations,
   type ListRecord,
   type RevokedCertificate,
@@ -29,8 +31,6 @@ import { x509 } from "./library.js";
 
 /** Days until a CRL expires. Members get a new one when less than the share `renew-at` of this time is left. */
 const listDays = 90;
-/** Number of earlier CRLs that quorate still recognises as its own. */
-const remembered = 100;
 
 type ListPart = Pick<Authority, "revokes" | "revocations" | "judgeList">;
 
@@ -82,7 +82,7 @@ export function revocations({ spec, tls, cas, folder, options }: TrustContext): 
         serials: entries.map(({ serial }) => serial),
         ...{ from: new Date(now).toISOString(), to: new Date(now + listDays * 86_400_000).toISOString() },
       },
-      before: [...record.before, ...(list === undefined ? [] : [list.sha256])].slice(-remembered),
+      before: [...record.before, ...(list === undefined ? [] : [list.sha256])].slice(-rememberedLists),
     });
     return { sha256, bytes };
   }
@@ -105,8 +105,6 @@ export const hasListOfItsOwn = ({ etcd }: Spec): boolean =>
 
 /** `at` may also be milliseconds since the epoch. */
 type Revoked = Pick<RevokedCertificate, "serial"> & { readonly at: string | number; readonly reason?: Reason };
-
-const codes = { unspecified: 0, "key-compromise": 1, superseded: 4, cessation: 5, withdrawn: 9 } as const;
 
 const day = 24 * 60 * 60 * 1000;
 
@@ -132,7 +130,7 @@ export async function revocationList(
       // Omitted when unspecified, as RFC 5280 recommends (5.3.1).
       entries: revoked.map(({ serial, at, reason = "unspecified" }) => ({
         ...{ serialNumber: serial, revocationDate: new Date(at) },
-        ...(reason !== "unspecified" && { reason: codes[reason] }),
+        ...(reason !== "unspecified" && { reason: reasonCodes[reason] }),
       })),
       extensions: [new library.Extension("2.5.29.20", false, integer(number)), ...authorityKey(library, issuer)],
     },

@@ -11,7 +11,13 @@ import { issuedMembers } from "./issued-members.js";
 import { pkiFolder } from "./files.js";
 import { successionOf } from "./open-authority.js";
 import { certificatesIn, validityOf } from "./pem.js";
-import { readRevocations, writeRevocations, type Reason, type RevokedCertificate } from "./revocation-record.js";
+import {
+  readRevocations,
+  unknownName,
+  writeRevocations,
+  type Reason,
+  type RevokedCertificate,
+} from "./revocation-record.js";
 import { hasListOfItsOwn } from "./revocations.js";
 
 /** A certificate that quorate knows, with its name. */
@@ -74,7 +80,7 @@ export async function revoke(
   }));
   if (found.length === 0) {
     if (!serialForm.test(serial)) throw unknown(what, all);
-    entries.push({ serial: serial.replace(/^0+/, ""), name: "unknown", reason, at: new Date(now).toISOString() });
+    entries.push({ serial: serial.replace(/^0+/, ""), name: unknownName, reason, at: new Date(now).toISOString() });
   }
   const record = readRevocations(folder);
   const before = (entry: RevokedCertificate): RevokedCertificate | undefined =>

@@ -24,6 +24,7 @@ const forgotten: readonly RecordKind[] = [
   "users.json",
   "replacements.json",
   "paused.json",
+  "shared.json",
 ];
 
 /** The operator's records as files in the cluster's state folder. Each file is replaced atomically. */

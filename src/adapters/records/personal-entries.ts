@@ -13,7 +13,7 @@ const allowed: readonly RegExp[] = [
   /^signing\/(key\.pem|[^/]+\.pub)$/,
   /^pki\/(supplied-)?ca(-\d+)?\.pem$/,
   /^pki\/(cas\.json|peer-names\.json|revoked\.json|revoked\.crl)$/,
-  /^pki\/clients\/[^/]+\/(live|[0-9a-f]+\/(ca|client)\.pem)$/,
+  /^pki\/clients\/[^/]+\/(live|(shared-)?[0-9a-f]+\/(ca|client)\.pem)$/,
 ];
 
 export interface PersonalParts {

@@ -23,6 +23,7 @@ export const recordFormats = {
   "revoked.json": 1,
   "replacements.json": 1,
   "paused.json": 1,
+  "shared.json": 1,
   "last-backup.json": 1,
   "project.json": 1,
   "quorate-key-paths.json": 1,

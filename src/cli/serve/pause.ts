@@ -3,10 +3,13 @@ import { hostname } from "node:os";
 import { resolve } from "node:path";
 import { QuorateError } from "../../base/errors/errors.js";
 import { userName } from "../../base/files/user-name.js";
+import { specBehind } from "../../cluster-file/connection.js";
+import { sharesRecords } from "../../cluster-file/local-cluster.js";
 import { clusterFilesAt, readClusterFile } from "../../serve/monitor/cluster-files.js";
 import { pauseFrom, setPause } from "../../serve/monitor/heal/pause.js";
 import type { HealingPause } from "../../serve/monitor/state.js";
 import { exit, type Session } from "../session.js";
+import { contextOf } from "../world.js";
 import type { Configured, ServeOptions } from "./options.js";
 
 export async function pauseOrResume(session: Session, configured: Configured, options: ServeOptions): Promise<number> {
@@ -23,12 +26,16 @@ export async function pauseOrResume(session: Session, configured: Configured, op
   const pause = options.resume === true ? undefined : pauseFrom(Date.now(), `${userName()}@${hostname()}`, forMs);
   const clusters = [];
   for (const connection of connections) {
-    const records = await setPause(connection, pause);
+    const context = contextOf({ ...session, file: connection.file ?? session.file });
+    const records = await setPause(context, connection, pause);
     clusters.push({ cluster: connection.name, records });
+    const spec = specBehind(connection);
     const mode = connection.heal?.mode ?? "off";
     session.print(
       `Healing of ${connection.name} is ${stateText(pause)}${mode === "on" ? "" : `; its mode is ${mode}`}.`,
-      `That holds for every \`quorate serve\` with the records in ${records}.`,
+      spec !== undefined && sharesRecords(spec)
+        ? "That holds for every `quorate serve` that reads its hosts."
+        : `That holds for every \`quorate serve\` with the records in ${records}.`,
     );
   }
   session.answer({ clusters, paused: pause !== undefined, until: pause?.until && new Date(pause.until).toISOString() });

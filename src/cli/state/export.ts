@@ -2,10 +2,10 @@
 import { resolve } from "node:path";
 import { count } from "../../base/errors/count.js";
 import { quorateText } from "../../base/errors/instructions.js";
-import { checkExportOptions, exportRecords } from "../../jobs/state/export.js";
+import { checkExportOptions, exportState } from "../../jobs/state/export.js";
 import { obtainSecret, secretsOf, type SecretOptions } from "../secrets.js";
 import { exit, type Session } from "../session.js";
-import { specOf } from "../world.js";
+import { contextOf } from "../world.js";
 
 interface ExportOptions extends SecretOptions {
   readonly recipient?: readonly string[];
@@ -16,7 +16,8 @@ interface ExportOptions extends SecretOptions {
 }
 
 export async function run(session: Session, [file]: readonly string[], options: ExportOptions): Promise<number> {
-  const spec = await specOf(session);
+  const context = contextOf(session, { sudoPasswordFile: options.sudoPasswordFile });
+  const spec = await context.readSpec();
   checkExportOptions(spec, options);
   const recipients = options.recipient ?? [];
   const lock =
@@ -24,7 +25,7 @@ export async function run(session: Session, [file]: readonly string[], options: 
       ? { recipients }
       : { passphrase: await secretsOf(session, options).statePassphrase("protect") };
   const target = file ?? `${spec.name}-state.age`;
-  const exported = await exportRecords(spec, {
+  const exported = await exportState(context, {
     lock,
     ...{ for: options.for, withCaKey: options.withCaKey, withoutCaKey: options.withoutCaKey },
     passphrase: async (purpose) =>

@@ -2,9 +2,9 @@
 import { QuorateError } from "../../base/errors/errors.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { parseJournal } from "../../engine/apply/journal.js";
-import { journals as readJournals, runNamed } from "../../jobs/logs/log.js";
+import { log, runNamed, type Log } from "../../jobs/logs/log.js";
 import type { Journals } from "../../jobs/run/journals.js";
-import { runLines, runsTable, summarizeRun } from "../../render/log-text.js";
+import { accessTable, runLines, runsTable, summarizeRun } from "../../render/log-text.js";
 import { eventJson } from "../../render/run-json.js";
 import { logOrLogs } from "../parser/hints.js";
 import { declareSecrets, type SecretOptions } from "../secrets.js";
@@ -24,7 +24,7 @@ export const verb: Verb = {
     declareSecrets(command);
     examples(command, [
       ["quorate log", "all runs of this operator"],
-      ["quorate log --hosts", "all runs of all operators"],
+      ["quorate log --hosts", "all runs of all operators, and who got access"],
       ["quorate log 2026-11-22T10", "one run, step by step"],
     ]);
     notes(command, `${logOrLogs}.`);
@@ -32,15 +32,16 @@ export const verb: Verb = {
 
   async run(session, [runName], options: LogOptions) {
     const context = contextOf(session, options);
-    const all = await readJournals(context, options);
-    return runName === undefined ? printRuns(session, all) : printRun(session, await context.readSpec(), all, runName);
+    const all = await log(context, options);
+    if (runName === undefined) return printLog(session, all);
+    return printRun(session, await context.readSpec(), all.journals, runName);
   },
 };
 
-function printRuns(session: Session, journals: Journals): number {
+function printLog(session: Session, { journals, access }: Log): number {
   const runs = [...journals].map(([run, text]) => summarizeRun(run, parseJournal(text, run)));
-  session.answer({ runs });
-  session.print(...runsTable(runs, session.layout));
+  session.answer({ runs, access });
+  session.print(...runsTable(runs, session.layout), ...accessTable(access, session.layout));
   return exit.done;
 }
 

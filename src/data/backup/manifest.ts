@@ -115,6 +115,8 @@ export const contextShape = z.object({
   leasesOmitted: z.optional(z.boolean()),
   /** Public certificates in PEM: `ca.pem`, `MEMBER/server.pem` and `MEMBER/peer.pem`. */
   certificates: z.record(z.string(), z.string()),
+  /** Issued and revoked certificates and the access log, as a line of the shared records. Absent before 0.5.0. */
+  shared: z.optional(z.string()),
 });
 
 /** The files of the CA by their name in the folder `pki` of the records, in base64. */

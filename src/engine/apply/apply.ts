@@ -218,6 +218,7 @@ export async function apply(options: AnyRun): Promise<Report> {
     const rest = restNow();
     throw rest !== undefined && error instanceof QuorateError ? ofThrown(spec, rest, error) : error;
   } finally {
+    if (acting) await Promise.allSettled([keeper.shareRecords?.()]);
     // The lock is released after the last journal lines, in the same round trip.
     const sent = acting ? keeper.sendJournal?.(journal) : undefined;
     await Promise.allSettled([journal.synced(), sent, lock.release()]);

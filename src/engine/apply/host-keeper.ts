@@ -14,6 +14,7 @@ import type { Plan } from "../plan/plan.js";
 import { leftAloneIn } from "../plan/left-alone.js";
 import { kindOf, needsOf } from "../steps/kinds.js";
 import { isLockNeed } from "../steps/needs.js";
+import { pullRecords, pushRecords } from "./exchange-records.js";
 import type { Keeper } from "./keeper.js";
 import { recordKnownMembers, recordMemberList, recordReached, recordUnexpectedMembers } from "./known-members.js";
 import { isWriteFailure, takeLock } from "./lock.js";
@@ -35,9 +36,12 @@ export function hostKeeper(run: HostRun): Keeper {
   const hosts: readonly Host[] = everyPlace(spec)
     .filter(({ name }) => plan.before.members[name]?.reachable === "yes" || leftAloneIn(plan).includes(name))
     .map(({ name }) => world.host(name));
+  let locked: readonly string[] = [];
+  let noteIssued: (() => Promise<void>) | undefined;
   return {
     owner: stateOwnerOf(spec),
     async lock(holder) {
+      noteIssued = await world.shared?.watchIssuing(holder);
       const observed: Record<string, HostObservation> = {};
       async function observeHost(host: Host): Promise<void> {
         observed[host.name] = await host.observe(questionFor(spec, memberNamed(spec, host.name), versions));
@@ -51,13 +55,20 @@ export function hostKeeper(run: HostRun): Keeper {
       }).catch((error: unknown) => {
         throw asChange(error, plan);
       });
+      locked = open.map(({ name }) => name).filter((name) => !lock.unwritable.includes(name));
       async function observe(): Promise<Observation> {
         // Every lock is held by now, so the members can be asked while the hosts still answer.
-        const [etcd] = await Promise.all([
+        const [etcd, hasNewRecords] = await Promise.all([
           observeLinkedEndpoints(spec, world),
+          pullRecords(
+            run,
+            open.map(({ name }) => name),
+          ),
           lock.alongside,
           ...closed.map(observeHost),
         ]);
+        if (hasNewRecords)
+          throw new QuorateError("E_CHANGED", "another operator has changed the records since the plan was made");
         const [members, clients] = await Promise.all([observeLocked(run, observed, etcd), observeClientsAgain(run)]);
         return { ...(await withProvenVoters(plan.goal, run, members)), ...clients };
       }
@@ -73,11 +84,20 @@ export function hostKeeper(run: HostRun): Keeper {
         if (spec.etcd.version === undefined) await world.ledger.recordVersion(plan.version);
         await recordKnownMembers(world, spec, plan);
       }
+      // A runner that is killed takes its records with it.
+      if (clearsHosts !== true) await pushRecords(run, locked);
       return formed;
     },
     async recordDone(reached, observation) {
       if (fulfilsFile === true) await recordReached(world, spec, plan, reached);
       await (clearsHosts === true ? world.ledger.forget() : recordMemberList(world, observation));
+    },
+    async shareRecords() {
+      if (clearsHosts === true || world.shared === undefined) return;
+      await noteIssued?.();
+      // The run may have given the hosts other CAs.
+      await pullRecords(run, locked);
+      await pushRecords(run, locked);
     },
     async sendJournal(journal) {
       if (clearsHosts === true) return;

@@ -14,6 +14,8 @@ export interface Keeper {
   recordStart?(observation: Observation): Promise<Formed | undefined>;
   /** Called when the run has reached its goal. */
   recordDone?(reached: Facts, observation: Observation): Promise<void>;
+  /** Stores this machine's records on the hosts, however the run has ended. */
+  shareRecords?(): Promise<void>;
   /** Sends what the copies still lack. */
   sendJournal?(journal: Journal): Promise<void>;
 }

@@ -66,6 +66,8 @@ export interface Undoing {
 
 export interface PreparedRestore
   extends Pick<Restoration, "record" | "own">, Partial<Pick<Restoration, "snapshot" | "fence">> {
+  /** The backups have changed this machine's records, so the survey from before is out of date. */
+  readonly hasNewRecords?: true;
   /** Absent when a restore continues. */
   readonly newData?: NewData | undefined;
   /** Milliseconds that the restore into a throw-away etcd took, or the test restore; absent when a restore continues. */

@@ -26,18 +26,21 @@ import { doAllButBackup } from "./due.js";
 import { copyRound, fill } from "./due-copies.js";
 import type { Needs, Round, RoundOptions } from "./options.js";
 import { sendPing, type Pinged } from "./ping.js";
+import { sharedForBackup } from "./shared-for-backup.js";
 import { takeBackup } from "./take-backup.js";
 
-export interface BackupOptions extends JobOptions, Omit<RoundOptions, keyof Transfer | "allowLone" | "onFailure"> {}
+export interface BackupOptions
+  extends JobOptions, Omit<RoundOptions, keyof Transfer | "allowLone" | "onFailure" | "readShared"> {}
 
 /** Store a backup in every vault, prove it, and prune. */
 export const backup = (context: Context, options: BackupOptions = {}): Promise<Round> =>
   context.inConnection(async (connection, world) => {
     const reportKey = await watchSigningKey(world, (path) => options.onEvent?.({ type: "signing-key-created", path }));
     const onFailure = (done: Round): void => void options.onEvent?.({ type: "backup-failed", done });
+    const readShared = (): Promise<string | undefined> => sharedForBackup(context, connection);
     try {
       const round = await inTransfer(options, (transfer) =>
-        backupRound(connection, world, { ...options, ...transfer, onFailure }),
+        backupRound(connection, world, { ...options, ...transfer, onFailure, readShared }),
       );
       const project = connection.workload?.project;
       if (project !== undefined && round.taken !== undefined && !isStale(round.taken.backup))

@@ -36,6 +36,7 @@ export interface BackupJob {
   readonly world: Pick<ConnectionWorld, "cluster" | "authority" | "clock" | "openNode"> & Records;
   readonly destination: Destination;
   readonly caKeys: object | undefined;
+  readonly shared?: Promise<string | undefined> | undefined;
   readonly transfer: Transfer;
   readonly extra: boolean;
   /** As in `TakeOptions`. */
@@ -181,7 +182,7 @@ function takeNext(sources: readonly Source[], findings: Findings): Source | unde
 }
 
 async function copy(
-  { connection, world, destination, caKeys, transfer, extra, makeRoom }: BackupJob,
+  { connection, world, destination, caKeys, shared, transfer, extra, makeRoom }: BackupJob,
   from: Pick<NewBackup, "source" | "early" | "confirm" | "stale" | "lineage">,
   answering: readonly Source[],
 ): Promise<Backup> {
@@ -206,8 +207,17 @@ async function copy(
       controlPlane: destination.store.settings.controlPlane
         ? awaitedLater(controlPlaneOf(connection, world, [...new Set([from.source, ...answering])]))
         : undefined,
-      context: (pages) =>
-        collectContext({ connection, authority: world.authority, source: from.source, answering, pages, isStale }),
+      context: async (pages) => ({
+        ...(await collectContext({
+          connection,
+          authority: world.authority,
+          source: from.source,
+          answering,
+          pages,
+          isStale,
+        })),
+        shared: await shared,
+      }),
     };
     return writeBackup(destination.store, backup, destination.failures);
   });

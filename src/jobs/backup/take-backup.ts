@@ -37,6 +37,8 @@ export interface TakeOptions extends Transfer {
   readonly pin?: string | undefined;
   /** The schedule has asked for this backup. Where the file has a schedule, any other backup is an extra one. */
   readonly scheduled?: boolean | undefined;
+  /** Gives the shared records for the backup to carry. It runs beside the snapshot, and never rejects. */
+  readonly readShared?: (() => Promise<string | undefined>) | undefined;
   /** Called before each attempt writes to these vaults, unless the cluster does not continue its last backup. */
   readonly makeRoom?: BackupJob["makeRoom"];
 }
@@ -84,6 +86,7 @@ export async function takeBackup(connection: Connection, world: Needs, options: 
     world,
     destination,
     caKeys,
+    shared: options.readShared?.(),
     transfer: options,
     extra: takesExtra(connection, options),
     allowLone,

@@ -6,8 +6,8 @@ export interface CertificateRow extends CertificateFacts {
   readonly use: string;
   /** Common names from the certificate to the cluster's CA; undefined when the chain does not end there. */
   readonly chain: readonly string[] | undefined;
-  /** When it was revoked (ISO 8601) and why; absent when it was not. */
-  readonly revoked?: { readonly at: string; readonly reason: string };
+  /** When it was revoked (ISO 8601) and why; absent when it was not. pending: not every member is known to refuse it. */
+  readonly revoked?: { readonly at: string; readonly reason: string; readonly pending?: true };
   /** Where it was found: "this machine", "on etcd1", "https://10.64.3.7:2379". */
   readonly places: readonly string[];
 }

@@ -1,9 +1,13 @@
 import type { Certificates } from "./certificate-rows.js";
 import { collectCertificates } from "./collect-certificates.js";
 import type { Context } from "../connect/context.js";
+import { warnOfCaChange } from "../run/missed-ca-change.js";
 
 /** The certificates on this machine, on the hosts, and as served. */
 export const certificates = (context: Context): Promise<Certificates> =>
-  context.inWorld({}, async (spec, world) =>
-    spec.tls === undefined ? { rows: [], remarks: ["this cluster has no TLS"] } : collectCertificates(spec, world),
-  );
+  context.inWorld({}, async (spec, world) => {
+    if (spec.tls === undefined) return { rows: [], remarks: ["this cluster has no TLS"] };
+    const found = await collectCertificates(spec, world);
+    warnOfCaChange({ spec, world });
+    return found;
+  });

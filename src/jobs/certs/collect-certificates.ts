@@ -14,7 +14,9 @@ import { readCertificateFile } from "../../adapters/pki/supplied-pem.js";
 import { platformKeeps } from "../../platforms/of-cluster.js";
 import { here, needsAttention, type CertificateRow, type Certificates } from "./certificate-rows.js";
 import { peopleRemarks } from "./people-remarks.js";
-import { observeHosts } from "../run/survey/observe-hosts.js";
+import { acceptingMembers, pendingRemarks } from "./enforcement.js";
+import { withCurrentRecords } from "../../engine/apply/exchange-records.js";
+import { observeHosts, type Hosts } from "../run/survey/observe-hosts.js";
 import { textOn } from "../../engine/observe/observation.js";
 import type { Endpoint, MemberSpec, Spec } from "../../cluster-file/spec.js";
 import type { World } from "../../world/world.js";
@@ -30,12 +32,17 @@ export interface FoundCertificate {
   readonly pem: string;
 }
 
+interface Findings {
+  readonly certificates: FoundCertificate[];
+  readonly remarks: string[];
+}
+
 /** Milliseconds for one listener to show its certificate. */
 const dialDeadline = 3_000;
 
 /** Every certificate that can be seen now, one row each. Hosts and listeners that do not answer are in the remarks. */
 export async function collectCertificates(spec: Spec, world: World): Promise<Certificates> {
-  const { certificates, remarks } = await findCertificates(spec, world);
+  const { certificates, remarks, hosts } = await findCertificates(spec, world);
   const trusted = [await world.authority.trusted(), world.authority.trustedByPeers?.()];
   const trustedCertificates = trusted.flatMap((pem) => (pem === undefined ? [] : certificatesIn(pem, "ca")));
   const rows = merge(certificates, trustedCertificates, world.clock.now());
@@ -46,24 +53,32 @@ export async function collectCertificates(spec: Spec, world: World): Promise<Cer
       : [
           `CRL: number ${list.number}, ${list.serials.length} serial${list.serials.length === 1 ? "" : "s"}, until ${list.to.slice(0, 10)}`,
         ];
+  const accepting = revoked.length === 0 ? () => [] : await acceptingMembers(spec, world, hosts);
+  const pending = revoked.filter(
+    ({ serial, ends }) => accepting(serial).length > 0 && (ends === undefined || Date.parse(ends) > world.clock.now()),
+  );
   const replaced = merge(await replacedClients(spec), trustedCertificates, world.clock.now())
-    .map((row) => withRevocation(row, revoked))
+    .map((row) => withRevocation(row, revoked, pending))
     .filter((row) => isAccepted(row, world.clock.now()));
-  const current = rows.map((row) => withRevocation(row, revoked));
+  const current = rows.map((row) => withRevocation(row, revoked, pending));
   const ofPeople = await peopleRemarks(spec, world, current);
   const ofClients = current.filter((row) => isLeftBehind(row) && !ofPeople.has(row.serial)).map(leftBehindRemark);
-  const issuedRemarks = [...ofPeople.values(), ...ofClients, ...replaced.map(replacedRemark)];
+  const issuedRemarks = [
+    ...ofPeople.values(),
+    ...ofClients,
+    ...replaced.filter((row) => row.revoked === undefined).map(replacedRemark),
+  ];
   return {
     rows: [...current, ...replaced],
-    remarks: [...remarks, ...issuedRemarks, ...crlRemarks],
+    remarks: [...remarks, ...issuedRemarks, ...pendingRemarks(spec, pending, accepting), ...crlRemarks],
   };
 }
 
 /** A certificate is listed once for each place. Its first use is the one that names it. */
-export async function findCertificates(
-  spec: Spec,
-  world: World,
-): Promise<{ certificates: FoundCertificate[]; remarks: string[] }> {
+export const findCertificates = (spec: Spec, world: World): Promise<Findings & { readonly hosts: Hosts }> =>
+  withCurrentRecords({ spec, world }, () => findByRecords(spec, world));
+
+async function findByRecords(spec: Spec, world: World): Promise<Findings & { readonly hosts: Hosts }> {
   const [stored, hosts, wire, clients] = await Promise.all([
     inStore(spec, world),
     onHosts(spec, world),
@@ -77,6 +92,7 @@ export async function findCertificates(
   return {
     certificates: [...inFiles, ...wire.certificates, ...clients.certificates],
     remarks: [...hosts.remarks, ...wire.remarks, ...clients.remarks],
+    hosts: hosts.hosts,
   };
 }
 
@@ -98,15 +114,20 @@ const replacedClients = async (spec: Spec): Promise<FoundCertificate[]> =>
     .map(({ name, cert }) => ({ use: `client ${name} (replaced)`, place: here, pem: cert }));
 
 const isAccepted = ({ revoked, chain, notAfter }: CertificateRow, now: number): boolean =>
-  revoked === undefined && chain !== undefined && Date.parse(notAfter) >= now;
+  (revoked === undefined || revoked.pending === true) && chain !== undefined && Date.parse(notAfter) >= now;
 
 function replacedRemark({ use, notAfter, serial }: CertificateRow): string {
   return `${use}: serial ${serial} may still be in use; give the client its new certificate before ${notAfter.slice(0, 10)}`;
 }
 
-function withRevocation(row: CertificateRow, revoked: readonly RevokedCertificate[]): CertificateRow {
+function withRevocation(
+  row: CertificateRow,
+  revoked: readonly RevokedCertificate[],
+  pending: readonly RevokedCertificate[],
+): CertificateRow {
   const entry = revoked.find(({ serial }) => serial === row.serial);
-  return entry === undefined ? row : { ...row, revoked: { at: entry.at, reason: entry.reason } };
+  if (entry === undefined) return row;
+  return { ...row, revoked: { at: entry.at, reason: entry.reason, ...(pending.includes(entry) && { pending: true }) } };
 }
 
 async function inStore(spec: Spec, { authority }: World): Promise<FoundCertificate[]> {
@@ -138,7 +159,7 @@ async function inStore(spec: Spec, { authority }: World): Promise<FoundCertifica
   return certificates;
 }
 
-async function onHosts(spec: Spec, world: World): Promise<{ certificates: FoundCertificate[]; remarks: string[] }> {
+async function onHosts(spec: Spec, world: World): Promise<Findings & { readonly hosts: Hosts }> {
   const hosts = await observeHosts(spec, world);
   const unreachable = Object.entries(hosts).flatMap(([name, host]) =>
     host.reach === "unreachable" ? [`${name}: ${host.error.message}`] : [],
@@ -149,6 +170,7 @@ async function onHosts(spec: Spec, world: World): Promise<{ certificates: FoundC
   return {
     certificates: spec.members.flatMap((member) => ofHost(spec, member, hosts[member.name])),
     remarks: [...unreachable, ...wrong],
+    hosts,
   };
 }
 

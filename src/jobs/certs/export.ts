@@ -2,6 +2,7 @@ import { resolve } from "node:path";
 import { exportCfsslNames } from "../../adapters/pki/export-files.js";
 import { demandNotKept } from "../../platforms/of-cluster.js";
 import type { Context } from "../connect/context.js";
+import { withSharedRecords, type AccessNote } from "../run/share-records.js";
 
 /** Write the CA and the members' certificates into the folder `out`, under cfssl's names. @returns their paths */
 export async function exportCertificates(
@@ -9,8 +10,11 @@ export async function exportCertificates(
   { out }: { readonly out: string },
 ): Promise<readonly string[]> {
   demandNotKept(await context.readSpec(), "certificate files");
-  return context.inWorld({}, (spec, world) => {
-    const members = spec.members.map(({ name }) => name);
-    return exportCfsslNames(world.authority, members, resolve(context.cwd, out));
-  });
+  const notes = (): AccessNote[] => [{ action: "exported", name: "certificates", detail: "with the members' keys" }];
+  return withSharedRecords(context, { notes }, () =>
+    context.inWorld({}, (spec, world) => {
+      const members = spec.members.map(({ name }) => name);
+      return exportCfsslNames(world.authority, members, resolve(context.cwd, out));
+    }),
+  );
 }

@@ -4,6 +4,7 @@ import { QuorateError } from "../../base/errors/errors.js";
 import { demandNotKept } from "../../platforms/of-cluster.js";
 import { additionAskedFor, rightsOf, type ClientRights, type RightsRequest } from "./client-rights.js";
 import { demandTls } from "../run/check-options.js";
+import { withSharedRecords } from "../run/share-records.js";
 import { applyUser, specWith, usersNow } from "../up/provide-user.js";
 import type { Context } from "../connect/context.js";
 import { quorateText } from "../../base/errors/instructions.js";
@@ -33,7 +34,9 @@ export async function issueCertificate(context: Context, options: IssueOptions):
   const spec = specWith(ofFile, addition);
   const { passphrase, warn } = context.options;
   const out = request.out && resolve(context.cwd, request.out);
-  const issued = await issueClient(spec, name, { ...request, out }, { passphrase, warn });
+  const issued = await withSharedRecords(context, { signs: true }, () =>
+    issueClient(spec, name, { ...request, out }, { passphrase, warn }),
+  );
   if (issued.isOfOldCa === true)
     warn?.(
       `this certificate is of the old CA, since not every member trusts the new one yet; run ${quorateText(spec, "up")}, and then issue it again`,

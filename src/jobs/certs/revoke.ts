@@ -3,6 +3,7 @@ import type { Reason } from "../../adapters/pki/revocation-record.js";
 import { knownOf, revoke as putOnRecord, type Known, type Revocation } from "../../adapters/pki/revoke.js";
 import type { AskPassphrase } from "../../adapters/pki/secret.js";
 import { adviceWord } from "../../base/errors/advice.js";
+import { QuorateError } from "../../base/errors/errors.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { demandNotKept } from "../../platforms/of-cluster.js";
 import type { World } from "../../world/world.js";
@@ -10,9 +11,9 @@ import type { Context } from "../connect/context.js";
 import { applyQuestion, demandNotAborted, makeChange } from "../run/change.js";
 import { demandTls } from "../run/check-options.js";
 import { obtainConsent } from "../run/consent.js";
-import { whileLocked } from "../run/locking.js";
 import type { Allowances } from "../run/options.js";
 import { hasEnded, type ChangeResult } from "../run/result.js";
+import { changeTrust, noteAccess, type AccessNote } from "../run/share-records.js";
 import { findCertificates, type FoundCertificate } from "./collect-certificates.js";
 import { checkOwnCertificate, revokedPeople } from "./revoked-holders.js";
 import { shutOut } from "./shut-out.js";
@@ -74,9 +75,19 @@ export async function revoke(
 ): Promise<Revocation> {
   const known = namedOnce((await findCertificates(spec, world)).certificates);
   const { reason = "unspecified", passphrase } = options;
-  return whileLocked(spec, world, `quorate certs revoke ${adviceWord(what)}`, () =>
-    putOnRecord(spec, what, reason, known, { ...(passphrase !== undefined && { passphrase }) }),
-  );
+  const note = (notes: readonly AccessNote[]): Promise<void> => noteAccess(spec, world.clock.now(), notes);
+  async function noteRefusal(error: unknown): Promise<never> {
+    if (error instanceof QuorateError) await note([{ action: "refused", name: what, detail: error.code }]);
+    throw error;
+  }
+  return changeTrust({ spec, world }, `quorate certs revoke ${adviceWord(what)}`, async () => {
+    const signing = { ...(passphrase !== undefined && { passphrase }) };
+    const revocation = await putOnRecord(spec, what, reason, known, signing).catch(noteRefusal);
+    await note(revocation.added.map(({ name, serial }) => ({ action: "revoked", name, serial, detail: reason })));
+    // With the CRL on the hosts, any operator can bring it into force.
+    await world.authority.revocations();
+    return revocation;
+  });
 }
 
 /** In a PEM text with a leaf, the others only complete the chain. */

@@ -5,6 +5,7 @@ import type { Spec } from "../../cluster-file/spec.js";
 import { demandNotKept } from "../../platforms/of-cluster.js";
 import { withoutSuppliedCa } from "./without-supplied-ca.js";
 import { whileLocked } from "../run/locking.js";
+import { changeTrust, noteAccess } from "../run/share-records.js";
 import { applyQuestion, demandNotAborted, makeChange, type Change } from "../run/change.js";
 import type { Allowances } from "../run/options.js";
 import type { ChangeResult } from "../run/result.js";
@@ -64,7 +65,13 @@ async function afterPresentCa(context: Context, spec: Spec, { onEvent }: RotateC
   const isNew =
     spec.tls?.ca.kind === "own" &&
     (await context.inWorld({ spec }, (_spec, world) =>
-      whileLocked(spec, world, command, () => makeNextCa(spec, { passphrase, warn })),
+      changeTrust({ spec, world }, command, async () => {
+        const isMade = await makeNextCa(spec, { passphrase, warn });
+        const { desired } = await context.inApi((_spec, { authority }) => authority.trustAnchors());
+        const notes = desired.map((name) => ({ action: "changed-ca" as const, name }));
+        if (isMade) await noteAccess(spec, world.clock.now(), notes);
+        return isMade;
+      }),
     ));
   onEvent?.({ type: "next-ca", isNew });
   return { spec };

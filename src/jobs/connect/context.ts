@@ -33,6 +33,8 @@ export interface WorldNeeds extends Pick<
 > {
   /** Replaces the spec of the cluster file. */
   readonly spec?: Spec | undefined;
+  /** Nobody is asked for sudo's password, so a host that needs one does not answer. */
+  readonly isUnattended?: boolean | undefined;
   /** Report the file's warnings, and check the supplied certificates before they are used. */
   readonly check?: boolean | undefined;
 }

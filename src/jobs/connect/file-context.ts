@@ -44,10 +44,11 @@ export function fileContext(file: string, options: ContextOptions): Context {
     inConnection,
     readSpec,
     readText: async () => (usesFile() ? readFile(resolve(cwd, file), "utf8").catch(() => undefined) : undefined),
-    async inWorld({ spec: other, check = false, ...needs }, work) {
+    async inWorld({ spec: other, check = false, isUnattended = false, ...needs }, work) {
       const spec = await (other === undefined ? readSpec({ warn: check }) : withLogin(other));
       if (check) await demandFitTrust(spec, options);
-      const { sudoPassword, passphrase, userPassword, warn, notice } = options;
+      const { passphrase, userPassword, warn, notice } = options;
+      const sudoPassword = isUnattended ? undefined : options.sudoPassword;
       const world = await openWorld(spec, { sudoPassword, passphrase, userPassword, warn, notice, backup, ...needs });
       return closeAfter(spec, world, () => work(spec, world));
     },

@@ -6,6 +6,8 @@ import { clusterTargetOf, type ClusterTarget } from "../../cluster-file/target.j
 import { accessToFiles, withVaults } from "../../engine/diagnosis/evidence/access.js";
 import type { ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
 import { withCollected, type Collected } from "../../engine/diagnosis/evidence/merge.js";
+import { pullRecordsBriefly } from "../../engine/apply/exchange-records.js";
+import { warnOfCaChange } from "../run/missed-ca-change.js";
 import type { Context } from "../connect/context.js";
 import { lastSearches } from "../connect/machines/searches.js";
 import { idleHealing } from "../status/idle-healing.js";
@@ -90,11 +92,15 @@ async function askCluster(
   return context.inWorld({ observing: true, connectSeconds }, async (spec, world) => {
     const asksClients = spec.clients !== undefined && options.leavesOutClients !== true;
     const clients = asksClients ? await import("./examine-clients.js") : undefined;
+    // doctor does not wait for a host that hangs, so neither does this.
+    const pulling = pullRecordsBriefly({ spec, world });
     const examining = examineCluster(spec, world, { ...options, fileFlag, sinceMs: reachMs(since) });
     const [evidence, healing] = await Promise.all([
       clients?.withListedClients(examining, { spec, world }, options) ?? examining,
       idleHealing(spec, context.file, { spec, world }),
+      pulling,
     ]);
+    warnOfCaChange({ spec, world });
     return { evidence, healing };
   });
 }

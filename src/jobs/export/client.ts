@@ -10,6 +10,7 @@ import { neededUserOf, type ClientExport, type ExportChoice, type ExportedClient
 import { forgetExports } from "./clients/record-export.js";
 import type { World } from "../../world/world.js";
 import type { Context } from "../connect/context.js";
+import { withSharedRecords, type AccessNote } from "../run/share-records.js";
 import { applyUser, specWith, usersNow } from "../up/provide-user.js";
 
 /**
@@ -19,6 +20,11 @@ import { applyUser, specWith, usersNow } from "../up/provide-user.js";
 export async function exportClient(context: Context, request: ClientExport): Promise<ExportedClient> {
   const ofFile = await context.readSpec();
   demandNotKept(ofFile, "clients");
+  const notes = (): AccessNote[] => [{ action: "exported", name: request.client, detail: request.scope }];
+  return withSharedRecords(context, { signs: true, notes }, () => exportFor(context, ofFile, request));
+}
+
+async function exportFor(context: Context, ofFile: Spec, request: ClientExport): Promise<ExportedClient> {
   const needed = neededUserOf(ofFile, request);
   // Loaded here, since they load the library for YAML.
   const { exportClientFiles } = await import("./clients/export-client.js");
@@ -67,4 +73,6 @@ async function unappliedPassword(
 
 /** Stop reporting a client that is gone. Its certificate stays valid. @returns the names of the forgotten clients */
 export const forgetExport = (context: Context, choice: ExportChoice): Promise<string[]> =>
-  context.inWorld({ observing: true }, (_spec, { ledger }) => forgetExports(ledger, choice));
+  withSharedRecords(context, {}, () =>
+    context.inWorld({ observing: true }, (_spec, { ledger }) => forgetExports(ledger, choice)),
+  );

@@ -1,7 +1,11 @@
 /** `quorate log`: the journals of past runs. */
+import { readCache } from "../../adapters/records/shared/cache.js";
+import type { AccessEntry } from "../../adapters/records/shared/shared-records.js";
 import { QuorateError } from "../../base/errors/errors.js";
+import { pullRecords } from "../../engine/apply/exchange-records.js";
 import type { Context } from "../connect/context.js";
 import { journalsOfHosts, journalsOfOperator, type Journals } from "../run/journals.js";
+import { warnOfCaChange } from "../run/missed-ca-change.js";
 
 export interface JournalsOptions {
   /** Read the hosts' records, which hold the runs of every operator. */
@@ -10,7 +14,24 @@ export interface JournalsOptions {
 
 /** The text of each run's journal, by the name of the run. */
 export const journals = (context: Context, { hosts = false }: JournalsOptions = {}): Promise<Journals> =>
-  context.inWorld({}, (spec, world) => (hosts ? journalsOfHosts(spec, world) : journalsOfOperator(world)));
+  log(context, { hosts }).then((found) => found.journals);
+
+export interface Log {
+  readonly journals: Journals;
+  /** Who has issued, revoked or exported what, oldest first. */
+  readonly access: readonly AccessEntry[];
+}
+
+/** The journals, and the access log as this machine knows it; with `hosts`, after it has read theirs. */
+export const log = (context: Context, { hosts = false }: JournalsOptions = {}): Promise<Log> =>
+  context.inWorld({}, async (spec, world) => {
+    const [found] = await Promise.all([
+      hosts ? journalsOfHosts(spec, world) : journalsOfOperator(world),
+      hosts && pullRecords({ spec, world }),
+    ]);
+    warnOfCaChange({ spec, world });
+    return { journals: found, access: readCache(spec).access };
+  });
 
 /** Find a run by its name or the beginning of it. @throws QuorateError E_NO_RUN unless exactly one run matches */
 export function runNamed(names: readonly string[], runName: string): string {

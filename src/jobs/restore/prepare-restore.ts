@@ -45,6 +45,7 @@ export async function prepareRestore(
   const lastRestore = earlier === undefined || (formed?.restored?.at ?? 0) > earlier.at ? formed?.restored : onHosts;
   const stored = await choices.source.fetch(choices.folder, undefined, { isServed, lastRestore });
   if (choices.unattended === true) demandUnambiguous(stored);
+  const hasNewRecords = await takeSharedRecords(stored, world);
   const content = await contentOf(stored);
   const { coordination, values, definitionsRead } = await keepDefinitions(surveyed, world, {
     ...(await oldDataOf(stored, choices)),
@@ -131,6 +132,7 @@ export async function prepareRestore(
     coordination,
     definitionsRead,
     sourceWords: fetched.words,
+    ...(hasNewRecords && { hasNewRecords }),
     own,
     auth: auth.outcome,
     measuredMs,
@@ -193,4 +195,12 @@ function prepareV2Keys(
     });
   }
   return { keys: v2Keys, outcome: `${amount}, as the backup has them` };
+}
+
+/** The hosts that knew of a revocation may all be lost. @returns whether this machine's records have changed */
+async function takeSharedRecords({ readShared }: FetchedSnapshot, { shared }: World): Promise<boolean> {
+  if (shared === undefined || readShared === undefined) return false;
+  let hasChanged = false;
+  for (const line of await readShared()) hasChanged = (await shared.takeFromBackup(line)) || hasChanged;
+  return hasChanged;
 }

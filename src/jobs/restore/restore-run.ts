@@ -16,6 +16,7 @@ import { needsFence } from "../run/fence.js";
 import { inPhase, inSurvey, inTransfer } from "../run/job.js";
 import { planningOf } from "../run/options.js";
 import { hasEnded, type ChangeResult } from "../run/result.js";
+import { shareRecords } from "../run/share-records.js";
 import { settledPlanFrom } from "../run/settled-plan.js";
 import { survey, type Survey } from "../run/survey/survey.js";
 import { demandSameDefinitions } from "./keep-definitions.js";
@@ -66,10 +67,15 @@ export async function planRestore(
   const first = await inSurvey(options, spec, () => survey(spec, world, planning.goal));
   if (continuesBehindFence(first, choices)) return needsFence;
   let chosen: PreparedRestore | undefined;
-  const surveyor = restoreSurveyor(world, choices, (prepared) => {
-    chosen = prepared;
-    options.onEvent?.({ type: "restore-chosen", spec, restore: prepared });
-  });
+  const surveyor = restoreSurveyor(
+    world,
+    choices,
+    (prepared) => {
+      chosen = prepared;
+      options.onEvent?.({ type: "restore-chosen", spec, restore: prepared });
+    },
+    () => survey(spec, world, planning.goal),
+  );
   const closer = (surveyed: Survey): Promise<Survey> =>
     inPhase(options, "prepare", () => surveyor.closer(surveyed).then((found) => nodes?.closer(found, world) ?? found));
   const planned = await settledPlanFrom(first, { spec, world }, planning, closer);
@@ -91,6 +97,7 @@ export async function planRestore(
         if (wasFound(spec) && record !== undefined && record.replaces !== "no")
           await recordRestored(record.clusterId, { clusterId: record.replaces }, context.options.env);
         await surveyor.conclude().then(() => nodes?.conclude());
+        await shareRecords({ spec, world }, context.command);
       } catch (error) {
         throw error instanceof QuorateError ? ofThrown(spec, continuation(spec), error) : error;
       }

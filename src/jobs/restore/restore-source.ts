@@ -18,6 +18,7 @@ import { unpackSnapshot, type UnpackOptions } from "../../data/backup/unpack/unp
 import { fetchV2Keys } from "../../data/backup/v2-part.js";
 import type { ListedMember, V2Key } from "../../adapters/etcd/cluster.js";
 import type { RestoredPoint } from "../../adapters/records/ledger.js";
+import { ifQuorateError } from "../../base/errors/errors.js";
 import type { KnownRevision } from "../../engine/plan/revision-bump.js";
 import type { BackupWorld } from "../../world/world.js";
 
@@ -69,6 +70,8 @@ export interface FetchedSnapshot {
   readonly keys?: number | undefined;
   /** The members at the time of a backup. */
   readonly readMembers?: () => Promise<readonly ListedMember[]>;
+  /** The shared records of the newest backups that have them. */
+  readonly readShared?: () => Promise<readonly string[]>;
   /** The newest backup of the cluster; absent when that is this one. */
   readonly readNewest?: () => Promise<Pick<Backup, "name" | "manifest"> & { readonly context: BackupContext }>;
   /** The keys of the v2 API, which only a backup can have. */
@@ -230,6 +233,11 @@ async function checkUntested(world: BackupWorld, file: string, manifest: Manifes
   await compareWithManifest(scratch.member, manifest, file).finally(() => scratch.stop());
 }
 
+/** The very newest may come from a machine that could not read the hosts. */
+const sharedFrom = 3;
+
+const newestFirst = (a: Backup, b: Backup): number => Date.parse(b.manifest.takenAt) - Date.parse(a.manifest.takenAt);
+
 function described(store: Store, backup: Backup, catalogue: Catalogue): Omit<FetchedSnapshot, "file"> {
   const { stale, cluster, takenAt, clusterId, version } = backup.manifest;
   // Clients may have seen the revisions of any possible successor.
@@ -249,6 +257,13 @@ function described(store: Store, backup: Backup, catalogue: Catalogue): Omit<Fet
       revision: BigInt(manifest.revision),
       at: Date.parse(manifest.takenAt),
     })),
+    async readShared() {
+      const backups = [
+        ...new Set([...ownAndEarlier(catalogue).backups.toSorted(newestFirst).slice(0, sharedFrom), backup]),
+      ];
+      const contexts = await Promise.all(backups.map((one) => readContext(store, one).catch(ifQuorateError)));
+      return contexts.flatMap((context) => context?.shared ?? []);
+    },
     readMembers: async () => (await readContext(store, backup)).members,
   };
 }

@@ -26,6 +26,7 @@ export function restoreSurveyor(
   world: World,
   choices: RestoreChoices,
   chosen: (prepared: PreparedRestore) => void = () => undefined,
+  surveyAgain?: () => Promise<Survey>,
 ): RestoreSurveyor {
   let prepared: PreparedRestore | undefined;
   return {
@@ -40,6 +41,8 @@ export function restoreSurveyor(
             ? await prepareRestore(surveyed, world, choices)
             : { record, own: [], fence, isInPlace: isCheckedOnAHost(surveyed, record) };
         chosen(prepared);
+        if (prepared.hasNewRecords === true)
+          return withRestoration((await surveyAgain?.()) ?? surveyed, world, prepared, choices);
       }
       return withRestoration(surveyed, world, prepared, choices);
     },

@@ -23,6 +23,7 @@ import { preparedOf, unapplied, type Applicable, type Prepared } from "./prepare
 import { hasEnded, type ChangeResult } from "./result.js";
 import { secureReleases } from "./secure-releases.js";
 import { settledPlan } from "./settled-plan.js";
+import { shareRecords } from "./share-records.js";
 import { sideEffectsOf } from "./side-effects.js";
 import type { PlanOptions, Survey } from "./survey/survey.js";
 import { takeOverLostMember } from "./take-over-drill.js";
@@ -195,7 +196,10 @@ export async function changeAndCheck(
   first?: Planned,
 ): Promise<ChangeResult> {
   const result = await makeChange(context, change, options, first);
-  if (!hasEnded(result) || options.dryRun === true || options.checkHealth === false) return result;
+  if (!hasEnded(result) || options.dryRun === true) return result;
+  // A run has shared the records by itself.
+  if (result.report === undefined) await shareRecords(change, context.command);
+  if (options.checkHealth === false) return result;
   // With kubeadm, a member that was removed on request stays in the file until its node joins again.
   const members = change.spec.members.filter(({ name }) => change.planning.remove?.includes(name) !== true);
   return { ...result, health: await proveHealth({ members }, change.world.cluster) };

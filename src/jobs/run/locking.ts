@@ -38,16 +38,22 @@ export async function stealLock(world: World, held: readonly HeldLock[], spec?: 
 
 /**
  * Change the operator's records while the cluster is locked. Hosts that cannot be reached or written are not locked.
+ * @param work gets the members whose hosts are locked
  * @throws QuorateError E_LOCKED, and what `work` throws
  */
-export async function whileLocked<T>(spec: Spec, world: World, command: string, work: () => Promise<T>): Promise<T> {
+export async function whileLocked<T>(
+  spec: Spec,
+  world: World,
+  command: string,
+  work: (locked: readonly string[]) => Promise<T>,
+): Promise<T> {
   const looks = await observeHosts(spec, world);
   const hosts = Object.keys(looks).flatMap((name) => (looks[name]?.reach === "reachable" ? [world.host(name)] : []));
   const lock = await takeLock(hosts, holderOf(command, randomUUID(), world.clock.now(), spec), {
     writesOn: () => false,
   });
   try {
-    return await work();
+    return await work(hosts.map(({ name }) => name).filter((name) => !lock.unwritable.includes(name)));
   } finally {
     await lock.release();
   }

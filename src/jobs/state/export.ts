@@ -16,6 +16,8 @@ import { personalEntries } from "../../adapters/records/personal-entries.js";
 import { encrypterFor, seal, type Lock } from "../../adapters/records/seal.js";
 import type { AuthorityOptions } from "../../adapters/pki/ca.js";
 import { actorOf } from "../../world/actor.js";
+import type { Context } from "../connect/context.js";
+import { withSharedRecords, type AccessNote } from "../run/share-records.js";
 import { vaultsInRecords } from "./carry-over.js";
 import { demandPersonalCertificates, personalParts, type PersonalCertificate } from "./personal-export.js";
 
@@ -42,6 +44,15 @@ export interface Exported {
   readonly outside: readonly string[];
   /** The certificate that was issued; only with `for`. */
   readonly person?: PersonalCertificate;
+}
+
+/** `quorate state export`: the records as the hosts have them now. The hosts' access log gets the export. */
+export async function exportState(context: Context, options: ExportOptions): Promise<Exported> {
+  const spec = await context.readSpec();
+  const notes = ({ hasCaKey }: Exported): AccessNote[] => [
+    { action: "exported", name: options.for ?? "records", detail: `${hasCaKey ? "with" : "without"} the CA's key` },
+  ];
+  return withSharedRecords(context, { signs: options.for !== undefined, notes }, () => exportRecords(spec, options));
 }
 
 /**

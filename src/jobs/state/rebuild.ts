@@ -14,6 +14,7 @@ import { adviceWord, byHand, quorate } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { ifThere } from "../../base/files/if-there.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
+import { pullRecords } from "../../engine/apply/exchange-records.js";
 import { readMarker } from "../../engine/observe/member-marker.js";
 import { trustPaths } from "../../engine/observe/question.js";
 import { platformKeeps } from "../../platforms/of-cluster.js";
@@ -80,6 +81,10 @@ export async function rebuildRecords(spec: Spec, world: World): Promise<Rebuilt>
   await world.ledger.recordKnownMembers(spec.members);
   const formed: Formed = { clusterId, at: new Date(world.clock.now()).toISOString() };
   await world.ledger.recordFormed(formed);
+  await pullRecords(
+    { spec, world },
+    found.map(({ member }) => member.name),
+  );
   // With the key of a supplied CA, quorate issues its own certificate at once.
   const isBorrowed = sets.length > 0 && (await world.authority.client())?.isBorrowed === true;
   return {

@@ -12,6 +12,8 @@ import { platformKeeps } from "../../platforms/of-cluster.js";
 import { backupSummary } from "../backup/backup-summary.js";
 import { withUnfinishedRun } from "./unfinished-run.js";
 import type { IdleHealing } from "../../engine/diagnosis/advice/idle-healing.js";
+import { withCurrentRecords } from "../../engine/apply/exchange-records.js";
+import { warnOfCaChange } from "../run/missed-ca-change.js";
 import { idleHealing } from "./idle-healing.js";
 import type { Context } from "../connect/context.js";
 import { observeClients } from "../../engine/observe/clients/observe-clients.js";
@@ -47,13 +49,18 @@ export async function status(context: Context): Promise<Status> {
   // An expired login of kubeadm is a cause to show, and no reason to fail.
   const observing = platformKeeps(connection, "certificates");
   return context.inWorld({ observing, readsQuota: true }, async (spec, world) => {
-    const [observation, backup, healing, clients, listed] = await Promise.all([
-      observe(spec, world, []),
+    const [[observation, healing, clients, listed], backup] = await Promise.all([
+      withCurrentRecords({ spec, world }, () =>
+        Promise.all([
+          observe(spec, world, []),
+          idleHealing(spec, context.file, { spec, world }),
+          knownClients(spec, world),
+          observeClients({ spec, world }),
+        ]),
+      ),
       backupSummary(spec, world),
-      idleHealing(spec, context.file, { spec, world }),
-      knownClients(spec, world),
-      observeClients({ spec, world }),
     ]);
+    warnOfCaChange({ spec, world });
     const verdict = await withUnfinishedRun(await observeVerdict(spec, world, observation), world);
     const problems = clientProblemsNow({ spec, observation: { ...observation, ...listed }, clients });
     const hosts = clientHostsIn(listed);

@@ -20,9 +20,10 @@ export const plan = (context: Context, options: Allowances & Pick<JobOptions, "o
   context.inWorld({ check: true, newPasswords: options.newPassword }, async (spec, world) => {
     demandCurrentFile(spec);
     const planned = await inSurvey(options, spec, () =>
-      settledPlan(spec, world, planningOf(spec, options), (surveyed) =>
-        withDeferredEdits(surveyed, world.ledger, context.options.env),
-      ),
+      settledPlan(spec, world, planningOf(spec, options), (surveyed) => {
+        demandCurrentFile(surveyed.spec);
+        return withDeferredEdits(surveyed, world.ledger, context.options.env);
+      }),
     );
     return { plan: planned.plan, survey: planned.surveyed, digest: digestOf(planned.plan) };
   });

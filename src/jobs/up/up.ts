@@ -32,7 +32,10 @@ const applyFile = (context: Context, options: UpOptions): Promise<ChangeResult> 
     const triesPorts = options.dryRun !== true && options.skipHostChecks !== true;
     const obstaclesTo: Change["obstaclesTo"] = async (_survey, plan) =>
       triesPorts ? blockedPorts(spec, plan, world) : [];
-    const closer: Change["closer"] = (surveyed) => withDeferredEdits(surveyed, world.ledger, context.options.env);
+    const closer: Change["closer"] = (surveyed) => {
+      demandCurrentFile(surveyed.spec);
+      return withDeferredEdits(surveyed, world.ledger, context.options.env);
+    };
     const change = { spec, world, planning, question: applyQuestion(spec), closer, obstaclesTo };
     return changeAndCheck(context, change, options);
   });

@@ -23,7 +23,10 @@ export async function upgrade(context: Context, options: UpgradeOptions): Promis
       spec: { ...spec, etcd: { ...spec.etcd, version } },
       world,
       planning: { ...planningOf(spec, options), versionGiven: true },
-      closer: async (survey) => ({ ...survey, versionSource: "asked for" }),
+      async closer(survey) {
+        demandCurrentFile(survey.spec);
+        return { ...survey, versionSource: "asked for" };
+      },
       obstaclesTo: (survey, plan) => obstaclesToUpgrade(survey, plan, world),
       rewrite: withVersion(await readFile(spec.file, "utf8"), version),
       question: `Change cluster "${spec.name}" to etcd ${version}, and write that into its file?`,

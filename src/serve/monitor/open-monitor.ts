@@ -10,6 +10,7 @@ import { channelsOf } from "./notify/channels.js";
 import { startPing } from "./notify/ping.js";
 import { messageOf } from "./problems.js";
 import { perform, prepare } from "./runs/actions.js";
+import { repairContext } from "./runs/repair-context.js";
 import { pacesOf } from "./settings.js";
 import { stateOf } from "./state-of.js";
 import type { Change, HealingPause, HealingState } from "./state.js";
@@ -76,7 +77,10 @@ export async function openMonitor(options: MonitorOptions): Promise<Monitor> {
 }
 
 async function changePause(watched: Watched, who: string, pause: HealingPause | undefined): Promise<HealingState> {
-  await setPause((watched.loaded ?? watched.demandFile()).connection, pause);
+  const { connection } = watched.loaded ?? watched.demandFile();
+  const context = repairContext(watched, connection, { command: "quorate serve (pause of healing)" });
+  const warn = (line: string): void => watched.log("warn", line);
+  await setPause({ ...context, options: { ...context.options, warn } }, connection, pause);
   watched.log("info", `healing was ${pause === undefined ? "resumed" : "paused"} by ${who}`);
   watched.healer.checkHolds();
   watched.changed();

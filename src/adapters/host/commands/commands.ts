@@ -21,6 +21,7 @@ import {
   moveAside,
   putFiles,
   readFile,
+  readRecords,
   removePath,
   sealRelease,
   swapLink,
@@ -228,6 +229,8 @@ function commandFor(
       return readLease(action);
     case "lease":
       return lease(action);
+    case "read-records":
+      return readRecords(action);
     case "read-file":
       return readFile(action);
     case "make-key":

@@ -1,7 +1,7 @@
 /** Commands that change files. Every replacement renames a complete, verified, synced file from a private folder. */
 import { posix } from "node:path";
 import type { Command } from "./command.js";
-import type { HostAction } from "../host.js";
+import type { HostAction, RecordContent } from "../host.js";
 import {
   quote,
   quoteMode,
@@ -125,6 +125,17 @@ export const appendText = (path: string, text: string): Command => ({
 
 /** Records are never larger than this. */
 const mostBytes = 8 << 20;
+
+export const readRecords = ({ paths, answer }: Action<"read-records">): Command => ({
+  intent: "read the shared records",
+  script: shellScript("host/scripts/read-records.sh", [mostBytes, ...paths.map((path) => quotePath(path))]),
+  answer: (text) => answer(text.trimEnd().split("\n").map(contentIn)),
+});
+
+function contentIn(line: string): RecordContent {
+  if (line.startsWith("+")) return Buffer.from(line.slice(1), "base64");
+  return line === "-" ? "absent" : "unreadable";
+}
 
 export const readFile = ({ path, firstBytes, answer }: Action<"read-file">): Command => ({
   intent: `read ${path}`,

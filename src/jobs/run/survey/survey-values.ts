@@ -1,5 +1,6 @@
 /** What a plan is made from: a survey, and the choices of the operator. Types only. */
 import type { Formed } from "../../../adapters/records/ledger.js";
+import type { AccessEntry } from "../../../adapters/records/shared/shared-records.js";
 import type { Connection } from "../../../cluster-file/connection.js";
 import type { Spec } from "../../../cluster-file/spec.js";
 import type { UserAddition } from "../../../cluster-file/user-addition.js";
@@ -46,6 +47,8 @@ export interface Survey<C extends Connection = Spec> {
   readonly blocked: UpgradePath["blocked"];
   /** Another operator's run that is later than this operator's last. */
   readonly later?: LaterRun | undefined;
+  /** Another machine's change of the CA, which this machine's records lack. */
+  readonly caChange?: AccessEntry | undefined;
   /** The clients that exports were made for. */
   readonly clients?: readonly KnownClient[] | undefined;
   /** The users of listed clients that `spec` has, and that the cluster file gets when a plan for it is applied. */

@@ -7,8 +7,10 @@
 import { byHand, quorate } from "../../../base/errors/advice.js";
 import { oldestFirst } from "../../../base/versions/versions.js";
 import { withFormer, withPlaces } from "../../../cluster-file/former-members.js";
+import { withReplacements } from "../../../cluster-file/replacements.js";
 import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
 import { wasFound } from "../../../cluster-file/target.js";
+import { withCurrentRecords } from "../../../engine/apply/exchange-records.js";
 import type { Expectation } from "../../../engine/conformance/expectation.js";
 import { deviationsFrom } from "../../../engine/conformance/judge.js";
 import { problemsOf } from "../../../engine/conformance/problems.js";
@@ -44,6 +46,7 @@ import { withUpkeep } from "../../../engine/plan/upkeep.js";
 import { adviceFor, platformKeeps } from "../../../platforms/of-cluster.js";
 import type { HostSite } from "../../../world/upkeep-world.js";
 import type { World } from "../../../world/world.js";
+import { withCaChange } from "../missed-ca-change.js";
 import { withUsualRemedies } from "../usual-remedies.js";
 import { knownClients } from "./known-clients.js";
 import { laterRun, laterRunProblem } from "./later-run.js";
@@ -64,7 +67,16 @@ const freshFor = 3_600_000;
  * Observe the cluster; for a goal that clears the hosts, also every other place that was ever used. Never changes
  * anything on a host. @throws QuorateError E_RELEASE_* when no version can be chosen
  */
-export async function survey(fileSpec: Spec, world: World, goal: Goal = "running"): Promise<Survey> {
+export async function survey(spec: Spec, world: World, goal: Goal = "running"): Promise<Survey> {
+  const found = await withCurrentRecords({ spec, world }, () => surveyByRecords(asHealedNow(spec, world), world, goal));
+  const caChange = world.shared?.missedCaChange();
+  return caChange === undefined ? found : { ...found, caChange };
+}
+
+/** Another machine may have replaced a member since the cluster file was read. A plan must not take that spare away. */
+const asHealedNow = (spec: Spec, { shared }: World): Spec => withReplacements(spec, shared?.newReplacements() ?? []);
+
+async function surveyByRecords(fileSpec: Spec, world: World, goal: Goal): Promise<Survey> {
   const { ledger } = world;
   const clears = goals[goal].clearsHosts === true;
   const [chosen, recorded, knownMembers, places, unexpected, snapshots] = await Promise.all([
@@ -226,7 +238,8 @@ export function planOf(surveyed: Survey, options: PlanOptions = {}): Plan {
     ...listedProblemsAfter(spec, request.clientScene, planned),
     ...clientProblemsAfter(surveyed, planned),
   ];
-  const plan = { ...planned, problems: [...planned.problems, ...closed, ...stuck, ...later, ...clients] };
+  const problems = [...planned.problems, ...closed, ...stuck, ...later, ...clients];
+  const plan = { ...planned, problems: withCaChange(spec, problems, surveyed.caChange) };
   if (refused(plan) || !isEmpty(plan)) return withUsualRemedies(spec, plan);
   const evidence = {
     observation,

@@ -2,16 +2,23 @@
 import { recordsOf, writePause } from "../../../adapters/records/healing.js";
 import { QuorateError } from "../../../base/errors/errors.js";
 import { byHand, joined } from "../../../base/errors/advice.js";
-import type { Connection } from "../../../cluster-file/connection.js";
+import { specBehind, type Connection } from "../../../cluster-file/connection.js";
+import type { Context } from "../../../jobs/connect/context.js";
+import { withSharedRecords } from "../../../jobs/state/share.js";
 import type { HealingPause } from "../state.js";
 import { howToWriteFile } from "../../../cluster-file/file-advice.js";
 
 /**
+ * It holds on this machine at once, and on the others once they have read the hosts.
  * @param pause undefined resumes
  * @returns the directory of the records
  * @throws QuorateError E_USAGE when no file describes the cluster
  */
-export async function setPause(connection: Connection, pause: HealingPause | undefined): Promise<string> {
+export async function setPause(
+  context: Context,
+  connection: Connection,
+  pause: HealingPause | undefined,
+): Promise<string> {
   const records = recordsOf(connection);
   if (records === undefined)
     throw new QuorateError("E_USAGE", "only a cluster with a file can heal itself, so there is nothing to pause", {
@@ -22,6 +29,8 @@ export async function setPause(connection: Connection, pause: HealingPause | und
       ],
     });
   await writePause(records, pause);
+  // Written again, since the hosts may have an earlier pause that this machine did not know.
+  if (specBehind(connection) !== undefined) await withSharedRecords(context, {}, () => writePause(records, pause));
   return records;
 }
 

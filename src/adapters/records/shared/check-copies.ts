@@ -1,0 +1,84 @@
+/** Which of the hosts' copies count. Root on one host can write anything into its own. */
+import type { X509Certificate } from "node:crypto";
+import { isTooNew } from "../../../base/files/record-format.js";
+import type { Spec } from "../../../cluster-file/spec.js";
+import type { RecordContent } from "../../host/host.js";
+import { readableCertificates } from "../../pki/leaf-certificate.js";
+import { signatureFault, type Signers } from "../../pki/operator-signature.js";
+import { fingerprintsOf } from "../../pki/pem.js";
+import { parseSharedFile, type SharedFile } from "./content.js";
+import type { AccessEntry, HostCopy } from "./shared-records.js";
+
+export interface ReadCopy extends HostCopy {
+  readonly file: SharedFile | "absent" | "unreadable" | "newer";
+}
+
+export interface CheckedCopy extends ReadCopy {
+  /** The file, if it counts. */
+  readonly accepted?: SharedFile;
+  /** Why it does not, as a clause; absent where that is no news, such as on a host that has none. */
+  readonly fault?: string;
+}
+
+export function readCopy(copy: HostCopy): ReadCopy {
+  const { records } = copy;
+  if (typeof records === "string") return { ...copy, file: records };
+  try {
+    return { ...copy, file: parseSharedFile(records.toString("utf8")) ?? "unreadable" };
+  } catch (error) {
+    if (isTooNew(error)) return { ...copy, file: "newer" };
+    throw error;
+  }
+}
+
+export const fileIn = ({ file }: ReadCopy): SharedFile | undefined => (typeof file === "string" ? undefined : file);
+
+/** @param signers undefined where no operator has a key to sign with. A copy then counts if most hosts have the same */
+export function checkCopies(spec: Spec, copies: readonly ReadCopy[], signers: Signers | undefined): CheckedCopy[] {
+  return copies.map((copy) => {
+    const { file } = copy;
+    if (file === "newer") return { ...copy, fault: "a newer quorate has written them" };
+    // Without root, the file cannot be read.
+    if (file === "absent" || typeof copy.records === "string") return copy;
+    if (file === "unreadable") return { ...copy, fault: "they are damaged" };
+    if (file.content.cluster !== spec.name) return { ...copy, fault: "they are those of another cluster" };
+    if (signers === undefined) {
+      const same = copies.filter((other) => fileIn(other)?.line === file.line);
+      return same.length > Math.max(1, spec.members.length / 2) ? { ...copy, accepted: file } : copy;
+    }
+    // A cluster that is changing to TLS has had no key so far.
+    if (file.signature === undefined) return copy.cas === "absent" ? copy : { ...copy, fault: "they are not signed" };
+    const fault = signatureFault(file.line, file.signature, signers);
+    return fault === undefined ? { ...copy, accepted: file } : { ...copy, fault };
+  });
+}
+
+const casIn = (cas: RecordContent): string[] =>
+  typeof cas === "string" ? [] : fingerprintsOf(readableCertificates(cas.toString("utf8")));
+
+/** Whether the members trust a CA that this machine lacks. A host that has missed a change is outvoted. */
+export function haveOtherCa(copies: readonly HostCopy[], trusted: readonly X509Certificate[]): boolean {
+  const known = fingerprintsOf(trusted);
+  const installed = copies.map(({ cas }) => casIn(cas)).filter((cas) => cas.length > 0);
+  return installed.filter((cas) => cas.some((ca) => !known.includes(ca))).length > installed.length / 2;
+}
+
+/**
+ * Who has made the CA that this machine lacks. Nothing here can check that entry, so it serves only a message.
+ * @param known this machine's access log, which has the CAs that it has dropped itself
+ */
+export function caChangeIn(
+  copies: readonly ReadCopy[],
+  trusted: readonly X509Certificate[],
+  known: readonly AccessEntry[],
+): AccessEntry | undefined {
+  if (!haveOtherCa(copies, trusted)) return undefined;
+  const own = fingerprintsOf(trusted);
+  const ownSince = known.findLast(({ action, name }) => action === "changed-ca" && own.includes(name))?.at ?? "";
+  const changes = copies.flatMap((copy) => {
+    const others = casIn(copy.cas).filter((ca) => !own.includes(ca));
+    const access = fileIn(copy)?.content.access ?? [];
+    return access.filter(({ action, name, at }) => action === "changed-ca" && others.includes(name) && at > ownSince);
+  });
+  return changes.toSorted((a, b) => (a.at < b.at ? -1 : 1)).at(-1);
+}

@@ -1,0 +1,123 @@
+/** Brings this machine's records and the shared ones together. Whether the latter count is decided before. */
+import type { X509Certificate } from "node:crypto";
+import { isDeepStrictEqual } from "node:util";
+import { ifQuorateError } from "../../../base/errors/errors.js";
+import type { Spec } from "../../../cluster-file/spec.js";
+import { chainTo } from "../../pki/chain.js";
+import { pkiFolder } from "../../pki/files.js";
+import { issuedClients, recordClient } from "../../pki/issued-clients.js";
+import { issuedMembers, recordIssued } from "../../pki/issued-members.js";
+import { describeRevocations, storedCrl } from "../../pki/join-revocations.js";
+import { readableCertificates } from "../../pki/leaf-certificate.js";
+import { validityOf } from "../../pki/pem.js";
+import { readRevocations, type RevokedCertificate } from "../../pki/revocation-record.js";
+import { readCache, updateCache, type Cache } from "./cache.js";
+import type { SharedCertificate, SharedContent } from "./content.js";
+import { digestOf, plain, type SharedValue } from "./values.js";
+
+type Values = Readonly<Record<string, SharedValue>>;
+
+/**
+ * Takes each value of which another machine has stored a later generation.
+ * @returns whether a record has changed
+ */
+export async function takeValues(spec: Spec, values: Values, contents: readonly SharedContent[]): Promise<boolean> {
+  const cache = readCache(spec);
+  const next = { values: { ...cache.values }, agreed: { ...cache.agreed } };
+  let hasChanged = false;
+  for (const [name, shared] of Object.entries(values)) {
+    const [latest] = contents.flatMap((one) => one.values[name] ?? []).sort((a, b) => b.generation - a.generation);
+    if (latest === undefined || latest.generation <= (cache.values[name]?.generation ?? 0)) continue;
+    const ours = await shared.read().catch(ifQuorateError);
+    if (!isDeepStrictEqual(plain(ours), latest.value)) await shared.adopt(latest.value ?? undefined);
+    next.values[name] = latest;
+    next.agreed[name] = digestOf(await shared.read());
+    if (ours !== undefined && digestOf(ours) !== cache.agreed[name]) await shared.keep?.(ours);
+    hasChanged ||= !isDeepStrictEqual(plain(ours), plain(await shared.read()));
+  }
+  await updateCache(spec, next);
+  return hasChanged;
+}
+
+/** The values with this machine's changes, each as a new generation. Writes nothing. */
+export async function ownValues(spec: Spec, values: Values, now: number): Promise<Pick<Cache, "values" | "agreed">> {
+  const cache = readCache(spec);
+  const next = { values: { ...cache.values }, agreed: { ...cache.agreed } };
+  for (const [name, shared] of Object.entries(values)) {
+    const [ours, known] = [await shared.read(), cache.values[name]];
+    const isAgreed = digestOf(ours) === cache.agreed[name] || isDeepStrictEqual(plain(ours), known?.value ?? null);
+    if (isAgreed) continue;
+    // With the time in it, a generation also exceeds those that are only on a host which is away.
+    next.values[name] = { generation: Math.max((known?.generation ?? 0) + 1, now), value: plain(ours) };
+    next.agreed[name] = digestOf(ours);
+  }
+  return next;
+}
+
+/**
+ * Takes the certificates that one of these CAs has issued, and the names of revoked ones.
+ * @returns whether a record has changed
+ */
+export async function takeCertificates(
+  spec: Spec,
+  contents: readonly SharedContent[],
+  cas: readonly X509Certificate[],
+): Promise<boolean> {
+  const own = await ownCertificates(spec);
+  const known = new Set(own.map(({ pem }) => pem));
+  const offered = new Map(contents.flatMap(({ certificates }) => certificates).map((one) => [one.pem, one]));
+  const added = [...offered.values()].filter(({ pem }) => !known.has(pem) && isIssuedByOneOf(cas, pem));
+  for (const { kind, name, pem } of added) {
+    if (kind === "client") await recordClient(spec, name, pem);
+    if (kind === "member") await recordIssued(pkiFolder(spec), name, {}, [pem]);
+    if (kind === "operator") await updateCache(spec, { operators: [...readCache(spec).operators, pem] });
+  }
+  const described = [...namedByCertificates(spec, [...own, ...added]), ...contents.flatMap(({ revoked }) => revoked)];
+  const earlier = contents.flatMap(({ earlierCrls }) => earlierCrls);
+  return (await describeRevocations(pkiFolder(spec), described, earlier)) || added.length > 0;
+}
+
+function isIssuedByOneOf(cas: readonly X509Certificate[], pem: string): boolean {
+  const [leaf, ...between] = readableCertificates(pem);
+  return leaf !== undefined && chainTo(cas, leaf, between) !== undefined;
+}
+
+/** A CRL of 0.4.0 comes without shared records, and this machine may know its certificates all the same. */
+function namedByCertificates(spec: Spec, certificates: readonly SharedCertificate[]): RevokedCertificate[] {
+  const { revoked } = readRevocations(pkiFolder(spec));
+  return (revoked.length === 0 ? [] : certificates).flatMap(({ name, pem }) => {
+    const [leaf] = readableCertificates(pem);
+    const entry = revoked.find(({ serial }) => serial === leaf?.serialNumber);
+    return leaf && entry ? [{ ...entry, name, ends: validityOf(leaf).notAfter.toISOString() }] : [];
+  });
+}
+
+async function ownCertificates(spec: Spec): Promise<SharedCertificate[]> {
+  const [clients, members] = await Promise.all([issuedClients(spec), issuedMembers(pkiFolder(spec))]);
+  const all = [
+    ...clients.map(({ name, cert }) => ({ kind: "client" as const, name, pem: cert })),
+    ...members.map(({ name, leaf }) => ({ kind: "member" as const, name, pem: leaf.toString() })),
+    ...readCache(spec).operators.map((pem) => ({ kind: "operator" as const, name: "root", pem })),
+  ];
+  return [...new Map(all.map((one) => [one.pem, one])).values()];
+}
+
+type TrustContent = Pick<SharedContent, "certificates" | "crl" | "earlierCrls" | "revoked">;
+
+/** What members still accept or must refuse. It is sorted, so that machines which know the same write the same text. */
+export async function ownTrust(spec: Spec, cas: readonly X509Certificate[], now: number): Promise<TrustContent> {
+  const folder = pkiFolder(spec);
+  const { revoked, list, before } = readRevocations(folder);
+  const isInForce = ({ pem }: SharedCertificate): boolean =>
+    isIssuedByOneOf(cas, pem) && readableCertificates(pem).every((one) => validityOf(one).notAfter.getTime() > now);
+  const listed = revoked.filter(({ serial }) => list?.serials.includes(serial) === true);
+  return {
+    certificates: sortedBy((await ownCertificates(spec)).filter(isInForce), ({ pem }) => pem),
+    crl: (await storedCrl(folder))?.toString("base64"),
+    earlierCrls: [...before],
+    revoked: sortedBy(listed, ({ serial }) => serial),
+  };
+}
+
+const sortedBy = <T>(entries: readonly T[], key: (entry: T) => string): T[] =>
+  entries.toSorted((a, b) => (key(a) < key(b) ? -1 : 1));

@@ -1,0 +1,184 @@
+/** The shared records of a cluster, on this machine's records. */
+import type { X509Certificate } from "node:crypto";
+import { isDeepStrictEqual } from "node:util";
+import { namesText } from "../../../base/errors/advice.js";
+import type { Replacement } from "../../../cluster-file/replacements.js";
+import type { Spec } from "../../../cluster-file/spec.js";
+import type { ClientIdentity } from "../../pki/authority.js";
+import type { Succession } from "../../pki/ca-succession.js";
+import { pkiFolder } from "../../pki/files.js";
+import { joinCrls } from "../../pki/join-revocations.js";
+import { readableCertificates } from "../../pki/leaf-certificate.js";
+import { isOperatorCertificate } from "../../pki/operator-certificate.js";
+import { operatorKey, signAs, type OperatorKey, type Signers } from "../../pki/operator-signature.js";
+import { validityOf } from "../../pki/pem.js";
+import { revokedSerials } from "../../pki/revocation-record.js";
+import { shareLeft } from "../../pki/validity.js";
+import { readReplacements } from "../healing.js";
+import type { Ledger } from "../ledger.js";
+import { readCache, recordAccess, updateCache, type Cache } from "./cache.js";
+import { caChangeIn, checkCopies, fileIn, haveOtherCa, readCopy, type CheckedCopy } from "./check-copies.js";
+import { contentLine, fileText, noContent, parseSharedFile, type SharedContent, type SharedFile } from "./content.js";
+import { ownTrust, ownValues, takeCertificates, takeValues } from "./merge.js";
+import { watchIssuing } from "./note-issued.js";
+import type { AccessEntry, HostCopy, SharedRecords } from "./shared-records.js";
+import { plain, sharedValues, type SharedValue } from "./values.js";
+
+export interface SharedSources {
+  readonly spec: Spec;
+  readonly ledger: Ledger;
+  /** undefined where quorate keeps no certificates. Each call has the CAs of that moment. */
+  readonly cas: (() => Succession) | undefined;
+  storedClient(): Promise<ClientIdentity | undefined>;
+  now(): number;
+  warn(line: string): void;
+  /** Called after another machine's value was taken. */
+  onChange(): Promise<void>;
+}
+
+/** A signature is made anew once less than this share of its certificate's lifetime is left. */
+const signAgainAt = 1 / 2;
+
+export function openSharedRecords(sources: SharedSources): SharedRecords {
+  const { spec, ledger, cas, now } = sources;
+  const { tls } = spec;
+  const folder = pkiFolder(spec);
+  const hasOwnCa = cas !== undefined && tls?.ca.kind === "own";
+  const isSigned =
+    cas !== undefined && tls?.suppliedClient === undefined && (tls?.ca.kind === "own" || tls?.ca.key !== undefined);
+  const trusted = (): X509Certificate[] => readableCertificates(cas?.().trusted());
+  const values = (): Record<string, SharedValue> => sharedValues(spec, ledger, hasOwnCa ? cas() : undefined);
+  const warned = new Set<string>();
+  let copies: readonly CheckedCopy[] = [];
+  const newReplacements: Replacement[] = [];
+  let taking = Promise.resolve(false);
+  let caChange: AccessEntry | undefined;
+
+  function warn(line: string): void {
+    if (!warned.has(line)) sources.warn(line);
+    warned.add(line);
+  }
+
+  /** quorate's own certificate of 0.4.0 lacks the usage, so it is listed. A member's that stands in for it is not. */
+  async function signers(): Promise<Signers> {
+    const own = await sources.storedClient();
+    const [leaf] = readableCertificates(own?.cert);
+    const { operators } = readCache(spec);
+    const isUnlisted = leaf !== undefined && !isOperatorCertificate(leaf) && !operators.includes(leaf.toString());
+    const isOperators = own?.isBorrowed !== true && leaf?.subjectAltName === undefined;
+    if (isUnlisted && isOperators) await updateCache(spec, { operators: [...operators, leaf.toString()] });
+    const listed = readCache(spec).operators.flatMap((pem) => readableCertificates(pem));
+    return {
+      cas: trusted(),
+      listed: new Set(listed.map(({ fingerprint256 }) => fingerprint256)),
+      revoked: revokedSerials(folder),
+      now: now(),
+    };
+  }
+
+  /** The CRLs come first, since they may revoke the signer of a copy. */
+  async function take(hostCopies: readonly HostCopy[]): Promise<boolean> {
+    const read = hostCopies.map(readCopy);
+    const installed = read.flatMap(({ crl }) => (typeof crl === "string" ? [] : crl));
+    const crls = [...installed, ...read.flatMap((copy) => crlIn(fileIn(copy)?.content))];
+    const hasNewCrl = cas !== undefined && (await joinCrls(folder, crls, trusted()));
+    copies = checkCopies(spec, read, isSigned ? await signers() : undefined);
+    const contents = copies.flatMap(({ accepted }) => accepted?.content ?? []);
+    await recordAccess(
+      spec,
+      contents.flatMap(({ access }) => access),
+    );
+    const replaced = readReplacements(spec.stateDir).map(({ at }) => at);
+    const hasNewValues = await takeValues(spec, values(), contents);
+    newReplacements.push(...readReplacements(spec.stateDir).filter(({ at }) => !replaced.includes(at)));
+    const hasNewCertificates = isSigned && (await takeCertificates(spec, contents, trusted()));
+    if (hasNewValues) await sources.onChange();
+    caChange = cas && caChangeIn(read, trusted(), readCache(spec).access);
+    if (!hasLostCa()) warnOfFaults();
+    return hasNewCrl || hasNewCertificates || hasNewValues;
+  }
+
+  /** Such a machine can check no copy, and none that it signs would count. */
+  const hasLostCa = (): boolean => cas !== undefined && haveOtherCa(copies, trusted());
+
+  function warnOfFaults(): void {
+    for (const fault of new Set(copies.flatMap((copy) => copy.fault ?? []))) {
+      const members = copies.filter((copy) => copy.fault === fault).map(({ member }) => member);
+      warn(`the shared records on ${namesText(members)} are ignored: ${fault}`);
+    }
+  }
+
+  async function draft(): Promise<{ content: SharedContent; own: Pick<Cache, "values" | "agreed"> }> {
+    const own = await ownValues(spec, values(), now());
+    const trust = isSigned ? await ownTrust(spec, trusted(), now()) : {};
+    return { content: { ...noContent(spec.name), ...trust, access: readCache(spec).access, values: own.values }, own };
+  }
+
+  /** @returns undefined when this machine may store nothing; no key where the records are not signed */
+  async function signing(): Promise<{ readonly key?: OperatorKey } | undefined> {
+    if (hasLostCa() || (await ledger.formed()) === undefined) return undefined;
+    if (!isSigned) return {};
+    const key = operatorKey(spec, await sources.storedClient(), await signers());
+    return key && { key };
+  }
+
+  function hostsBehind(content: SharedContent, key: OperatorKey | undefined): string[] {
+    const isCurrent = (file: SharedFile | undefined): boolean =>
+      file !== undefined && hasAllOf(file.content, content) && !isToSignAgain(file, key, now());
+    return copies
+      .filter(({ file }) => file !== "newer")
+      .filter((copy) => !isCurrent(isSigned ? copy.accepted : fileIn(copy)))
+      .map(({ member }) => member);
+  }
+
+  return {
+    areKept: async () => (await ledger.formed()) !== undefined || (hasOwnCa && trusted().length > 0),
+    // Parts of one command may read the hosts side by side.
+    take: (hostCopies) => (taking = taking.catch(() => false).then(() => take(hostCopies))),
+    answering: () => copies.map(({ member }) => member),
+    async behind() {
+      const signer = await signing();
+      return signer === undefined ? [] : hostsBehind((await draft()).content, signer.key);
+    },
+    async outgoing() {
+      const signer = await signing();
+      if (signer === undefined) return { members: [], text: "" };
+      const { content, own } = await draft();
+      await updateCache(spec, own);
+      const line = contentLine(content);
+      const members = hostsBehind(content, signer.key);
+      return { members, text: fileText(line, signer.key && signAs(signer.key, line)) };
+    },
+    async watchIssuing(by) {
+      const note = await watchIssuing(spec, by);
+      return () => note(now());
+    },
+    newReplacements: () => newReplacements,
+    missedCaChange: () => caChange,
+    forBackup: async () => contentLine({ ...(await draft()).content, values: {} }),
+    async takeFromBackup(line) {
+      const content = parseSharedFile(line)?.content;
+      if (cas === undefined || content?.cluster !== spec.name || trusted().length === 0) return false;
+      const hasNewCrl = await joinCrls(folder, crlIn(content), trusted());
+      const certificates = content.certificates.filter(({ kind }) => kind !== "operator");
+      const hasNewCertificates = await takeCertificates(spec, [{ ...content, certificates }], trusted());
+      await recordAccess(spec, content.access);
+      return hasNewCrl || hasNewCertificates;
+    },
+    warn,
+  };
+}
+
+const crlIn = (content: SharedContent | undefined): Buffer[] =>
+  content?.crl === undefined ? [] : [Buffer.from(content.crl, "base64")];
+
+/** The digests of earlier CRLs come in each machine's own order, and change only with the CRL. */
+const hasAllOf = (stored: SharedContent, content: SharedContent): boolean =>
+  isDeepStrictEqual(plain({ ...stored, earlierCrls: [] }), plain({ ...content, earlierCrls: [] }));
+
+function isToSignAgain({ signature }: SharedFile, key: OperatorKey | undefined, now: number): boolean {
+  const [[present], [next]] = [readableCertificates(signature?.signer), readableCertificates(key?.certificate)];
+  if (present === undefined || next === undefined) return false;
+  const lastsLonger = validityOf(next).notAfter > validityOf(present).notAfter;
+  return lastsLonger && shareLeft(validityOf(present), now) < signAgainAt;
+}

@@ -1,0 +1,48 @@
+/** What a machine is told whose records are from before another machine's change of the CA. */
+import type { AccessEntry } from "../../adapters/records/shared/shared-records.js";
+import { byHand, quorate, withBlank } from "../../base/errors/advice.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import type { Remedy } from "../../base/errors/remedy.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import type { RecordsSite } from "../../engine/apply/exchange-records.js";
+import type { Problem } from "../../engine/plan/plan.js";
+import { adviceFor } from "../../platforms/of-cluster.js";
+
+const textOf = ({ operator, machine, at }: AccessEntry): string =>
+  `${operator} on ${machine} changed the CA at ${at}, and this machine has only the old one`;
+
+const remedyOf = ({ operator }: AccessEntry): Remedy =>
+  byHand`ask ${operator} to run ${withBlank(quorate("state", "export", "--for", "NAME"))}, and import that file with ${withBlank(quorate("state", "import", "FILE", "--replace"))}`;
+
+/** For what the old CA would sign. @throws QuorateError E_TRUST_REPLACED */
+export function demandPresentCa({ shared }: RecordsSite["world"]): void {
+  const change = shared?.missedCaChange();
+  if (change !== undefined)
+    throw new QuorateError("E_TRUST_REPLACED", textOf(change), { remedies: [remedyOf(change)] });
+}
+
+/** For a command that only reads. */
+export function warnOfCaChange({ spec, world: { shared } }: RecordsSite): void {
+  const change = shared?.missedCaChange();
+  if (change !== undefined) shared?.warn(`${textOf(change)}; ${adviceFor(spec, remedyOf(change)).next}`);
+}
+
+/** One refusal with its cause, in place of those that each member's certificates and CRL lead to. */
+export function withCaChange(
+  spec: Spec,
+  problems: readonly Problem[],
+  change: AccessEntry | undefined,
+): readonly Problem[] {
+  const follows = ({ code, severity }: Problem): boolean =>
+    severity === "refuse" && (code === "E_TRUST_REPLACED" || code === "E_LIST_FOREIGN");
+  if (change === undefined || !problems.some(follows)) return problems;
+  const advice = adviceFor(spec, remedyOf(change));
+  const cause: Problem = {
+    code: "E_TRUST_REPLACED",
+    member: undefined,
+    severity: "refuse",
+    message: textOf(change),
+    ...advice,
+  };
+  return [cause, ...problems.filter((problem) => !follows(problem))];
+}
