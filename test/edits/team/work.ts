@@ -26,6 +26,7 @@ export interface Attempt extends Assignment {
 
 const mostRefusals = 6;
 const mostRepairs = 4;
+const mostWaits = 3;
 
 export class Work {
   /** Who runs `up` after the present fault. */
@@ -124,9 +125,11 @@ export class Work {
   async #finishCaChange({ machine, job, answer }: Attempt): Promise<void> {
     const { team } = this;
     let waiting = (await this.mend()) ?? answer;
-    for (let round = 0; round < mostRefusals; round += 1) {
+    for (let round = 0; round < mostWaits; round += 1) {
       const waits = allReports(waiting).filter(({ code }) => code === "E_CA_WAITS");
       const holders = new Set(team.certificates.all.map(({ holder }) => holder));
+      // The machine that changes the CA needs no export from itself.
+      holders.delete(machine.actor);
       const named = [...holders].filter((name) => waits.some((report) => mentions(textOf(report), name)));
       const hasNewApplication = named.includes(application);
       for (const name of named.filter((one) => one === application || job.dropsClients !== true)) {
