@@ -43,7 +43,7 @@ export function reasonFor(answer: Answer, facts: Circumstances): Reason | undefi
   if (facts.isRevoked && namesRevocation.test(text)) return "revoked";
   // With E_CHANGED, the other run has held the lock between this one's plan and its start.
   if (facts.meetsOtherRun && (has("E_LOCKED") || has("E_CHANGED"))) return "locked";
-  if (facts.hasOldCa && has("E_TRUST_REPLACED")) return "old CA";
+  if (facts.hasOldCa && (has("E_TRUST_REPLACED") || has("E_CERT_REFUSED"))) return "old CA";
   if (facts.lacksNeededKey && has("E_CA_KEY_ABSENT")) return "no key";
   // These would have been accepted above if they were true, and a sick member does not make them so.
   if (["E_LOCKED", "E_TRUST_REPLACED", "E_CA_KEY_ABSENT"].some(has)) return undefined;
@@ -60,6 +60,7 @@ export function flawsOf(answer: Answer, reason: Reason, changer: readonly string
   const told = obstaclesIn(answer)
     .map((report) => `${textOf(report)} ${report.next}`)
     .join(" ");
+  if (!told.includes("E_TRUST_REPLACED")) flaws.push("does not report the new CA as E_TRUST_REPLACED");
   if (!changer.some((name) => mentions(told, name))) flaws.push("does not say who has changed the CA");
   if (!told.includes("state export")) flaws.push("does not say which command hands over the new CA");
   return flaws;
