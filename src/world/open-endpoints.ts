@@ -58,6 +58,7 @@ function withCluster(
     authority,
     ...(containers && { containers }),
     ...(options.through && { through: options.through }),
+    ...(options.peerThrough && { peerThrough: options.peerThrough }),
     clock,
     close: () => cluster.close().finally(() => opened.close()),
   };

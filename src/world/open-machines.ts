@@ -9,6 +9,7 @@ import type { HostSpec } from "../cluster-file/spec.js";
 import { withDirectRoutes } from "./direct-routes.js";
 import { openFoundLogin, type FoundLogin } from "./found-trust.js";
 import { openMetricsRoutes } from "./open-metrics.js";
+import { openPeerRoutes } from "./open-peer-routes.js";
 
 export interface OpenedMachines extends FoundLogin {
   close(): Promise<void>;
@@ -43,10 +44,17 @@ export async function openMachines(machines: Machines, { login, others = [] }: C
   await within(openingMs, Promise.allSettled(opened.map((tunnel) => tunnel.begin())), []);
   const through: Through = async (port) =>
     (tunnels.get(keyOf(port)) ?? open(first.machine, [port]))?.pathTo(onItsHost(port));
-  const close = async (): Promise<void> =>
-    new Set([metrics, ...opened, ...tunnels.values()]).forEach((one) => one.close());
   const tunnelOf = ({ clientUrl }: MemberAddresses): Tunnel | undefined => tunnels.get(keyOf(addressIn(clientUrl)));
-  return { options: await withDirectRoutes(machines, { ...options, through }, tunnelOf), authority, close };
+  const routed = await withDirectRoutes(machines, { ...options, through }, tunnelOf);
+  const peers = openPeerRoutes(
+    machines.members.map(({ place, peerUrl }) => ({ host: place.machine, peer: addressIn(peerUrl) })),
+    routed.through,
+  );
+  async function close(): Promise<void> {
+    await peers?.close();
+    new Set([metrics, ...opened, ...tunnels.values()]).forEach((one) => one.close());
+  }
+  return { options: { ...routed, peerThrough: peers?.through }, authority, close };
 }
 
 const portsOf = ({ clientUrl, peerUrl }: MemberAddresses): Port[] => [clientUrl, peerUrl].map(addressIn);

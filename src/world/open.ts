@@ -31,11 +31,13 @@ import { backupsForRepair, openBackups, openBackupsOfEndpoints } from "./open-ba
 import { sealerOf } from "./open-sealer.js";
 import { clock } from "./real-clock.js";
 import { openEndpoints, transportTimeouts } from "./open-endpoints.js";
+import { openPeerRoutes } from "./open-peer-routes.js";
 import { releaseForTrials, scratchEtcdFrom } from "./open-scratch-etcd.js";
 import type { ConnectedWorld, ConnectionWorld, World } from "./world.js";
 import { invariant } from "../base/errors/errors.js";
 import { milliseconds } from "../base/time/monotonic.js";
 import { mayRefuseProbe } from "../adapters/pki/names.js";
+import { peerDialler } from "../adapters/pki/peer-dialler.js";
 
 export interface OpenOptions {
   /** Connect with the stored client certificate, and never issue one: for a world that stays open beside other runs. */
@@ -82,6 +84,7 @@ export type ClusterApi = Pick<
   | "foundLogin"
   | "ledger"
   | "through"
+  | "peerThrough"
   | "tryTunnel"
   | "clock"
   | "openNode"
@@ -263,8 +266,13 @@ async function clusterApi(
     const cluster = withReportedQuota(api.cluster, milliseconds);
     return { ...api, cluster, authority: openAuthority(spec, options), foundLogin: api.authority };
   }
-  const tunnels = openTunnels(everyone(withFormer(spec, knownMembers)));
-  const through = tunnels && { through: tunnels.through };
+  const members = everyone(withFormer(spec, knownMembers));
+  const tunnels = openTunnels(members);
+  const peers = openPeerRoutes(
+    members.map(({ host, peer }) => ({ host, peer: { host: peer.address, port: peer.port } })),
+    tunnels?.through,
+  );
+  const through = { ...(tunnels && { through: tunnels.through }), ...(peers && { peerThrough: peers.through }) };
   const authority =
     platformOfCluster(spec).certificatesOf !== undefined
       ? await openKubeadmAuthority(spec, options)
@@ -275,10 +283,7 @@ async function clusterApi(
     ...asClient,
     mayRefuseProbe: mayRefuseProbe(spec),
     isBorrowed: async () => (await authority.storedClient())?.isBorrowed === true,
-    probe: async () => {
-      const client = await authority[identity]();
-      return client === undefined ? undefined : { ca: client.ca, ...(client.probe ?? client) };
-    },
+    probe: async () => peerDialler(spec, await authority[identity](), authority),
   });
   const fence = options.behindFence === true ? openFenceTunnels(spec.members) : undefined;
   const behind = fence && openCluster({ ...asClient, through: fence.through });
@@ -295,6 +300,7 @@ async function clusterApi(
     clock,
     async close() {
       await cluster.close().catch(() => undefined);
+      await peers?.close();
       tunnels?.close();
       fence?.close();
     },

@@ -26,7 +26,10 @@ import type { ListedClient } from "../cluster-file/clients/listed-client.js";
 export type BackupWorld = Pick<World, "backups" | "scratchEtcd" | "clock">;
 
 /** The part of the world that a `Connection` gives. A whole world has it too. */
-export interface ConnectionWorld extends Pick<World, "cluster" | "through" | "clock" | "openNode" | "containers"> {
+export interface ConnectionWorld extends Pick<
+  World,
+  "cluster" | "through" | "peerThrough" | "clock" | "openNode" | "containers"
+> {
   authority: ClientTrust;
   /** Absent without a cluster file. */
   ledger?: Pick<Ledger, "knownMembers" | "runs" | "read">;
@@ -120,6 +123,8 @@ export interface World {
   ): Promise<void>;
   /** Path of the local socket for this port; undefined when it is reached directly. @throws QuorateError E_SSH_* */
   through?: Through;
+  /** Takes its place for peer ports, which the hosts dial; absent where no host is reached with ssh. */
+  peerThrough?: Through;
   /** Only with a cluster file: tries the tunnel to this member's client port. @throws QuorateError E_CANNOT_ASK */
   tryTunnel?(member: MemberSpec): Promise<void>;
   /** Try a TCP connection from this machine, without a tunnel. Never throws. */

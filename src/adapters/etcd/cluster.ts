@@ -14,7 +14,7 @@ export interface Cluster {
   plaintext?(clientUrl: string): Member | undefined;
   /**
    * Whether the peer listener serves: GET /members answers 200 (etcdhttp/peer.go), or, when the operator's
-   * certificate names hosts, the TLS handshake succeeds. Never throws.
+   * certificate names hosts or is no peer's, the TLS handshake succeeds. Never throws.
    */
   peerServes(peerUrl: string, deadline: number): Promise<boolean>;
   /** Why the last TLS handshake with this peer listener failed; undefined when none did. */

@@ -8,7 +8,7 @@ import { memberChanges } from "./member-changes.js";
 import { memberState } from "./member-state.js";
 import { metricsIn, readMetricsText } from "./metrics.js";
 import { linksIn } from "./peer-links.js";
-import { openPeerProbe } from "./peer-probe.js";
+import { openPeerProbe, type ProbeOptions } from "./peer-probe.js";
 import { Caller, type UserCredentials } from "./transport/caller.js";
 import { Connection, type ConnectionOptions } from "./transport/connection.js";
 import { withLoadedIdentity } from "./transport/identity-time.js";
@@ -20,7 +20,9 @@ export interface ClusterOptions extends Pick<ConnectionOptions, "tls" | "through
   /** Where the member at a client URL may serve its metrics, best first. With none, it does so at that URL. */
   readonly metricsRoutesOf?: (clientUrl: string) => readonly MetricsRoute[];
   /** Certificate and CA for peer listeners; `tls` unless set. */
-  readonly probe?: ConnectionOptions["tls"];
+  readonly probe?: ProbeOptions["tls"];
+  /** The way to peer listeners; `through` unless set. */
+  readonly peerThrough?: ProbeOptions["peerThrough"];
   /** The peer listeners demand a name that this certificate may lack. */
   readonly mayRefuseProbe?: boolean;
   /** Whether the certificate is a member's, which has no role. A status that is denied is then read in another way. */
@@ -54,7 +56,10 @@ export function openCluster(options: ClusterOptions): Cluster {
       }
       return known.member;
     },
-    ...openPeerProbe({ tls: options.probe ?? options.tls, through: options.through }, options.mayRefuseProbe),
+    ...openPeerProbe(
+      { tls: options.probe ?? options.tls, through: options.through, peerThrough: options.peerThrough },
+      options.mayRefuseProbe,
+    ),
     dialAnew(clientUrl) {
       for (const [url, { connection }] of members) if (url === (clientUrl ?? url)) connection.retire();
       for (const [url, kept] of forLinks) if (url === (clientUrl ?? url)) kept.retire();

@@ -1,7 +1,9 @@
 /** Checks whether a member's peer listener serves. Cheap enough for every few milliseconds while a cluster forms. */
 import { within } from "../../base/time/within.js";
-import { EtcdError, type Cluster } from "./cluster.js";
+import { EtcdError, type Cluster, type Through } from "./cluster.js";
+import { parseAddress } from "./transport/address.js";
 import type { ConnectionOptions } from "./transport/connection.js";
+import type { TlsMaterial } from "./transport/dial.js";
 import { httpGet } from "./transport/http-get.js";
 import { withLoadedIdentity } from "./transport/identity-time.js";
 import { isRefusalOfCertificate } from "../../base/tls/alerts.js";
@@ -9,7 +11,12 @@ import { parseCertificate } from "../../base/tls/parse.js";
 
 export type PeerProbe = Pick<Cluster, "peerServes" | "peerTlsError">;
 
-type Options = Pick<ConnectionOptions, "tls" | "through">;
+export interface ProbeOptions extends Pick<ConnectionOptions, "through"> {
+  /** With `isStranger`, the listeners are meant to refuse the certificate, so the handshake is their only answer. */
+  readonly tls: () => Promise<(TlsMaterial & { readonly isStranger?: boolean }) | undefined>;
+  /** Takes the place of `through`. It limits its own wait, which does not count against a deadline. */
+  readonly peerThrough?: Through | undefined;
+}
 
 /** Milliseconds after which a probe without a response is closed, so that the next one opens a new connection. */
 const timeoutMs = 1500;
@@ -29,16 +36,31 @@ async function hasNames({ tls }: Pick<ConnectionOptions, "tls">): Promise<boolea
   return cert !== undefined && parseCertificate(cert).subjectAltName !== undefined;
 }
 
+/** Before TLS 1.3, the alert ends the handshake. A listener with a CA of its own knows no other. */
+async function hasRefusedStranger({ tls }: ProbeOptions, isSecured: boolean, code: string): Promise<boolean> {
+  const isRefusal = isSecured || isRefusalOfCertificate(code) || code.endsWith("_ALERT_UNKNOWN_CA");
+  return isRefusal && (await tls())?.isStranger === true;
+}
+
+/** A failure is left to the request. */
+async function withOpenedRoute(peerUrl: string, options: ProbeOptions): Promise<ProbeOptions> {
+  const { peerThrough } = options;
+  if (peerThrough === undefined) return options;
+  const opening = (async () => peerThrough(parseAddress(peerUrl)))();
+  await opening.catch(() => undefined);
+  return { ...options, through: () => opening };
+}
+
 /**
  * A member accepts connections on its peer listener before it serves them, and responds once it does. So a probe
  * without a response stays open, and later calls for the same URL share it instead of opening more connections.
  * @param mayBeRefused the listeners demand a name that the certificate may lack, so a refusal is an answer too
  */
-export function openPeerProbe(options: Options, mayBeRefused = false): PeerProbe {
+export function openPeerProbe(options: ProbeOptions, mayBeRefused = false): PeerProbe {
   const underWay = new Map<string, Promise<boolean>>();
   const tlsErrors = new Map<string, string>();
 
-  async function probe(peerUrl: string, loaded: Options): Promise<boolean> {
+  async function probe(peerUrl: string, loaded: ProbeOptions): Promise<boolean> {
     let isSecured = false;
     try {
       await httpGet(peerUrl, "/members", loaded, timeoutMs, () => (isSecured = true));
@@ -46,7 +68,8 @@ export function openPeerProbe(options: Options, mayBeRefused = false): PeerProbe
       if (error instanceof EtcdError && error.kind === "tls") tlsErrors.set(peerUrl, error.message);
       const isRefused = mayBeRefused && isRefusalOfCertificate(codeOf(error));
       const isDropped = isSecured && isUnanswered(error) && (await hasNames(loaded).catch(() => false));
-      if (!isRefused && !isDropped) return false;
+      const isStranger = await hasRefusedStranger(loaded, isSecured, codeOf(error)).catch(() => false);
+      if (!isRefused && !isDropped && !isStranger) return false;
     }
     tlsErrors.delete(peerUrl);
     return true;
@@ -54,7 +77,9 @@ export function openPeerProbe(options: Options, mayBeRefused = false): PeerProbe
 
   return {
     async peerServes(peerUrl, deadline) {
-      const loaded = underWay.has(peerUrl) ? options : await withLoadedIdentity(peerUrl, options);
+      const loaded = underWay.has(peerUrl)
+        ? options
+        : await withLoadedIdentity(peerUrl, await withOpenedRoute(peerUrl, options));
       const current = underWay.get(peerUrl) ?? probe(peerUrl, loaded).finally(() => underWay.delete(peerUrl));
       underWay.set(peerUrl, current);
       return within(deadline, current, false);

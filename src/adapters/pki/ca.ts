@@ -60,6 +60,8 @@ export interface AuthorityOptions {
   readonly renew?: { readonly members: readonly string[]; readonly before: number };
   /** Returns the path of a local socket for a port that this machine cannot reach directly, or undefined. */
   readonly through?: (port: { readonly host: string; readonly port: number }) => Promise<string | undefined>;
+  /** Takes its place for peer ports. */
+  readonly peerThrough?: AuthorityOptions["through"];
   /** Called with one line for each warning, such as a lifetime that had to be shortened. */
   readonly warn?: (line: string) => void;
 }

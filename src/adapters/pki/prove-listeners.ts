@@ -31,9 +31,10 @@ export async function proveListeners(
     listeners.map(async ({ url, kind }) => {
       const pair = kind === "peer" && mayRefuseProbe(spec) ? undefined : pairs[kind];
       const ca = (kind === "peer" ? peerCa?.trusted() : undefined) ?? usualCa;
+      const through = (kind === "peer" ? options.peerThrough : undefined) ?? options.through;
       const complaint = await (pair === undefined
-        ? checkShown(new URL(url), { ca, cert: pairs.client?.cert, key: pairs.client?.key }, options.through)
-        : shakeHands(new URL(url), { ca, cert: pair.cert, key: pair.key }, options.through));
+        ? checkShown(new URL(url), { ca, cert: pairs.client?.cert, key: pairs.client?.key }, through)
+        : shakeHands(new URL(url), { ca, cert: pair.cert, key: pair.key }, through));
       return complaint === undefined ? [] : [`${url} (${kind}): ${complaint}`];
     }),
   );

@@ -71,7 +71,7 @@ async function handshake(name: string, port: Port, context: HostStageContext): P
   const member = memberNamed(spec, name);
   if (port === "peer") {
     const url = watcher.facts().members[name]?.listedPeerUrl || member.peer.url;
-    // Silence says nothing against a certificate: a firewall may keep quorate from this port, or the host may be busy.
+    // Silence says nothing against a certificate: no host may be able to dial, or this one may be busy.
     return (await cluster.peerServes(url, peerDeadlineMs)) ? undefined : cluster.peerTlsError(url);
   }
   const url = servingUrl(watcher.observation(), member);

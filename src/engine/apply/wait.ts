@@ -109,7 +109,7 @@ export async function waitForEffect(
     const now = world.clock.elapsed();
     unprobedSince = lacksOnlyProbe(step, watcher.facts()) ? (unprobedSince ?? now) : undefined;
     if (unprobedSince !== undefined && now - unprobedSince >= unprobedMs)
-      return "etcd runs, but its peer port does not answer this machine; it is checked once a quorum runs";
+      return "etcd runs, but its peer port does not answer; it is checked once a quorum runs";
     const rejection = failedHandshake(step, watcher);
     rejectingSince = rejection === undefined ? undefined : (rejectingSince ?? now);
     if (rejectingSince !== undefined && now - rejectingSince >= rejectingMs) {

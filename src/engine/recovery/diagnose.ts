@@ -5,6 +5,7 @@ import { wasFound } from "../../cluster-file/target.js";
 import { adviceFor } from "../../platforms/of-cluster.js";
 import { judgeCopies } from "../copies/judge-copies.js";
 import { completeAmong, membersOf } from "../copies/rank.js";
+import { saysNoLeader } from "../observe/failed-request.js";
 import { healthDeadline } from "../observe/health.js";
 import { servingIn } from "../observe/observation.js";
 import { isLive, isVoter, quorumOf } from "../observe/quorum.js";
@@ -15,6 +16,7 @@ import { unclear, type Diagnosed, type Diagnosis, type Objection } from "./diagn
 import { askAboutFork } from "./forks.js";
 import { obstacles } from "./obstacles.js";
 import { savedRevision } from "./saved-revision.js";
+import { isShutOut } from "./shut-out.js";
 import type { Situation } from "./situation.js";
 import { surveySurvivors, type Surveyed } from "./survey-survivors.js";
 import { wreckWithoutData } from "./surveyed-wreck.js";
@@ -62,16 +64,21 @@ export async function diagnose(situation: Situation, world: World): Promise<Diag
 async function dialVoter({ spec, facts, observation }: Situation, world: World, entry: ListedMember): Promise<Voter> {
   const { cluster } = world;
   const urls = servingIn(observation.etcd).flatMap(
-    ({ name, url }) => url ?? spec.members.find((member) => member.name === name)?.client.url ?? [],
+    ({ name, url }) => url ?? spec.members.find((one) => one.name === name)?.client.url ?? [],
   );
-  const own = spec.members.find(({ name }) => name === entry.name)?.peer.url;
+  const member = spec.members.find(({ name }) => name === entry.name);
+  const own = member?.peer.url;
   const hasOtherUrl = wasFound(spec) && own !== undefined && !entry.peerUrls.includes(own);
   const [answers, answersElsewhere, unheard] = await Promise.all([
     cluster.peerServes(entry.peerUrls[0] ?? "", healthDeadline),
     hasOtherUrl && cluster.peerServes(own, healthDeadline),
     facts.members[entry.name]?.reachable === "yes" ? [] : findUnheard(world, urls, [entry.id]),
   ]);
-  return { ...entry, answers, ...(answersElsewhere && { answersElsewhere }), isUnheard: unheard.length > 0 };
+  const voter = { ...entry, answers, ...(answersElsewhere && { answersElsewhere }), isUnheard: unheard.length > 0 };
+  const { reachable, serving } = facts.members[entry.name] ?? {};
+  const isSilent = serving !== "yes" && !saysNoLeader(observation.etcd[entry.name]);
+  const restsOnPeerPort = member !== undefined && reachable === "yes" && isSilent && (answers || answersElsewhere);
+  return restsOnPeerPort && (await isShutOut(member, world)) ? { ...voter, isShutOut: true } : voter;
 }
 
 /** A database that has lost pages may lack old keys, which even a stale one has. So it is the last resort. */

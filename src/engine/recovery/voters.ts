@@ -12,10 +12,12 @@ import { isRunning, stopAll, type Situation } from "./situation.js";
 import type { Survivor } from "./survivor.js";
 
 export interface Voter extends ListedMember {
-  /** Its peer port answers this machine. */
+  /** Its peer port answers a host, or this machine. */
   readonly answers: boolean;
   /** It answers at the peer URL of its settings, which the member list does not have. */
   readonly answersElsewhere?: boolean;
+  /** Only the hosts get through to it, so it may serve clients. */
+  readonly isShutOut?: boolean;
   /** No bytes arrive from it, whatever etcd says of its connections. */
   readonly isUnheard?: boolean;
 }
@@ -53,7 +55,7 @@ export function doubtsAbout(
     const doubt = { code: "E_MAY_SERVE", member: name } as const;
     if (reachable === "yes") {
       const isSound = survivors.some((one) => one.name === name && isUsable(one));
-      if (!isSound || !isRunning(situation, name) || hasAnswered) return [];
+      if (!isSound || !isRunning(situation, name) || (hasAnswered && voter.isShutOut !== true)) return [];
       // Its port is reached then. The cause and the advice are added from the evidence.
       const why = tlsRefusalOf(observation.etcd[name]);
       if (why !== undefined)

@@ -7,6 +7,7 @@ import { chainTo, signs } from "../../adapters/pki/chain.js";
 import { factsOf } from "../../adapters/pki/inspect.js";
 import { pkiFolder } from "../../adapters/pki/files.js";
 import { issuedClients } from "../../adapters/pki/issued-clients.js";
+import { peerDialler } from "../../adapters/pki/peer-dialler.js";
 import { certificatesIn, commonNameOf } from "../../adapters/pki/pem.js";
 import { readRevocations, type RevokedCertificate } from "../../adapters/pki/revocation-record.js";
 import { servedCertificate } from "../../adapters/pki/served.js";
@@ -206,28 +207,31 @@ function ofHost(spec: Spec, member: MemberSpec, host: HostObservation | undefine
 
 async function onTheWire(spec: Spec, world: World): Promise<{ certificates: FoundCertificate[]; remarks: string[] }> {
   const client = await world.authority.storedClient();
-  const probe = client === undefined ? undefined : { ca: client.ca, ...(client.probe ?? client) };
-  const listeners = spec.members.flatMap((member): [string, Endpoint, typeof probe][] => [
-    [`${member.name} server`, member.client, client],
-    [`${member.name} peer`, member.peer, probe],
+  const probe = peerDialler(spec, client, world.authority);
+  const listeners = spec.members.flatMap((member): [string, Endpoint, typeof probe, World["through"]][] => [
+    [`${member.name} server`, member.client, client, world.through],
+    [`${member.name} peer`, member.peer, probe, world.peerThrough ?? world.through],
   ]);
   const looks = await Promise.all(
-    listeners.map(async ([use, { address, port, url }, identity]) => ({
+    listeners.map(async ([use, { address, port, url }, identity, through]) => ({
       use,
       url,
-      served: await servedCertificate(address, port, identity, dialDeadline, await pathTo(world, address, port)),
+      isStranger: identity?.isStranger === true,
+      served: await servedCertificate(address, port, identity, dialDeadline, await pathTo(through, address, port)),
     })),
   );
   return {
     certificates: looks.flatMap(({ use, url, served }) =>
       served.chain.length === 0 ? [] : [{ use, place: url, pem: served.chain.join("\n") }],
     ),
-    remarks: looks.flatMap(({ url, served }) => (served.reason === undefined ? [] : [`${url}: ${served.reason}`])),
+    remarks: looks.flatMap(({ url, served, isStranger }) =>
+      served.reason === undefined || (isStranger && served.isRefused === true) ? [] : [`${url}: ${served.reason}`],
+    ),
   };
 }
 
 /** A local socket that leads to the listener. undefined: connect directly, which fails if there is no route. */
-const pathTo = async ({ through }: World, host: string, port: number): Promise<string | undefined> =>
+const pathTo = async (through: World["through"], host: string, port: number): Promise<string | undefined> =>
   through?.({ host, port }).catch(() => undefined);
 
 /** One row per certificate, by its fingerprint. In a PEM text with a leaf, the others only complete the chain. */

@@ -25,7 +25,7 @@ export async function connectionCertificates(
     asked.map(async ({ name, client }) => {
       const endpoint = observation.etcd[name];
       if (endpoint?.state === "silent" && endpoint.kind !== "tls") return [];
-      const pem = await readServedCertificates({ name, client }, identity, undefined, healthDeadline);
+      const pem = await readServedCertificates({ name, client }, identity, {}, healthDeadline);
       return certificatesInPem(pem).map((leaf) => [name, leaf] as const);
     }),
   );

@@ -61,12 +61,12 @@ async function askAgain(connection: Connection, api: Api): Promise<Observation> 
 export async function explainExpiry(
   failure: unknown,
   connection: Connection,
-  { authority, through, clock }: Pick<ConnectionWorld, "authority" | "through" | "clock">,
+  { authority, clock, ...routes }: Pick<ConnectionWorld, "authority" | "through" | "peerThrough" | "clock">,
 ): Promise<unknown> {
   if (!isNoQuorum(failure)) return failure;
   const identity = await authority.storedClient();
   const served = await perMember(connection.members, (member) =>
-    readServedCertificates(member, identity, through, timeoutMs),
+    readServedCertificates(member, identity, routes, timeoutMs),
   );
   const at = clock.now();
   const expired = Object.values(served).filter((pem) =>

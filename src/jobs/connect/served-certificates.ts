@@ -1,8 +1,7 @@
 /** The certificates that a member's listeners present, trusted or not. */
-import type { Through } from "../../adapters/etcd/cluster.js";
 import { servedCertificate } from "../../adapters/pki/served.js";
 import type { MemberEndpoint } from "../../cluster-file/connection.js";
-import type { ClientPem } from "../../world/world.js";
+import type { ClientPem, ConnectionWorld } from "../../world/world.js";
 
 /**
  * The peer port is asked too, since a member that has had no quorum since its start answers only there.
@@ -11,13 +10,13 @@ import type { ClientPem } from "../../world/world.js";
 export async function readServedCertificates(
   { client, peer }: MemberEndpoint,
   identity: ClientPem | undefined,
-  through: Through | undefined,
+  { through, peerThrough = through }: Pick<ConnectionWorld, "through" | "peerThrough">,
   timeoutMs: number,
 ): Promise<string> {
   const urls = [client, peer].flatMap((listener) => (listener?.url.startsWith("https:") ? [listener.url] : []));
   const leaves = urls.map(async (url) => {
     const address = addressOf(url);
-    const socket = await through?.(address).catch(() => null);
+    const socket = await (url === client.url ? through : peerThrough)?.(address).catch(() => null);
     if (socket === null) return "";
     const dialler = identity && { ca: "", ...identity };
     const { chain } = await servedCertificate(address.host, address.port, dialler, timeoutMs, socket);
@@ -26,7 +25,7 @@ export async function readServedCertificates(
   return (await Promise.all(leaves)).join("");
 }
 
-function addressOf(url: string): { host: string; port: number } {
+export function addressOf(url: string): { host: string; port: number } {
   const { hostname, port } = new URL(url);
   return { host: hostname.replace(/^\[|\]$/g, ""), port: port === "" ? 443 : Number(port) };
 }

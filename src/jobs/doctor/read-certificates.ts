@@ -8,22 +8,28 @@ import { described } from "../../engine/diagnosis/evidence/certificates.js";
 import type { CertificateEvidence, ServedEvidence } from "../../engine/diagnosis/evidence/api-evidence.js";
 import { trustPaths } from "../../engine/observe/question.js";
 import type { ConnectionWorld } from "../../world/world.js";
-import { readServedCertificates } from "../connect/served-certificates.js";
+import { addressOf, readServedCertificates } from "../connect/served-certificates.js";
 import { certificatesInPem } from "../../base/tls/parse.js";
 import { isSignedBy } from "../../base/tls/issuer.js";
 
 /** @returns undefined when no listener presents one */
 export async function presentedCertificates(
   { name, client, peer }: MemberEndpoint,
-  { authority, through }: ConnectionWorld,
+  { authority, through, peerThrough }: ConnectionWorld,
   deadlineMs: number,
 ): Promise<ServedEvidence | undefined> {
   const identity = await authority.storedClient();
   const [ofClient, ofPeer] = await Promise.all(
     [client, peer].map(async (listener) => {
       if (listener === undefined || !URL.canParse(listener.url)) return undefined;
+      // The login to a host does not count against the deadline.
+      const route =
+        listener === peer && listener.url.startsWith("https:")
+          ? await peerThrough?.(addressOf(listener.url)).catch(() => undefined)
+          : undefined;
+      const routes = route === undefined ? { through } : { through: async () => route };
       // A tunnel to a host that is gone takes longer to fail.
-      const reading = readServedCertificates({ name, client: listener }, identity, through, deadlineMs);
+      const reading = readServedCertificates({ name, client: listener }, identity, routes, deadlineMs);
       const pem = await within(deadlineMs, reading, "");
       return certificatesInPem(pem)[0];
     }),

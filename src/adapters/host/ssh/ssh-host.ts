@@ -30,23 +30,8 @@ export function openSshHost(name: string, target: SshTarget, options: ShellHostO
  */
 export function openSshShell(name: string, target: SshTarget, options: SshOptions = {}, enter: string[] = []): Shell {
   const nonce = randomBytes(12).toString("hex");
-  const seconds = options.connectSeconds ?? 10;
-  const environment = { ...(options.environment ?? process.env), LC_ALL: "C" };
-  const running = { ...options, environment };
-  const config = effectiveConfig(target, running);
-  const argv = [
-    "-T",
-    "-e",
-    "none",
-    ...sshLimits(seconds),
-    ...sessionOptions(config),
-    ...cipherOptions(config),
-    ...sshDestination(target, environment),
-  ];
-  const command = remoteCommand(nonce, target.become, enter);
-  const { child, completeEnding } =
-    sharedLogin(target, running, config)?.openSession(target, running, argv, command) ??
-    sessionWithOwnLogin(target, running, [...argv, command]);
+  const running = inPlainLocale(options);
+  const { child, completeEnding } = openSshSession(target, options, remoteCommand(nonce, target.become, enter));
   return new Shell(child, {
     nonce,
     links: { up: new Link(), down: new Link() },
@@ -56,6 +41,30 @@ export function openSshShell(name: string, target: SshTarget, options: SshOption
     explain: async (ending) =>
       (await import("./ssh-failure.js")).explainSsh(name, target, running, completeEnding?.(ending) ?? ending),
   });
+}
+
+const inPlainLocale = (options: SshOptions): SshOptions => ({
+  ...options,
+  environment: { ...(options.environment ?? process.env), LC_ALL: "C" },
+});
+
+/** Runs a command on the host, over the login of the access where it has one. Returns at once. */
+export function openSshSession(target: SshTarget, options: SshOptions, command: string): Session {
+  const running = inPlainLocale(options);
+  const config = effectiveConfig(target, running);
+  const argv = [
+    "-T",
+    "-e",
+    "none",
+    ...sshLimits(options.connectSeconds ?? 10),
+    ...sessionOptions(config),
+    ...cipherOptions(config),
+    ...sshDestination(target, running.environment),
+  ];
+  return (
+    sharedLogin(target, running, config)?.openSession(target, running, argv, command) ??
+    sessionWithOwnLogin(target, running, [...argv, command])
+  );
 }
 
 function sessionWithOwnLogin(target: SshTarget, options: SshOptions, argv: readonly string[]): Session {

@@ -2,6 +2,7 @@
 import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
 import { reachableHost, type Observation } from "../../../engine/observe/observation.js";
 import { questionFor } from "../../../engine/observe/question.js";
+import { peerDialler } from "../../../adapters/pki/peer-dialler.js";
 import { servedCertificate } from "../../../adapters/pki/served.js";
 import type { World } from "../../../world/world.js";
 import { settingOf } from "../../../engine/observe/member-start.js";
@@ -37,9 +38,8 @@ async function readPeerCertificate(
   const host = reachableHost(observation, member.name);
   const { address, port } = member.peer;
   if (host?.service.state === "running") {
-    const socket = await world.through?.({ host: address, port }).catch(() => undefined);
-    const client = await world.authority.storedClient();
-    const identity = client && { ca: client.ca, ...(client.probe ?? client) };
+    const socket = await (world.peerThrough ?? world.through)?.({ host: address, port }).catch(() => undefined);
+    const identity = peerDialler(spec, await world.authority.storedClient(), world.authority);
     const { chain } = await servedCertificate(address, port, identity, dialTimeoutMs, socket);
     if (chain.length > 0) return chain.join("");
   }
