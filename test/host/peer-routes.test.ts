@@ -23,7 +23,16 @@ async function listening(serve: (socket: Socket) => void): Promise<number> {
 const saying = (text: string): Promise<number> => listening((socket) => socket.end(text));
 
 const memberOn = (host: string, peer: Port): PeerHost => ({
-  host: { kind: "ssh", host, user: undefined, port: undefined, identity: undefined, jump: undefined, ports: "direct", become: "none" },
+  host: {
+    kind: "ssh",
+    host,
+    user: undefined,
+    port: undefined,
+    identity: undefined,
+    jump: undefined,
+    ports: "direct",
+    become: "none",
+  },
   peer,
 });
 

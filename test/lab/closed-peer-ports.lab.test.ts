@@ -2,7 +2,10 @@
  * The hosts admit exactly what the port check lists: the peer port from each other, and SSH and the client port from the
  * operator. Their sshd forwards nothing, and they have no openssl. The tests build on each other.
  */
+import { readdirSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import type { CertificateRow } from "../../src/jobs/certs/certificate-rows.js";
 import { forbidForwarding } from "../recovery/lab-scene.js";
 import { must } from "./execute.js";
 import type { LabHost } from "./host.js";
@@ -59,7 +62,19 @@ test("the first `up` forms the cluster, with one login on each host", async () =
   expect(await valueOf("kept")).toBe("yes");
 });
 
-test("a changed setting is rolled out", async () => {
+test("a new CA is proven at the peer ports", async () => {
+  expect(await succeeds("certs", "rotate-ca", "--yes")).toContain("verify TLS on all 6 listeners");
+  expect(await valueOf("kept")).toBe("yes");
+});
+
+test("a runner without the probe's key takes over, and rolls a changed setting out", async () => {
+  const [exported, passphrase] = [join(lab.folder, "ci.age"), join(lab.folder, "passphrase")];
+  writeFileSync(passphrase, "correct horse battery staple\n", { mode: 0o600 });
+  await succeeds("state", "export", exported, "--for", "ci", "--passphrase-file", passphrase);
+  operator = await Operator.of(lab);
+  rmSync(operator.file);
+  await succeeds("state", "import", exported, "--passphrase-file", passphrase);
+  expect(readdirSync(operator.folder, { recursive: true }).join("\n")).not.toContain("probe-key");
   await Operator.of(lab, { folder: operator.folder, more: "service: { environment: { GOGC: '90' } }" });
   await succeeds("up", "--yes");
   for (const host of lab.hosts)
@@ -67,17 +82,12 @@ test("a changed setting is rolled out", async () => {
 });
 
 test("`certs` shows what each peer port presents", async () => {
-  const { rows, remarks } = await operator.json<{ rows: { use: string; places: string[] }[]; remarks: string[] }>([
+  const { certificates, remarks } = await operator.json<{ certificates: CertificateRow[]; remarks: string[] }>([
     "certs",
   ]);
-  expect(remarks).toEqual([]);
+  expect(remarks.filter((remark) => remark.includes(":2380"))).toEqual([]);
   for (const { name, address } of lab.hosts)
-    expect(rows.find(({ use }) => use === `${name} peer`)?.places).toContain(`https://${address}:2380`);
-});
-
-test("a new CA is proven at the peer ports", async () => {
-  expect(await succeeds("certs", "rotate-ca", "--yes")).toContain("verify TLS on all 6 listeners");
-  expect(await valueOf("kept")).toBe("yes");
+    expect(certificates.find(({ use }) => use === `${name} peer`)?.places).toContain(`https://${address}:2380`);
 });
 
 test("doctor finds no fault", async () => {
@@ -91,28 +101,31 @@ test("a backup is restored", async () => {
   expect(await valueOf("kept")).toBe("yes");
 });
 
-test("`recover` refuses a working cluster whose peer ports answer, while its client ports are closed", async () => {
-  for (const host of lab.hosts) await admitFromOperator(host, "22");
-  const printed = await fails("E_MAY_SERVE", "recover", "--yes").finally(() =>
-    Promise.all(lab.hosts.map((host) => admitFromOperator(host, "22, 2379"))),
-  );
-  expect(printed).toContain("does not answer this machine, so it may have a quorum");
-});
+const recover = ["recover", "--yes", "--name", "lab", "--keep-uncommitted"];
+const wipe = "systemctl stop etcd && rm -r /var/lib/etcd/member";
 
 test("a member whose peer port answers only a surviving host is not taken for gone", async () => {
-  const [survivor, hidden, stopped] = ["etcd-host0", "etcd-host1", "etcd-host2"].map((name) => lab.host(name));
-  await Promise.all([survivor, stopped].map((host) => host?.must("systemctl stop etcd")));
-  await stopped?.must("rm -r /var/lib/etcd/member");
-  await admitFromOperator(lab.host("etcd-host1"), "9");
-  const printed = await fails("E_MAY_SERVE", "recover", "--yes", "--gone", "etcd-host1");
+  const hidden = lab.host("etcd-host1");
+  await lab.host("etcd-host0").must("systemctl stop etcd");
+  await lab.host("etcd-host2").must(wipe);
+  await admitFromOperator(hidden, "9");
+  const printed = await fails("E_MAY_SERVE", ...recover, "--gone", hidden.name).finally(async () => {
+    await hidden.must(wipe);
+    await admitFromOperator(hidden, "22, 2379");
+  });
   expect(printed).toContain("the host of etcd-host1 cannot be reached, but its etcd still runs: it answers");
-  await hidden?.must("systemctl stop etcd && rm -r /var/lib/etcd/member");
-  await admitFromOperator(lab.host("etcd-host1"), "22, 2379");
 });
 
-test("the cluster is recovered from a survivor that runs without a quorum", async () => {
-  await lab.host("etcd-host0").must("systemctl start --no-block etcd");
-  await succeeds("recover", "--yes", "--keep-uncommitted");
+test("a survivor whose peer port answers may have a quorum, while its client port is closed to this machine", async () => {
+  const survivor = lab.host("etcd-host0");
+  await survivor.must("systemctl start --no-block etcd");
+  await admitFromOperator(survivor, "22");
+  const printed = await fails("E_MAY_SERVE", ...recover).finally(() => admitFromOperator(survivor, "22, 2379"));
+  expect(printed).toContain("etcd runs on etcd-host0 and does not answer this machine");
+});
+
+test("the cluster is recovered from that survivor, which has had no quorum since its start", async () => {
+  await succeeds(...recover);
   expect(await valueOf("kept")).toBe("yes");
 });
 

@@ -36,9 +36,9 @@ async function hasNames({ tls }: Pick<ConnectionOptions, "tls">): Promise<boolea
   return cert !== undefined && parseCertificate(cert).subjectAltName !== undefined;
 }
 
-/** Before TLS 1.3, the alert ends the handshake. A listener with a CA of its own knows no other. */
-async function hasRefusedStranger({ tls }: ProbeOptions, isSecured: boolean, code: string): Promise<boolean> {
-  const isRefusal = isSecured || isRefusalOfCertificate(code) || code.endsWith("_ALERT_UNKNOWN_CA");
+/** Before TLS 1.3, the alert ends the handshake. Node then reports EPROTO for the request, and only its text has more. */
+async function hasRefusedStranger({ tls }: ProbeOptions, isSecured: boolean, error: unknown): Promise<boolean> {
+  const isRefusal = isSecured || /alert (bad certificate|unknown ca)/.test((error as Error).message);
   return isRefusal && (await tls())?.isStranger === true;
 }
 
@@ -68,7 +68,7 @@ export function openPeerProbe(options: ProbeOptions, mayBeRefused = false): Peer
       if (error instanceof EtcdError && error.kind === "tls") tlsErrors.set(peerUrl, error.message);
       const isRefused = mayBeRefused && isRefusalOfCertificate(codeOf(error));
       const isDropped = isSecured && isUnanswered(error) && (await hasNames(loaded).catch(() => false));
-      const isStranger = await hasRefusedStranger(loaded, isSecured, codeOf(error)).catch(() => false);
+      const isStranger = await hasRefusedStranger(loaded, isSecured, error).catch(() => false);
       if (!isRefused && !isDropped && !isStranger) return false;
     }
     tlsErrors.delete(peerUrl);

@@ -67,7 +67,11 @@ export function doubtsAbout(
           },
         ];
       const message = `etcd runs on ${name} and does not answer this machine, so it may have a quorum`;
-      const advice = adviceFor(spec, byHand`make its ports reachable from here`, onlyIf("it hangs", stopAll(spec)));
+      const advice = adviceFor(
+        spec,
+        byHand`make its client port reachable from here`,
+        onlyIf("it hangs", stopAll(spec)),
+      );
       return [{ ...doubt, message, ...advice, passing: true }];
     }
     const witness = servingIn(observation.etcd).find(({ links }) =>
