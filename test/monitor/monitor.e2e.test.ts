@@ -5,6 +5,7 @@ import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
 import type { Action } from "../../src/serve/monitor/state.js";
 import { openAuthority } from "../../src/adapters/pki/open-authority.js";
 import { whileLocked } from "../../src/jobs/run/locking.js";
+import { asSignedIn } from "../../src/world/actor.js";
 import { openWorld } from "../../src/world/open.js";
 import { TrustSite } from "../trust/site.js";
 import { startReceiver, type Receiver } from "./receiver.js";
@@ -20,8 +21,11 @@ const scheduled = () => state().runs.filter(({ command }) => command.endsWith("(
 
 async function perform(action: Action) {
   const { digest } = await monitor.prepare("trust", action);
-  const { run } = await monitor.perform("trust", action, digest, "ann from 127.0.0.1");
-  expect(await monitor.run("trust", run)).toMatchObject({ command: expect.stringContaining("ann from 127.0.0.1") });
+  const { run } = await asSignedIn("ann", () => monitor.perform("trust", action, digest, "ann from 127.0.0.1"));
+  expect(await monitor.run("trust", run)).toMatchObject({
+    command: expect.stringContaining("ann from 127.0.0.1"),
+    operator: expect.stringMatching(/^ann@/),
+  });
   await eventually(() => monitor.lines.join("\n")).toContain(`run ${run} ended`);
   return monitor.run("trust", run);
 }

@@ -118,6 +118,7 @@ describe("the server", () => {
     const call = { user: "operator", from: "127.0.0.1", call: `POST ${apply}`, plan: "abc" };
     expect(site.audited()).toMatchObject(["requested", "started run-1"].map((result) => ({ ...call, result })));
     expect(site.performed).toEqual([["prod", "apply", "abc", "operator from 127.0.0.1"]]);
+    expect(site.actors).toEqual(["operator"]);
   });
 
   it("neither fills the disk nor locks users out when tokens are guessed", async () => {

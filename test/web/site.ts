@@ -3,6 +3,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { onTestFinished } from "vitest";
+import { actorOf } from "../../src/world/actor.js";
 import type { Monitor } from "../../src/serve/monitor/monitor.js";
 import type { Change, ClusterState } from "../../src/serve/monitor/state.js";
 import type { ConfigFile } from "../../src/serve/web/config-schema.js";
@@ -37,6 +38,7 @@ export async function startSite(file: ConfigFile = {}, { secure = false } = {}) 
   };
   const url = `${config.tls === undefined ? "http" : "https"}://127.0.0.1:${port}`;
   const [states, performed, lines] = [[unobserved], [] as string[][], [] as string[]];
+  const actors: string[] = [];
   const listeners = new Set<(change: Change) => void>();
   const plan = { summary: "", refused: false, quorum: "", stages: [], problems: [] };
   const monitor: Monitor = {
@@ -50,14 +52,17 @@ export async function startSite(file: ConfigFile = {}, { secure = false } = {}) 
     runs: async () => [],
     run: async () => undefined,
     prepare: async (_, action) => ({ action, plan, digest: "abc" }),
-    perform: async (id, action, digest, who) => ({ run: `run-${performed.push([id, action, digest, who])}` }),
+    async perform(id, action, digest, who) {
+      actors.push(actorOf().operator);
+      return { run: `run-${performed.push([id, action, digest, who])}` };
+    },
     close: async () => undefined,
   };
   const serving = await serve(config, async () => monitor, { log: ({ message }) => void lines.push(message) });
   onTestFinished(serving.close);
   const trail = (): string[] => readFileSync(auditFileOf(config), "utf8").trim().split("\n");
   return {
-    ...{ url, folder, config, serving, monitor, states, performed, lines, listeners },
+    ...{ url, folder, config, serving, monitor, states, performed, actors, lines, listeners },
     ...{ operator: tokenIn(folder, "operator"), viewer: tokenIn(folder, "viewer") },
     ask: (path: string, asking?: Asking) => ask(url, { path, ...asking }),
     audited: () => trail().map((line) => JSON.parse(line) as AuditEntry),

@@ -1,5 +1,6 @@
 /** What an export for one person has. It lists what is allowed, so a new kind of secret stays out by itself. */
 import { posix, relative } from "node:path";
+import { personFile } from "../../cluster-file/personal-records.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import type { MemberCertificate } from "../pki/issued-members.js";
 import { generationOf, type SetFiles } from "../pki/sets.js";
@@ -17,6 +18,7 @@ const allowed: readonly RegExp[] = [
 ];
 
 export interface PersonalParts {
+  readonly name: string;
   /** The person's certificate and key, which become those of the importing machine. */
   readonly own: SetFiles;
   /** All that members have had, without their keys. */
@@ -28,13 +30,18 @@ export interface PersonalParts {
 export function personalEntries(
   spec: Spec,
   all: readonly RecordsEntry[],
-  { own, ofMembers, withCaKey }: PersonalParts,
+  { name, own, ofMembers, withCaKey }: PersonalParts,
 ): RecordsEntry[] {
   const suppliedCa = spec.tls?.ca.kind === "given" ? relative(spec.stateDir, spec.tls.ca.cert) : undefined;
   const isAllowed = (entry: RecordsEntry): boolean =>
     entry.path === suppliedCa || isCaKey(spec, entry) || allowed.some((pattern) => pattern.test(entry.path));
   const taken = all.filter(isAllowed);
-  return [...(withCaKey ? taken : withoutCaKeys(spec, taken)), ...issuedEntries(ofMembers), ...ownEntries(own)];
+  return [
+    ...(withCaKey ? taken : withoutCaKeys(spec, taken)),
+    ...issuedEntries(ofMembers),
+    ...ownEntries(own),
+    textEntry(personFile, `${name}\n`),
+  ];
 }
 
 function issuedEntries(certificates: readonly MemberCertificate[]): RecordsEntry[] {

@@ -1,5 +1,7 @@
 /** Files on the operator's machine that the cluster file names. */
+import { join } from "node:path";
 import { adviceWord } from "../../base/errors/advice.js";
+import { personFile } from "../personal-records.js";
 import { quoted, type Problem, type YamlPath } from "../problem.js";
 import { isShared, writtenTls } from "../resolve/tls.js";
 import type { Candidate } from "../resolve/resolve.js";
@@ -13,14 +15,19 @@ interface Reference {
   readonly mayBeAbsent?: boolean;
 }
 
-export function references({ file, entries, context }: Candidate): (Problem | undefined)[] {
+export function references({ file, entries, context, spec }: Candidate): (Problem | undefined)[] {
   const named: Reference[] = [
     { written: file.ssh?.identity, path: ["ssh", "identity"] },
     ...entries.map((entry) => ({ written: entry.ssh?.identity, path: [...entry.at, "ssh", "identity"] })),
     ...tlsReferences(writtenTls(file)),
     { written: file.release?.from, path: ["release", "from"], folderToo: true },
   ];
-  return named.map((reference) => judge(reference, context));
+  const isWithheld = ({ written, path }: Reference): boolean =>
+    written !== undefined &&
+    /^tls\.(peer-)?ca\.key$/.test(path.join(".")) &&
+    context.inspect(operatorPath(context, written)).kind === "missing" &&
+    context.inspect(join(spec.stateDir, personFile)).kind === "file";
+  return named.map((reference) => (isWithheld(reference) ? undefined : judge(reference, context)));
 }
 
 function tlsReferences(tls: ReturnType<typeof writtenTls>): Reference[] {

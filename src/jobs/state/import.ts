@@ -64,15 +64,17 @@ export async function importRecords(options: ImportOptions): Promise<Imported> {
     });
   const { stateDir } = spec;
   const movedTo = await placeRecords(bundle, spec, options);
-  const person = personIn(certificateIn(bundle))?.name;
+  const person = personIn(certificateIn(bundle));
+  const { ca, peerCa } = spec.tls ?? {};
+  const withheld = person?.hasCaKey === false ? [ca?.kind === "given" ? ca.key : undefined, peerCa?.key] : [];
   if (here === undefined) await replaceFile(clusterFile, bundle.clusterFile, 0o644);
   const { cluster, exportedAt, exportedBy, hasCaKey } = bundle;
   return {
     ...{ cluster, exportedAt, exportedBy, stateDir, movedTo, hasCaKey },
-    ...(person !== undefined && { person }),
+    ...(person !== undefined && { person: person.name }),
     wroteClusterFile: here === undefined,
     clusterFileDiffers: here !== undefined && here !== bundle.clusterFile.replace(/^\uFEFF/, ""),
-    missing: [...named].filter((path) => !existsSync(path)),
+    missing: [...named].filter((path) => !existsSync(path) && !withheld.includes(path)),
   };
 }
 

@@ -49,6 +49,7 @@ export async function personalParts(
   await provideSigningKey(spec.stateDir);
   const leaf = certificatesIn(own["root.pem"] ?? "", person.name)[0]!;
   return {
+    name: person.name,
     own,
     ofMembers: await issuedMembers(pkiFolder(spec)),
     withCaKey: person.hasCaKey,

@@ -10,12 +10,15 @@ import { refuse, type Problem } from "../plan.js";
 /** Members that refuse this machine look as if they were down, so all other hazards would mislead. */
 export const shutOutHazards: HazardCheck = ({ spec, goal, observation }) => {
   const { own, etcd, at } = observation;
-  if (own === undefined || own.canRenew || goal === "stopped" || goal === "absent") return [];
+  if (own === undefined || goal === "stopped" || goal === "absent") return [];
   // Then it is this machine's clock that is wrong.
   if (own.revokedAt === undefined && servingIn(etcd).length > 0) return [];
   const isOnUnknownCrl = closedByUnknownCrl(observation).length * 2 > spec.members.length;
   const presumed = `the members refuse ${ownCertificateText(own)} after the handshake, and have a newer CRL than these records: it seems to be revoked`;
-  const why = whyInvalid(own, at) ?? (isOnUnknownCrl ? presumed : undefined);
+  const known = own.canRenew ? undefined : whyInvalid(own, at);
+  // Where the CA's key is, the shared certificate is replaced as soon as the records know of its revocation.
+  const isForGood = own.person !== undefined || !own.canRenew;
+  const why = known ?? (isOnUnknownCrl && isForGood ? presumed : undefined);
   return why === undefined ? [] : [refuse("E_CERT_REFUSED", undefined, why, adviceFor(spec, newExport(own)))];
 };
 
