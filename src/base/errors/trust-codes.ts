@@ -18,7 +18,7 @@ export const trustCodes = define({
   },
   E_CA_KEY_ABSENT: {
     title: "a certificate must be signed but the CA's key is not available",
-    next: "copy the CA's private key to this machine for this run (ca-key.pem in .quorate/NAME/pki, or the file in `tls.ca.key`), or provide signed certificates",
+    next: "do this on a machine that has the CA's key, or copy that key to this machine for this run (ca-key.pem in .quorate/NAME/pki, or the file in `tls.ca.key`), or provide signed certificates",
   },
   E_CA_PASSPHRASE: {
     title: "the CA's key is encrypted and could not be opened",

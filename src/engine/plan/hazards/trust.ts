@@ -159,7 +159,7 @@ export const listHazards = ({ spec, observation }: Pick<HazardContext, "spec" | 
 
 /** For a goal that keeps the CRL up to date. A plan that only starts or removes members is not held up by it. */
 export function foreignListLeft(spec: Spec, observation: Observation, { stages, problems }: Plan): Problem[] {
-  if (problems.some(({ code }) => code === "E_LIST_FOREIGN")) return [];
+  if (problems.some(({ code }) => code === "E_LIST_FOREIGN" || code === "E_CERT_REFUSED")) return [];
   const severity = stages.length > 0 ? "degraded" : "refuse";
   return listHazards({ spec, observation }).map((problem) => ({ ...problem, severity }));
 }
