@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
 import type { MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
+import { reasonOf } from "../../src/engine/diagnosis/evidence/log/patterns/peer-failure.js";
 import { logOf, withSilent } from "./sample-evidence.js";
 
 function causesOf(port: string, reason: string, code = "ERR_SSL_SSLV3_ALERT_BAD_CERTIFICATE"): string[] {
@@ -41,4 +42,13 @@ test("a close after the handshake is blamed on quorate's certificate only while 
   expect(obstaclesOf(closing("a"), closing("b"), closing("c"))).toEqual(["client-certificate"]);
   const denied: MemberEvidence = { name: "c", api: { state: "denied", why: "permission denied" } };
   expect(obstaclesOf(closing("a"), closing("b"), denied)).not.toContain("client-certificate");
+});
+
+test("another client's revoked certificate is only a note", () => {
+  const error = "transport: certificate serial 7a17c3fc31debb42ad26f224b32704e49b2e revoked";
+  const fields = { port: "client", reason: reasonOf(error) ?? "other", source: "10.0.0.9", error };
+  const members = [{ name: "a", log: logOf({ kind: "rejected", count: 14, fields }) }];
+  expect(diagnose({ ...withSilent([]), members }).notes).toMatchObject([
+    { id: "client-rejected", what: "a client at 10.0.0.9 has a revoked certificate" },
+  ]);
 });

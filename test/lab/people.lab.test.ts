@@ -53,7 +53,7 @@ describe("a runner with an export of its own", () => {
 
   test("is refused a new member before anything starts", async () => {
     const text = readFileSync(runner.file, "utf8");
-    writeFileSync(runner.file, text.replace("members:\n", "members:\n  etcd-host3: 10.64.3.9\n"));
+    writeFileSync(runner.file, text.replace("members:\n", "allow-even: true\nmembers:\n  etcd-host3: 10.64.3.9\n"));
     const refused = await runner.quorate(["up", "--yes"]);
     writeFileSync(runner.file, text);
     expect([refused.code, said(refused)]).toEqual([1, expect.stringContaining("E_CA_KEY_ABSENT")]);

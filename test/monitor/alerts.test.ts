@@ -50,6 +50,17 @@ test.each<[string, Part[], number]>([
   expect(after(...parts)).toHaveLength(count);
 });
 
+test("a refused certificate takes the place of the alerts for members that are down", () => {
+  const cause = { id: "client-certificate", members: ["a"], what: "it was revoked", evidence: [], next: "" };
+  const verdict = { state: "unknown", summary: "", causes: [cause], next: undefined } as const;
+  const refused: Part = { ...unknown, health: "unknown", verdict };
+  const outage: Part = { ...down, health: "down" };
+  for (const before of [outage, down])
+    expect(after(before, before, before, refused, refused, refused)).toMatchObject([
+      { kind: "own-certificate-refused", severity: "critical", message: expect.stringContaining("it was revoked") },
+    ]);
+});
+
 test.each<[string, Part]>([
   ["member-behind", member({ lag: 6_000 })],
   ["learner-stuck", member({ learnerSince: -4_000_000 })],

@@ -34,6 +34,9 @@ export async function observeApi(
   nodes: Observation["hosts"] = {},
 ): Promise<ApiState> {
   const etcd = await observeEndpoints(connection, world);
+  // Open connections outlast a revocation, and would make the one member that has restarted look down.
+  if (Object.values(etcd).some((one) => one.state === "silent" && one.isAfterHandshake === true))
+    world.cluster.dialAnew?.();
   const observation = await withPublished(connection, world, { at: world.clock.now(), hosts: nodes, trust: {}, etcd });
   const answers = await observeAnswers(connection, world, observation);
   return apiStateOf(

@@ -88,7 +88,8 @@ export const commandOf = ({ next }: Condition, { withoutHosts, flags = "" }: Clu
 export const conditions: Readonly<Record<string, Condition>> = {
   "cluster-down": critical("quorate status", (state) => {
     if (isOutage(state)) return withCauses(state.verdict?.summary ?? "no member serves", state.verdict);
-    return state.health === "unknown" ? undefined : false;
+    // Members that refuse a certificate are up, so the alert of an earlier outage must not stay for that.
+    return state.health === "unknown" && ownRefusal(state.verdict) === undefined ? undefined : false;
   }),
   "own-certificate-refused": critical("quorate doctor", (state) => {
     const refusal = ownRefusal(state.verdict);
@@ -101,7 +102,7 @@ export const conditions: Readonly<Record<string, Condition>> = {
     isOutage(state)
       ? undefined
       : ofMembers(({ name, healthy, readOnly, why, unseen, stop }) => {
-          if (unseen === "connected") return false;
+          if (unseen === "connected" || ownRefusal(state.verdict)?.members.includes(name) === true) return false;
           if (healthy === undefined) return undefined;
           if (stop !== undefined) return stopText(name, stop);
           // The alarm has its own alert.

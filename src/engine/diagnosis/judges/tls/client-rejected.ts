@@ -17,6 +17,7 @@ const faults: Partial<Record<Reason, Fault>> = {
     "presents no certificate, or has none of a CA that etcd trusts",
     "give the client a certificate of the CA in trusted-ca-file",
   ],
+  revoked: ["has a revoked certificate", "stop that client, or give it a new certificate"],
   plaintext: ["connects without TLS", "give the client endpoints with https://"],
   remote: [
     "refuses the member's certificate",

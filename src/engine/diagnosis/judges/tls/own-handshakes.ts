@@ -35,4 +35,7 @@ const ofCertificate: readonly Reason[] = ["key-usage", "authority", "no-certific
 
 /** The line's address does not tell, since a tunnel or a published port hides quorate's. */
 export const mayBeOfQuorate = (member: MemberEvidence, { fields }: LogEvent): boolean =>
-  refusesQuorate(member) && fields["port"] !== "peer" && ofCertificate.some((reason) => reason === fields["reason"]);
+  fields["port"] !== "peer" &&
+  (fields["reason"] === "revoked"
+    ? member.api?.state === "silent" && member.api.isAfterHandshake === true
+    : refusesQuorate(member) && ofCertificate.some((reason) => reason === fields["reason"]));

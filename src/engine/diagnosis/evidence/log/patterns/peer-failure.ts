@@ -31,6 +31,7 @@ export type Reason =
   | "unnamed"
   | "key-usage"
   | "allowed-name"
+  | "revoked"
   | "no-certificate"
   | "plaintext"
   | "unresolved"
@@ -49,6 +50,7 @@ export const errorsOf: Readonly<Record<Reason, RegExp>> = {
   unnamed: /x509: (certificate is valid for .*, not |cannot validate certificate for )|does not match any of DNSNames/,
   "key-usage": /incompatible key usage/,
   "allowed-name": /client certificate authentication failed/,
+  revoked: /certificate serial [0-9a-f]+ revoked/,
   "no-certificate": /client didn't provide a certificate/,
   plaintext:
     /first record does not look like a TLS handshake|oversized record received|HTTP response to HTTPS client|malformed HTTP response/,
