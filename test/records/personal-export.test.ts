@@ -177,10 +177,10 @@ test("a newer export for the same person needs no flag, and what only that machi
   await handOver("--for", "ci");
   const own = ["backups/etcd/b.db.gz", "backup-notes/n.json", "snapshots/s.db", "service.env", "runs/own.jsonl"];
   for (const path of own) await put(join(colleague.stateDir, path), path);
-  await put(join(laptop.stateDir, "formed.json"), "newer");
+  await put(join(laptop.stateDir, "drills.json"), "[]\n");
   await handOver("--for", "ci");
   for (const path of own) expect(await readFile(join(colleague.stateDir, path), "utf8")).toBe(path);
-  expect(await readFile(join(colleague.stateDir, "formed.json"), "utf8")).toBe("newer");
+  expect(await readFile(join(colleague.stateDir, "drills.json"), "utf8")).toBe("[]\n");
   expect(await issuedClients(laptop)).toContainEqual({ name: "ci", cert: await ownOf(colleague), isCurrent: true });
 });
 
