@@ -237,11 +237,12 @@ test("a change of the CA waits for a person's next export, and one who is left b
   await laptop.ends(0, "up", "--yes", "--drop-old-ca", "--accept-downtime");
   expect([await team.isServed(ann), await team.isServed(bob)]).toEqual([true, false]);
   await ann.ends(0, "backup");
-  for (const command of ["backup", "status", "doctor", "plan"]) {
+  for (const command of ["backup", "status", "doctor"]) {
     const text = await bob.ends(1, command);
     expect(text).toMatch(/another CA.*`quorate state export --for bob`/);
     expect(text).not.toContain("E_NO_QUORUM");
   }
+  expect(await bob.ends(1, "plan")).toMatch(/E_TRUST_REPLACED.*changed the CA at .*`quorate state export --for /);
 }, 600_000);
 
 test("a person needs no key of a supplied CA, although the cluster file names it", async () => {
