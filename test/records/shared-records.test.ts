@@ -1,7 +1,12 @@
 import { cpSync, existsSync, readFileSync, rmSync } from "node:fs";
-import { createPrivateKey, X509Certificate } from "node:crypto";
+import { createPrivateKey, createPublicKey, X509Certificate } from "node:crypto";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { makeCa } from "../../src/adapters/pki/certificate.js";
+import { signingKey } from "../../src/adapters/pki/keys.js";
+import { makeNextCa } from "../../src/adapters/pki/next-ca.js";
+import { validityFor } from "../../src/adapters/pki/validity.js";
+import { recordEndorsements } from "../../src/adapters/records/shared/cache.js";
 import { issueClient } from "../../src/adapters/pki/issue-client.js";
 import { issuedClients } from "../../src/adapters/pki/issued-clients.js";
 import { issuePerson } from "../../src/adapters/pki/issue-person.js";
@@ -212,6 +217,38 @@ test("a machine whose CA the members have dropped stores nothing, and takes no C
   const before = await laptop.authority.trusted();
   expect([await laptop.push(), laptop.warnings]).toEqual([[], []]);
   expect([await laptop.authority.trusted(), existsSync(join(laptop.pki, "cas.json"))]).toEqual([before, false]);
+});
+
+test("during a change of the CA, a machine with the old one follows on its word, and on nobody else's", async () => {
+  const { laptop, machine, hosts } = await team();
+  await issueClient(laptop.spec, "app");
+  await laptop.push();
+  const [runner, unaware] = [machine("runner", "laptop"), machine("unaware", "laptop")];
+  const before = await runner.authority.trusted();
+  await makeNextCa(laptop.spec, {}, (word) => recordEndorsements(laptop.spec, [word]));
+  const changing = machine("laptop");
+  await changing.authority.adoptCa();
+  for (const name of Object.keys(hosts))
+    hosts[name] = { ...hosts[name]!, cas: Buffer.from((await changing.authority.trusted())!) };
+  await changing.revoking("app");
+  await changing.push();
+  await runner.pull();
+  expect([runner.revoked(), runner.warnings, await runner.authority.trusted()]).toEqual([["app"], [], before]);
+  expect(await runner.push()).toEqual([]);
+
+  // An operator's own certificate is signed by the old CA too.
+  const own = (await runner.authority.client())!;
+  const { content } = parseSharedFile(String(hosts["m0"]!.records))!;
+  const key = createPrivateKey(own.key);
+  const ca = await makeCa({
+    ...{ commonName: "mine", subject: {}, validity: validityFor(1, Date.now()) },
+    ...{ publicKey: createPublicKey(key), key: await signingKey(key, "") },
+  });
+  const line = contentLine({ ...content, endorsements: [{ ca, word: own.cert }] });
+  for (const name of Object.keys(hosts))
+    hosts[name] = { ...hosts[name]!, records: Buffer.from(fileText(line, undefined)) };
+  await unaware.pull();
+  expect(unaware.shared.successors()).toEqual([]);
 });
 
 test("the copy of a newer quorate is named and left as it is, and the records hold no key", async () => {

@@ -14,7 +14,7 @@ import { issuedClients, type IssuedCertificate } from "./issued-clients.js";
 import { readTlsFile } from "./key-file.js";
 import { ownCa, ownCaCount } from "./own-ca.js";
 import { certificatesIn, fingerprintOf, joinPem, rootsIn, validityOf } from "./pem.js";
-import { personIn } from "./person.js";
+import { ownPerson, personIn } from "./person.js";
 import { revokedSerials } from "./revocation-record.js";
 import { suppliedCa } from "./supplied.js";
 import { certificatesOnly } from "./supplied-pem.js";
@@ -175,7 +175,9 @@ export function succession({ desired, ...context }: Omit<TrustContext, "cas"> & 
     const acceptedCas = certificatesIn(bundle(accepted), desired.file);
     const desiredCas = certificatesIn(desired.trusted() ?? "", desired.file);
     const revoked = revokedSerials(folder);
-    const clients = (await issuedClients(spec)).filter(({ isCurrent }) => isCurrent);
+    // The change itself replaces the certificate of the person who makes it.
+    const self = desired.canSign() ? ownPerson(spec)?.name : undefined;
+    const clients = (await issuedClients(spec)).filter(({ name, isCurrent }) => isCurrent && name !== self);
     return clients.filter(({ name, cert }) => {
       const [leaf, ...between] = certificatesIn(cert, name);
       const isValid = leaf !== undefined && validityOf(leaf).notAfter.getTime() >= nowOf(options);

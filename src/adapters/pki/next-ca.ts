@@ -1,10 +1,11 @@
 /** Creates a new own CA to replace the present one: `quorate certs rotate-ca`. */
 import { join } from "node:path";
 import { byHand, onlyIf, otherwise, quorate, repeating } from "../../base/errors/advice.js";
-import { QuorateError, invariant } from "../../base/errors/errors.js";
+import { QuorateError, ifQuorateError, invariant } from "../../base/errors/errors.js";
 import type { Spec, SuppliedPair } from "../../cluster-file/spec.js";
 import type { TrustAnchors } from "./authority.js";
 import type { AuthorityOptions } from "./ca.js";
+import { endorse, type Endorsement } from "./endorsement.js";
 import { pkiFolder } from "./files.js";
 import { successionOf } from "./open-authority.js";
 import { caFiles, keyAbsent, ownCa, ownCaCount } from "./own-ca.js";
@@ -36,10 +37,15 @@ export function demandOwnCa({ file, tls }: Spec): void {
 /**
  * Create the CA that the cluster is to change to, unless a CA rotation is in progress. `up` distributes it to the
  * members.
+ * @param keep gets the present CA's word for the new one, if its key can be used here
  * @returns whether a CA was created
  * @throws QuorateError E_CA_GIVEN, E_CA_NONE, E_CA_KEY_ABSENT, and the errors of creating a CA
  */
-export async function makeNextCa(spec: Spec, options: AuthorityOptions = {}): Promise<boolean> {
+export async function makeNextCa(
+  spec: Spec,
+  options: AuthorityOptions = {},
+  keep?: (word: Endorsement) => Promise<void>,
+): Promise<boolean> {
   const { tls } = spec;
   invariant(tls !== undefined, `${spec.name} has TLS`);
   demandOwnCa(spec);
@@ -54,8 +60,10 @@ export async function makeNextCa(spec: Spec, options: AuthorityOptions = {}): Pr
   if (isRotating(await cas.trustAnchors())) return false;
   // Whoever has the key is to change the CA: a runner would take the only key of the new one with it.
   if (ownPerson(spec) !== undefined && !cas.desired.canSign()) throw keyAbsent(cas.desired.file, undefined);
-  await ownCa(spec, tls, folder, options, count + 1).signer();
+  const successor = await ownCa(spec, tls, folder, options, count + 1).signer();
   await successionOf(spec, tls, options).admit();
+  const former = keep && (await cas.desired.signer().catch(ifQuorateError));
+  if (former !== undefined) await keep?.(await endorse(former, successor));
   return true;
 }
 

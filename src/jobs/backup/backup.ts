@@ -26,7 +26,7 @@ import { doAllButBackup } from "./due.js";
 import { copyRound, fill } from "./due-copies.js";
 import type { Needs, Round, RoundOptions } from "./options.js";
 import { sendPing, type Pinged } from "./ping.js";
-import { sharedForBackup } from "./shared-for-backup.js";
+import { explainByHosts, sharedForBackup } from "./shared-for-backup.js";
 import { takeBackup } from "./take-backup.js";
 
 export interface BackupOptions
@@ -52,6 +52,8 @@ export const backup = (context: Context, options: BackupOptions = {}): Promise<R
       if (options.ifDue !== true || ping === undefined) return round;
       const isGood = await hasMetSchedule(world, round);
       return { ...round, ping: isGood ? await sendPing(ping, context.options.env) : noGoodBackup };
+    } catch (error) {
+      throw await explainByHosts(error, context, connection);
     } finally {
       reportKey();
     }

@@ -1,25 +1,46 @@
 /** A backup carries the issued and revoked certificates, so that the loss of all hosts undoes no revocation. */
+import { ifQuorateError, QuorateError } from "../../base/errors/errors.js";
 import { specBehind, type Connection } from "../../cluster-file/connection.js";
 import { sharesRecords } from "../../cluster-file/local-cluster.js";
 import { platformKeeps } from "../../platforms/of-cluster.js";
+import type { HostSite } from "../../world/upkeep-world.js";
 import type { Context } from "../connect/context.js";
+import { caChangeError, warnOfCaChange } from "../run/missed-ca-change.js";
 
-/** A backup needs no SSH. Where the hosts do not answer, it has what this machine knew before. */
-export async function sharedForBackup(context: Context, connection: Connection): Promise<string | undefined> {
+/** A backup needs no SSH. Where the hosts do not answer, `use` gets what this machine knew before. */
+async function withRecordsOfHosts<T>(
+  context: Context,
+  connection: Connection,
+  use: (site: HostSite) => Promise<T>,
+): Promise<T | undefined> {
   const spec = specBehind(connection);
   if (spec?.tls === undefined || !sharesRecords(spec) || platformKeeps(spec, "certificates")) return undefined;
   const { pullRecordsBriefly } = await import("../../engine/apply/exchange-records.js");
-  const needs = { observing: true, connectSeconds: 2, isUnattended: true };
-  return context
-    .inWorld(needs, async (_spec, world) => {
-      await pullRecordsBriefly({ spec, world });
-      const read = world.shared?.answering() ?? [];
-      for (const { name } of spec.members) if (!read.includes(name)) world.host(name).abandon?.();
-      return world.shared?.forBackup();
-    })
-    .catch((error: unknown) => {
-      const why = error instanceof Error ? error.message : String(error);
-      context.options.warn?.(`the backup lacks the list of issued and revoked certificates: ${why}`);
-      return undefined;
-    });
+  return context.inWorld({ observing: true, connectSeconds: 2, isUnattended: true }, async (_spec, world) => {
+    await pullRecordsBriefly({ spec, world });
+    const read = world.shared?.answering() ?? [];
+    for (const { name } of spec.members) if (!read.includes(name)) world.host(name).abandon?.();
+    return use({ spec, world });
+  });
+}
+
+/** Never rejects. */
+export const sharedForBackup = (context: Context, connection: Connection): Promise<string | undefined> =>
+  withRecordsOfHosts(context, connection, async (site) => {
+    warnOfCaChange(site);
+    return site.world.shared?.forBackup();
+  }).catch((error: unknown) => {
+    const why = error instanceof Error ? error.message : String(error);
+    context.options.warn?.(`the backup lacks the list of issued and revoked certificates: ${why}`);
+    return undefined;
+  });
+
+/** Only the hosts can tell that the members refuse this machine because somebody has changed the CA. */
+export async function explainByHosts(failure: unknown, context: Context, connection: Connection): Promise<unknown> {
+  const mayBeCa = failure instanceof QuorateError && ["E_NOT_SERVING", "E_CERT_REFUSED"].includes(failure.code);
+  if (!mayBeCa) return failure;
+  const change = await withRecordsOfHosts(context, connection, async ({ world }) =>
+    world.shared?.missedCaChange(),
+  ).catch(ifQuorateError);
+  return change === undefined ? failure : caChangeError(change);
 }

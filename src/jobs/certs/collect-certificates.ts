@@ -8,6 +8,7 @@ import { factsOf } from "../../adapters/pki/inspect.js";
 import { pkiFolder } from "../../adapters/pki/files.js";
 import { issuedClients } from "../../adapters/pki/issued-clients.js";
 import { peerDialler } from "../../adapters/pki/peer-dialler.js";
+import { leafIn, readableCertificates } from "../../adapters/pki/leaf-certificate.js";
 import { certificatesIn, commonNameOf } from "../../adapters/pki/pem.js";
 import { readRevocations, type RevokedCertificate } from "../../adapters/pki/revocation-record.js";
 import { servedCertificate } from "../../adapters/pki/served.js";
@@ -45,7 +46,10 @@ const dialDeadline = 3_000;
 export async function collectCertificates(spec: Spec, world: World): Promise<Certificates> {
   const { certificates, remarks, hosts } = await findCertificates(spec, world);
   const trusted = [await world.authority.trusted(), world.authority.trustedByPeers?.()];
-  const trustedCertificates = trusted.flatMap((pem) => (pem === undefined ? [] : certificatesIn(pem, "ca")));
+  const trustedCertificates = [
+    ...trusted.flatMap((pem) => (pem === undefined ? [] : certificatesIn(pem, "ca"))),
+    ...(world.shared?.successors() ?? []),
+  ];
   const rows = merge(certificates, trustedCertificates, world.clock.now());
   const { revoked, list } = readRevocations(pkiFolder(spec));
   const crlRemarks =
@@ -131,7 +135,7 @@ function withRevocation(
   return { ...row, revoked: { at: entry.at, reason: entry.reason, ...(pending.includes(entry) && { pending: true }) } };
 }
 
-async function inStore(spec: Spec, { authority }: World): Promise<FoundCertificate[]> {
+async function inStore(spec: Spec, { authority, shared, clock }: World): Promise<FoundCertificate[]> {
   const certificates: FoundCertificate[] = [];
   const note = (use: string, pem: string | undefined): void => {
     if (pem !== undefined) certificates.push({ use, place: here, pem });
@@ -155,6 +159,11 @@ async function inStore(spec: Spec, { authority }: World): Promise<FoundCertifica
     platformKeeps(spec, "certificates") ? "copy of healthcheck-client" : `client ${client?.person?.name ?? "root"}`,
     client?.cert,
   );
+  const cas = [...readableCertificates(await authority.trusted()), ...(shared?.successors() ?? [])];
+  for (const pem of shared?.rootCertificates() ?? []) {
+    const { issuers = [], notAfter = 0 } = leafIn(pem, cas, clock.now()) ?? {};
+    if (issuers.length > 0 && notAfter >= clock.now()) note("client root (other)", pem);
+  }
   note("peer probe", client?.probe?.cert);
   for (const { name, cert, isCurrent } of await issuedClients(spec)) if (isCurrent) note(`client ${name}`, cert);
   return certificates;

@@ -1,4 +1,5 @@
 import { demandFormerKey, demandOwnCa, isRotating, makeNextCa, makeSuccessor } from "../../adapters/pki/next-ca.js";
+import { recordEndorsements } from "../../adapters/records/shared/cache.js";
 import { parseSpec, readFileText } from "../../cluster-file/load.js";
 import { demandCurrentFile } from "../../cluster-file/replacements.js";
 import type { Spec } from "../../cluster-file/spec.js";
@@ -66,7 +67,7 @@ async function afterPresentCa(context: Context, spec: Spec, { onEvent }: RotateC
     spec.tls?.ca.kind === "own" &&
     (await context.inWorld({ spec }, (_spec, world) =>
       changeTrust({ spec, world }, command, async () => {
-        const isMade = await makeNextCa(spec, { passphrase, warn });
+        const isMade = await makeNextCa(spec, { passphrase, warn }, (word) => recordEndorsements(spec, [word]));
         const { desired } = await context.inApi((_spec, { authority }) => authority.trustAnchors());
         const notes = desired.map((name) => ({ action: "changed-ca" as const, name }));
         if (isMade) await noteAccess(spec, world.clock.now(), notes);

@@ -14,11 +14,13 @@ const textOf = ({ operator, machine, at }: AccessEntry): string =>
 const remedyOf = ({ operator }: AccessEntry): Remedy =>
   byHand`ask ${operator} to run ${withBlank(quorate("state", "export", "--for", "NAME"))}, and import that file with ${withBlank(quorate("state", "import", "FILE", "--replace"))}`;
 
+export const caChangeError = (change: AccessEntry): QuorateError =>
+  new QuorateError("E_TRUST_REPLACED", textOf(change), { remedies: [remedyOf(change)] });
+
 /** For what the old CA would sign. @throws QuorateError E_TRUST_REPLACED */
 export function demandPresentCa({ shared }: RecordsSite["world"]): void {
   const change = shared?.missedCaChange();
-  if (change !== undefined)
-    throw new QuorateError("E_TRUST_REPLACED", textOf(change), { remedies: [remedyOf(change)] });
+  if (change !== undefined) throw caChangeError(change);
 }
 
 /** For a command that only reads. */

@@ -53,7 +53,9 @@ export async function shareRecords(site: HostSite, command: string, waitMs = 0):
   if (shared === undefined || (await world.ledger.formed()) === undefined) return undefined;
   const names = shared.answering();
   if (names.length === 0) return "no host answers";
-  if ((await shared.behind()).length === 0) return undefined;
+  const behind = await shared.behind();
+  if (behind === undefined) return "the hosts would not accept its signature";
+  if (behind.length === 0) return undefined;
   const until = clock.elapsed() + waitMs;
   for (;;) {
     try {

@@ -4,6 +4,7 @@ import { isDeepStrictEqual } from "node:util";
 import * as z from "zod/mini";
 import { readRecordAsItIs } from "../../../base/files/record-file.js";
 import type { Spec } from "../../../cluster-file/spec.js";
+import type { Endorsement } from "../../pki/endorsement.js";
 import { writeRecord } from "../folder-ledger.js";
 import { contentShape, joinAccess } from "./content.js";
 import type { AccessEntry } from "./shared-records.js";
@@ -11,6 +12,7 @@ import type { AccessEntry } from "./shared-records.js";
 const cacheShape = z.object({
   access: contentShape.shape.access,
   values: contentShape.shape.values,
+  endorsements: contentShape.shape.endorsements,
   /** By the name of a record: the digest of this machine's value when it last agreed with `values`. */
   agreed: z.record(z.string(), z.string()),
   /** The certificates of kind "operator", in PEM. */
@@ -26,6 +28,7 @@ export const readCache = ({ stateDir }: Records): Cache =>
   cacheShape.safeParse(readRecordAsItIs("shared.json", join(stateDir, "shared.json")).value).data ?? {
     access: [],
     values: {},
+    endorsements: [],
     agreed: {},
     operators: [],
   };
@@ -35,6 +38,11 @@ export async function updateCache(records: Records, change: Partial<Cache>): Pro
   const present = readCache(records);
   const next = { ...present, ...change, access: joinAccess(present.access, change.access ?? []) };
   if (!isDeepStrictEqual(next, present)) await writeRecord(records.stateDir, "shared.json", next);
+}
+
+export async function recordEndorsements(records: Records, added: readonly Endorsement[]): Promise<void> {
+  const byWord = new Map([...readCache(records).endorsements, ...added].map((one) => [one.word, one]));
+  await updateCache(records, { endorsements: [...byWord.values()] });
 }
 
 /** The entries reach the hosts with the next command that changes something there. */

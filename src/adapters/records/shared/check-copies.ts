@@ -56,12 +56,19 @@ export function checkCopies(spec: Spec, copies: readonly ReadCopy[], signers: Si
 const casIn = (cas: RecordContent): string[] =>
   typeof cas === "string" ? [] : fingerprintsOf(readableCertificates(cas.toString("utf8")));
 
-/** Whether the members trust a CA that this machine lacks. A host that has missed a change is outvoted. */
-export function haveOtherCa(copies: readonly HostCopy[], trusted: readonly X509Certificate[]): boolean {
-  const known = fingerprintsOf(trusted);
+/** A host that has missed a change is outvoted. @param isSo gets the CAs that one member trusts, by fingerprint */
+function holdsForMost(copies: readonly HostCopy[], isSo: (cas: readonly string[]) => boolean): boolean {
   const installed = copies.map(({ cas }) => casIn(cas)).filter((cas) => cas.length > 0);
-  return installed.filter((cas) => cas.some((ca) => !known.includes(ca))).length > installed.length / 2;
+  return installed.filter(isSo).length > installed.length / 2;
 }
+
+/** Whether the members trust a CA that is not among these. */
+export const haveOtherCa = (copies: readonly HostCopy[], known: readonly X509Certificate[]): boolean =>
+  holdsForMost(copies, (cas) => cas.some((ca) => !fingerprintsOf(known).includes(ca)));
+
+/** Whether the members trust none of these any more. */
+export const haveDropped = (copies: readonly HostCopy[], own: readonly X509Certificate[]): boolean =>
+  holdsForMost(copies, (cas) => !cas.some((ca) => fingerprintsOf(own).includes(ca)));
 
 /**
  * Who has made the CA that this machine lacks. Nothing here can check that entry, so it serves only a message.

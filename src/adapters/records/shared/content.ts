@@ -21,7 +21,7 @@ const accessShape = z.object({
 });
 
 const certificateShape = z.object({
-  /** operator: quorate's own, if it lacks the usage that would say so. */
+  /** operator: quorate's own on some machine, unless that is a person's. */
   kind: z.enum(["client", "member", "operator"]),
   name,
   pem: z.string(),
@@ -38,6 +38,8 @@ export const contentShape = z.object({
   revoked: z.array(
     z.object({ serial: line, name: line, reason: z.enum(reasons), at: line, ends: z.exactOptional(line) }),
   ),
+  /** The word of each CA for its successor. */
+  endorsements: z.array(z.object({ ca: z.string(), word: z.string() })),
   access: z.array(accessShape),
   /** By the name of the record. The higher generation wins. */
   values: z.record(z.string(), z.object({ generation: z.number(), value: z.unknown() })),
@@ -51,6 +53,7 @@ export const noContent = (cluster: string): SharedContent => ({
   certificates: [],
   earlierCrls: [],
   revoked: [],
+  endorsements: [],
   access: [],
   values: {},
 });

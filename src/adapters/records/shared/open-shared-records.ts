@@ -6,18 +6,27 @@ import type { Replacement } from "../../../cluster-file/replacements.js";
 import type { Spec } from "../../../cluster-file/spec.js";
 import type { ClientIdentity } from "../../pki/authority.js";
 import type { Succession } from "../../pki/ca-succession.js";
+import { believedAmong, type Endorsement } from "../../pki/endorsement.js";
 import { pkiFolder } from "../../pki/files.js";
 import { joinCrls } from "../../pki/join-revocations.js";
 import { readableCertificates } from "../../pki/leaf-certificate.js";
-import { isOperatorCertificate } from "../../pki/operator-certificate.js";
 import { operatorKey, signAs, type OperatorKey, type Signers } from "../../pki/operator-signature.js";
 import { validityOf } from "../../pki/pem.js";
+import { personOf } from "../../pki/person.js";
 import { revokedSerials } from "../../pki/revocation-record.js";
 import { shareLeft } from "../../pki/validity.js";
 import { readReplacements } from "../healing.js";
 import type { Ledger } from "../ledger.js";
-import { readCache, recordAccess, updateCache, type Cache } from "./cache.js";
-import { caChangeIn, checkCopies, fileIn, haveOtherCa, readCopy, type CheckedCopy } from "./check-copies.js";
+import { readCache, recordAccess, recordEndorsements, updateCache, type Cache } from "./cache.js";
+import {
+  caChangeIn,
+  checkCopies,
+  fileIn,
+  haveDropped,
+  haveOtherCa,
+  readCopy,
+  type CheckedCopy,
+} from "./check-copies.js";
 import { contentLine, fileText, noContent, parseSharedFile, type SharedContent, type SharedFile } from "./content.js";
 import { ownTrust, ownValues, takeCertificates, takeValues } from "./merge.js";
 import { watchIssuing } from "./note-issued.js";
@@ -47,6 +56,11 @@ export function openSharedRecords(sources: SharedSources): SharedRecords {
   const isSigned =
     cas !== undefined && tls?.suppliedClient === undefined && (tls?.ca.kind === "own" || tls?.ca.key !== undefined);
   const trusted = (): X509Certificate[] => readableCertificates(cas?.().trusted());
+  const endorsements = (offered: readonly Endorsement[] = []): Endorsement[] =>
+    hasOwnCa ? believedAmong([...readCache(spec).endorsements, ...offered], trusted()) : [];
+  const successors = (): X509Certificate[] => endorsements().flatMap(({ ca }) => readableCertificates(ca));
+  /** The CAs whose signature counts. */
+  const believed = (): X509Certificate[] => [...trusted(), ...successors()];
   const values = (): Record<string, SharedValue> => sharedValues(spec, ledger, hasOwnCa ? cas() : undefined);
   const warned = new Set<string>();
   let copies: readonly CheckedCopy[] = [];
@@ -59,17 +73,17 @@ export function openSharedRecords(sources: SharedSources): SharedRecords {
     warned.add(line);
   }
 
-  /** quorate's own certificate of 0.4.0 lacks the usage, so it is listed. A member's that stands in for it is not. */
+  /** quorate's own certificate is listed, since one of 0.4.0 lacks the usage. A member's that stands in for it is not. */
   async function signers(): Promise<Signers> {
     const own = await sources.storedClient();
     const [leaf] = readableCertificates(own?.cert);
     const { operators } = readCache(spec);
-    const isUnlisted = leaf !== undefined && !isOperatorCertificate(leaf) && !operators.includes(leaf.toString());
+    const isUnlisted = leaf !== undefined && personOf(leaf) === undefined && !operators.includes(leaf.toString());
     const isOperators = own?.isBorrowed !== true && leaf?.subjectAltName === undefined;
     if (isUnlisted && isOperators) await updateCache(spec, { operators: [...operators, leaf.toString()] });
     const listed = readCache(spec).operators.flatMap((pem) => readableCertificates(pem));
     return {
-      cas: trusted(),
+      cas: believed(),
       listed: new Set(listed.map(({ fingerprint256 }) => fingerprint256)),
       revoked: revokedSerials(folder),
       now: now(),
@@ -79,9 +93,10 @@ export function openSharedRecords(sources: SharedSources): SharedRecords {
   /** The CRLs come first, since they may revoke the signer of a copy. */
   async function take(hostCopies: readonly HostCopy[]): Promise<boolean> {
     const read = hostCopies.map(readCopy);
+    await recordEndorsements(spec, endorsements(read.flatMap((copy) => fileIn(copy)?.content.endorsements ?? [])));
     const installed = read.flatMap(({ crl }) => (typeof crl === "string" ? [] : crl));
     const crls = [...installed, ...read.flatMap((copy) => crlIn(fileIn(copy)?.content))];
-    const hasNewCrl = cas !== undefined && (await joinCrls(folder, crls, trusted()));
+    const hasNewCrl = cas !== undefined && (await joinCrls(folder, crls, believed()));
     copies = checkCopies(spec, read, isSigned ? await signers() : undefined);
     const contents = copies.flatMap(({ accepted }) => accepted?.content ?? []);
     await recordAccess(
@@ -91,15 +106,16 @@ export function openSharedRecords(sources: SharedSources): SharedRecords {
     const replaced = readReplacements(spec.stateDir).map(({ at }) => at);
     const hasNewValues = await takeValues(spec, values(), contents);
     newReplacements.push(...readReplacements(spec.stateDir).filter(({ at }) => !replaced.includes(at)));
-    const hasNewCertificates = isSigned && (await takeCertificates(spec, contents, trusted()));
+    const hasNewCertificates = isSigned && (await takeCertificates(spec, contents, believed()));
     if (hasNewValues) await sources.onChange();
     caChange = cas && caChangeIn(read, trusted(), readCache(spec).access);
     if (!hasLostCa()) warnOfFaults();
     return hasNewCrl || hasNewCertificates || hasNewValues;
   }
 
-  /** Such a machine can check no copy, and none that it signs would count. */
-  const hasLostCa = (): boolean => cas !== undefined && haveOtherCa(copies, trusted());
+  /** Such a machine cannot check the copies, or none that it signs would count. */
+  const hasLostCa = (): boolean =>
+    cas !== undefined && (haveOtherCa(copies, believed()) || haveDropped(copies, trusted()));
 
   function warnOfFaults(): void {
     for (const fault of new Set(copies.flatMap((copy) => copy.fault ?? []))) {
@@ -110,8 +126,18 @@ export function openSharedRecords(sources: SharedSources): SharedRecords {
 
   async function draft(): Promise<{ content: SharedContent; own: Pick<Cache, "values" | "agreed"> }> {
     const own = await ownValues(spec, values(), now());
-    const trust = isSigned ? await ownTrust(spec, trusted(), now()) : {};
-    return { content: { ...noContent(spec.name), ...trust, access: readCache(spec).access, values: own.values }, own };
+    const trust = isSigned ? await ownTrust(spec, believed(), now()) : {};
+    const words = endorsements().toSorted((a, b) => (a.word < b.word ? -1 : 1));
+    return {
+      content: {
+        ...noContent(spec.name),
+        ...trust,
+        endorsements: words,
+        access: readCache(spec).access,
+        values: own.values,
+      },
+      own,
+    };
   }
 
   /** @returns undefined when this machine may store nothing; no key where the records are not signed */
@@ -138,7 +164,7 @@ export function openSharedRecords(sources: SharedSources): SharedRecords {
     answering: () => copies.map(({ member }) => member),
     async behind() {
       const signer = await signing();
-      return signer === undefined ? [] : hostsBehind((await draft()).content, signer.key);
+      return signer && hostsBehind((await draft()).content, signer.key);
     },
     async outgoing() {
       const signer = await signing();
@@ -153,6 +179,8 @@ export function openSharedRecords(sources: SharedSources): SharedRecords {
       const note = await watchIssuing(spec, by);
       return () => note(now());
     },
+    successors,
+    rootCertificates: () => readCache(spec).operators,
     newReplacements: () => newReplacements,
     missedCaChange: () => caChange,
     forBackup: async () => contentLine({ ...(await draft()).content, values: {} }),
@@ -172,9 +200,12 @@ export function openSharedRecords(sources: SharedSources): SharedRecords {
 const crlIn = (content: SharedContent | undefined): Buffer[] =>
   content?.crl === undefined ? [] : [Buffer.from(content.crl, "base64")];
 
-/** The digests of earlier CRLs come in each machine's own order, and change only with the CRL. */
 const hasAllOf = (stored: SharedContent, content: SharedContent): boolean =>
-  isDeepStrictEqual(plain({ ...stored, earlierCrls: [] }), plain({ ...content, earlierCrls: [] }));
+  isDeepStrictEqual(comparable(stored), comparable(content));
+
+/** Machines that know the same still differ in the order of earlier CRLs, and in the milliseconds of a revocation. */
+const comparable = (content: SharedContent): unknown =>
+  plain({ ...content, earlierCrls: [], revoked: content.revoked.map(({ serial, name }) => [serial, name]) });
 
 function isToSignAgain({ signature }: SharedFile, key: OperatorKey | undefined, now: number): boolean {
   const [[present], [next]] = [readableCertificates(signature?.signer), readableCertificates(key?.certificate)];

@@ -1,3 +1,4 @@
+import type { X509Certificate } from "node:crypto";
 import type { Replacement } from "../../../cluster-file/replacements.js";
 import type { RecordContent } from "../../host/host.js";
 
@@ -36,10 +37,14 @@ export interface SharedRecords {
   take(copies: readonly HostCopy[]): Promise<boolean>;
   /** The members whose copies were taken last. */
   answering(): readonly string[];
-  /** The members whose hosts lack something that this machine could store there, by the copies last taken. */
-  behind(): Promise<readonly string[]>;
+  /** The members whose hosts lack something, by the copies last taken; undefined when this machine may store nothing. */
+  behind(): Promise<readonly string[] | undefined>;
   /** The signed text for those hosts. This machine's changes count as shared from now on. */
   outgoing(): Promise<{ readonly members: readonly string[]; readonly text: string }>;
+  /** The CAs for which a trusted one has given its word. */
+  successors(): readonly X509Certificate[];
+  /** quorate's own certificates on all machines, also earlier ones, in PEM. Those of people count as clients. */
+  rootCertificates(): readonly string[];
   /** Those that were taken from the hosts since this was opened, and so after the cluster file was read. */
   newReplacements(): readonly Replacement[];
   /** The change of the CA that this machine's records lack, by the copies last taken. */

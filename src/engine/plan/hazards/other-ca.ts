@@ -10,6 +10,7 @@ import { adviceFor } from "../../../platforms/of-cluster.js";
 import { reachableHost } from "../../observe/observation.js";
 import type { HazardContext } from "../hazards.js";
 import { refuse, type Plan, type Problem } from "../plan.js";
+import { hasHostWithOwnCa, predatesOwnCa } from "./earlier-ca.js";
 import { isPeerCaChanged, newestRecords } from "./trust.js";
 
 export function otherCaHazards(context: HazardContext, { stages }: Plan): Problem[] {
@@ -35,18 +36,6 @@ function membersAheadOfRecords(context: HazardContext, withOtherCa: readonly Mem
   if (!hasHostWithOwnCa(context)) return unexplained;
   // Beside hosts that agree with the records, a stopped member has only missed a rotation, and needs its repair.
   return unexplained.filter((member) => spec.members.includes(member) && facts.members[member.name]?.process === "up");
-}
-
-const hasHostWithOwnCa = ({ observation }: HazardContext): boolean =>
-  Object.values(observation.trust).some(({ foreignCa, trustedCas = [] }) => !foreignCa && trustedCas.length > 0);
-
-/** A CA that quorate has made after the member got its certificates replaces a lost one. No rotation has dropped it. */
-function predatesOwnCa({ spec, observation, outlook }: HazardContext, { name }: MemberSpec): boolean {
-  const issuedFrom = observation.certificates?.members[name]?.server?.notBefore;
-  const { oldestCaFrom } = outlook ?? {};
-  return (
-    spec.tls?.ca.kind === "own" && issuedFrom !== undefined && oldestCaFrom !== undefined && issuedFrom < oldestCaFrom
-  );
 }
 
 /** What another cluster has left on a host says nothing about the CA of this one. */

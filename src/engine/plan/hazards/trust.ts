@@ -8,6 +8,7 @@ import { wasFound } from "../../../cluster-file/target.js";
 import type { CertificateCheck } from "../../../adapters/pki/authority.js";
 import { factsAbout, type Facts } from "../../observe/facts.js";
 import { newExport } from "../../observe/own-certificate.js";
+import { hasMissedChange } from "./earlier-ca.js";
 import { isBehind } from "../rules/roll.js";
 import type { HazardCheck, HazardContext } from "../hazards.js";
 import { upWithKey } from "./own-certificate.js";
@@ -89,12 +90,13 @@ export function isPeerCaChanged(
 }
 
 /** A running member that trusts another CA, and certificates that expire and that quorate cannot renew. */
-export const trustHazards: HazardCheck = ({ spec, observation, facts, recordedClusterId }) =>
-  spec.members.flatMap((member): Problem[] => {
+export const trustHazards: HazardCheck = (context) =>
+  context.spec.members.flatMap((member): Problem[] => {
+    const { spec, observation, facts, recordedClusterId } = context;
     const now = facts.members[member.name];
     const certificates = observation.trust[member.name];
     if (now?.reachable !== "yes" || certificates === undefined) return [];
-    if (certificates.foreignCa && now.config !== "") {
+    if (certificates.foreignCa && now.config !== "" && !hasMissedChange(context, member)) {
       const message = `${member.name} runs with certificates of another CA: ${certificates.reasons.join("; ")}`;
       const advice = adviceFor(
         spec,
