@@ -27,7 +27,11 @@ export interface Sight {
   readonly served: ReadonlyMap<string, string>;
 }
 
-const handshakeMs = 4_000;
+/** A member without a quorum takes connections and never answers. */
+const firstAnswerMs = 4_000;
+
+/** A member that has just answered closes the connection if it refuses a client, so its silence is no refusal. */
+const laterAnswerMs = 30_000;
 
 /** The member's certificate is not verified, and reading the system's CAs is most of openssl's work. */
 const noCas = ["-no-CAfile", "-no-CApath", "-no-CAstore"];
@@ -74,7 +78,8 @@ export class Certificates {
     const served = new Map<string, string>();
     const acceptedOn = new Map(this.all.map((one) => [one, new Array<string>()]));
     const probeHost = async (host: LabHost): Promise<void> => {
-      if (etcdOn(host) === undefined || (await this.#request(clients.application, host)) === undefined) return;
+      if (etcdOn(host) === undefined || (await this.#request(clients.application, host, firstAnswerMs)) === undefined)
+        return;
       const accepted: Certificate[] = [];
       for (const one of this.all) if ((await this.#request(one.files, host)) !== undefined) accepted.push(one);
       // A member that has ended meanwhile has refused nobody.
@@ -101,10 +106,14 @@ export class Certificates {
    * etcd reads its CRL after the handshake, so only an answer shows that it lets a client in.
    * @returns the serial of the member's certificate, if it has answered
    */
-  async #request({ name, directory }: Credentials, { address }: LabHost): Promise<string | undefined> {
+  async #request(
+    { name, directory }: Credentials,
+    { address }: LabHost,
+    timeout = laterAnswerMs,
+  ): Promise<string | undefined> {
     const login = ["-cert", join(directory, `${name}.pem`), "-key", join(directory, `${name}-key.pem`)];
     const argv = ["openssl", "s_client", "-connect", `${address}:2379`, "-ign_eof", ...noCas, ...login];
-    const { stdout } = await this.site.lab.run(argv, { input: "GET /version HTTP/1.0\r\n\r\n", timeout: handshakeMs });
+    const { stdout } = await this.site.lab.run(argv, { input: "GET /version HTTP/1.0\r\n\r\n", timeout });
     return stdout.includes('"etcdserver"') ? plainSerial(new X509Certificate(stdout).serialNumber) : undefined;
   }
 }
