@@ -128,6 +128,13 @@ describe("the records that a team shares through the hosts", () => {
     expect(await expectExit(laptop, 0, "plan")).not.toContain("ignored");
   });
 
+  test("a machine does not list its copy of a member's certificate that another machine has renewed", async () => {
+    await expectExit(await importing("laptop-2"), 0, "certs", "renew", "--force", "--yes");
+    const { certificates } = await laptop.json<Listing>(["certs"]);
+    expect(certificates.filter(({ use }) => use === "etcd-host0 server")).toHaveLength(1);
+    await expectExit(laptop, 0, "plan");
+  });
+
   test("a pause of healing reaches the other machines, and so does its end", async () => {
     const runner = await importing("ci");
     const paused = () => readFileSync(join(laptop.folder, ".quorate/lab/paused.json"), "utf8");

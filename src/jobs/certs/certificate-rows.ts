@@ -20,6 +20,9 @@ export interface Certificates {
 /** The place of the operator's records. */
 export const here = "this machine";
 
+/** The use of quorate's own certificate on another machine, or of an earlier one of this machine. */
+export const otherRoot = "client root (other)";
+
 /** It has expired, or is of no trusted CA. One that is revoked, and was seen only in the records, is done with. */
 export function needsAttention({ daysLeft, chain, revoked, places }: CertificateRow): boolean {
   if (revoked !== undefined && places.every((place) => place === here)) return false;

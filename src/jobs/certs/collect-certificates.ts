@@ -8,13 +8,14 @@ import { factsOf } from "../../adapters/pki/inspect.js";
 import { pkiFolder } from "../../adapters/pki/files.js";
 import { issuedClients } from "../../adapters/pki/issued-clients.js";
 import { peerDialler } from "../../adapters/pki/peer-dialler.js";
+import { issuedMembers, type MemberCertificate } from "../../adapters/pki/issued-members.js";
 import { leafIn, readableCertificates } from "../../adapters/pki/leaf-certificate.js";
 import { certificatesIn, commonNameOf } from "../../adapters/pki/pem.js";
 import { readRevocations, type RevokedCertificate } from "../../adapters/pki/revocation-record.js";
 import { servedCertificate } from "../../adapters/pki/served.js";
 import { readCertificateFile } from "../../adapters/pki/supplied-pem.js";
 import { platformKeeps } from "../../platforms/of-cluster.js";
-import { here, needsAttention, type CertificateRow, type Certificates } from "./certificate-rows.js";
+import { here, needsAttention, otherRoot, type CertificateRow, type Certificates } from "./certificate-rows.js";
 import { peopleRemarks } from "./people-remarks.js";
 import { acceptingMembers, pendingRemarks } from "./enforcement.js";
 import { withCurrentRecords } from "../../engine/apply/exchange-records.js";
@@ -135,11 +136,20 @@ function withRevocation(
   return { ...row, revoked: { at: entry.at, reason: entry.reason, ...(pending.includes(entry) && { pending: true }) } };
 }
 
+/** This machine's copy is then of no use to anybody, and its end is no reason for an alert. */
+function isRenewedElsewhere(member: string, pem: string, issued: readonly MemberCertificate[]): boolean {
+  const [stored] = readableCertificates(pem);
+  const isLater = ({ name, leaf }: MemberCertificate): boolean =>
+    name === member && leaf.subject === stored?.subject && Date.parse(leaf.validFrom) > Date.parse(stored.validFrom);
+  return issued.some(isLater);
+}
+
 async function inStore(spec: Spec, { authority, shared, clock }: World): Promise<FoundCertificate[]> {
   const certificates: FoundCertificate[] = [];
   const note = (use: string, pem: string | undefined): void => {
     if (pem !== undefined) certificates.push({ use, place: here, pem });
   };
+  const issued = shared === undefined ? [] : await issuedMembers(pkiFolder(spec));
   note("ca", await authority.trusted());
   note("ca", authority.trustedByPeers?.());
   for (const { name } of spec.members) {
@@ -151,7 +161,8 @@ async function inStore(spec: Spec, { authority, shared, clock }: World): Promise
     const files = (await authority.stored(name))?.files ?? [];
     for (const use of ["server", "peer"] as const) {
       const file = files.find((candidate) => candidate.name === `${use}.pem`);
-      if (file !== undefined) note(`${name} ${use}`, Buffer.from(await file.bytes()).toString("utf8"));
+      const pem = file && Buffer.from(await file.bytes()).toString("utf8");
+      if (pem !== undefined && !isRenewedElsewhere(name, pem, issued)) note(`${name} ${use}`, pem);
     }
   }
   const client = await authority.storedClient();
@@ -162,7 +173,7 @@ async function inStore(spec: Spec, { authority, shared, clock }: World): Promise
   const cas = [...readableCertificates(await authority.trusted()), ...(shared?.successors() ?? [])];
   for (const pem of shared?.rootCertificates() ?? []) {
     const { issuers = [], notAfter = 0 } = leafIn(pem, cas, clock.now()) ?? {};
-    if (issuers.length > 0 && notAfter >= clock.now()) note("client root (other)", pem);
+    if (issuers.length > 0 && notAfter >= clock.now()) note(otherRoot, pem);
   }
   note("peer probe", client?.probe?.cert);
   for (const { name, cert, isCurrent } of await issuedClients(spec)) if (isCurrent) note(`client ${name}`, cert);

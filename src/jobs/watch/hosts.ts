@@ -5,7 +5,7 @@ import type { SeenMembers } from "../../engine/observe/identify-members.js";
 import type { Plan } from "../../engine/plan/plan.js";
 import type { ConnectionWorld, World } from "../../world/world.js";
 import { adviceOf, adviceOnMembers } from "../advise/collect-advice.js";
-import type { CertificateRow } from "../certs/certificate-rows.js";
+import { otherRoot, type CertificateRow } from "../certs/certificate-rows.js";
 import { collectCertificates } from "../certs/collect-certificates.js";
 import { connectionCertificates } from "../connect/connection-certificates.js";
 import { observeHosts, type Hosts } from "../run/survey/observe-hosts.js";
@@ -23,12 +23,15 @@ export interface ObservedHosts {
   readonly failures: readonly unknown[];
 }
 
+/** Another machine may have renewed its own certificate, and warns of its end itself. */
+const isWatched = ({ use }: CertificateRow): boolean => use !== otherRoot;
+
 export async function observeAll(spec: Spec, world: World): Promise<ObservedHosts> {
   const failures: unknown[] = [];
   const unknown = (cause: unknown): undefined => void failures.push(cause);
   const [surveyed, certificates, advice] = await Promise.all([
     survey(spec, world).catch(unknown),
-    spec.tls === undefined ? [] : collectCertificates(spec, world).then(({ rows }) => rows, unknown),
+    spec.tls === undefined ? [] : collectCertificates(spec, world).then(({ rows }) => rows.filter(isWatched), unknown),
     // Advice about backups comes from the reading of the vaults, so that the two never disagree.
     adviceOf({ ...spec, backup: undefined }, world).catch(unknown),
   ]);
