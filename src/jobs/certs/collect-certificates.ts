@@ -65,7 +65,7 @@ export async function collectCertificates(spec: Spec, world: World): Promise<Cer
   );
   const replaced = merge(await replacedClients(spec), trustedCertificates, world.clock.now())
     .map((row) => withRevocation(row, revoked, pending))
-    .filter((row) => isAccepted(row, world.clock.now()));
+    .filter((row) => isListed(row, world.clock.now()));
   const current = rows.map((row) => withRevocation(row, revoked, pending));
   const ofPeople = await peopleRemarks(spec, world, current);
   const ofClients = current.filter((row) => isLeftBehind(row) && !ofPeople.has(row.serial)).map(leftBehindRemark);
@@ -119,8 +119,11 @@ const replacedClients = async (spec: Spec): Promise<FoundCertificate[]> =>
     .filter(({ isCurrent, name }) => !isCurrent && !spec.clients?.some(({ kind }) => certificateNameOf(kind) === name))
     .map(({ name, cert }) => ({ use: `client ${name} (replaced)`, place: here, pem: cert }));
 
-const isAccepted = ({ revoked, chain, notAfter }: CertificateRow, now: number): boolean =>
-  (revoked === undefined || revoked.pending === true) && chain !== undefined && Date.parse(notAfter) >= now;
+/** A replaced certificate that members may accept. A person's also stays once it is revoked, to show who is shut out. */
+function isListed({ revoked, chain, notAfter, usages }: CertificateRow, now: number): boolean {
+  const matters = revoked === undefined || revoked.pending === true || usages.includes("documentSigning");
+  return matters && chain !== undefined && Date.parse(notAfter) >= now;
+}
 
 function replacedRemark({ use, notAfter, serial }: CertificateRow): string {
   return `${use}: serial ${serial} may still be in use; give the client its new certificate before ${notAfter.slice(0, 10)}`;
