@@ -175,7 +175,7 @@ describe("the records that a team shares through the hosts", () => {
     const [before, second] = [await digests(), await importing("laptop-2")];
     for (const command of [["plan"], ["up", "--yes"], ["certs", "issue", "five"], ["certs", "rotate-ca", "--yes"]]) {
       const said = (await expectExit(second, 1, ...command)).replaceAll(/\s+/g, " ");
-      expect(said).toMatch(/root on \S+ changed the CA at 20\d\d-.* state export --for NAME/);
+      expect(said).toMatch(/root on \S+ changed the CA at 20\d\d-.* state export --for laptop-2 --with-ca-key/);
     }
     expect(await digests()).toEqual(before);
     await exportFor("ci");

@@ -1,20 +1,26 @@
 /** What a machine is told whose records are from before another machine's change of the CA. */
-import type { AccessEntry } from "../../adapters/records/shared/shared-records.js";
+import type { CaChange } from "../../adapters/records/shared/shared-records.js";
 import { byHand, quorate, withBlank } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
+import { quorateText } from "../../base/errors/instructions.js";
 import type { Remedy } from "../../base/errors/remedy.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import type { RecordsSite } from "../../engine/apply/exchange-records.js";
 import type { Problem } from "../../engine/plan/plan.js";
 import { adviceFor } from "../../platforms/of-cluster.js";
 
-const textOf = ({ operator, machine, at }: AccessEntry): string =>
+const textOf = ({ operator, machine, at }: CaChange): string =>
   `${operator} on ${machine} changed the CA at ${at}, and this machine has only the old one`;
 
-const remedyOf = ({ operator }: AccessEntry): Remedy =>
-  byHand`ask ${operator} to run ${withBlank(quorate("state", "export", "--for", "NAME"))}, and import that file with ${withBlank(quorate("state", "import", "FILE", "--replace"))}`;
+const exportWords = ({ person }: CaChange): string[] => [
+  ...["state", "export", "--for", person?.name ?? "NAME"],
+  ...(person?.hasCaKey === true ? ["--with-ca-key"] : []),
+];
 
-export const caChangeError = (change: AccessEntry): QuorateError =>
+const remedyOf = (change: CaChange): Remedy =>
+  byHand`ask ${change.operator} to run ${withBlank(quorate(...exportWords(change)))}, and import that file with ${withBlank(quorate("state", "import", "FILE", "--replace"))}`;
+
+export const caChangeError = (change: CaChange): QuorateError =>
   new QuorateError("E_TRUST_REPLACED", textOf(change), { remedies: [remedyOf(change)] });
 
 /** For what the old CA would sign. @throws QuorateError E_TRUST_REPLACED */
@@ -26,14 +32,17 @@ export function demandPresentCa({ shared }: RecordsSite["world"]): void {
 /** For a command that only reads. */
 export function warnOfCaChange({ spec, world: { shared } }: RecordsSite): void {
   const change = shared?.missedCaChange();
-  if (change !== undefined) shared?.warn(`${textOf(change)}; ${adviceFor(spec, remedyOf(change)).next}`);
+  if (change === undefined) return;
+  shared?.warn(
+    `${textOf(change)}; ask ${change.operator} for the file of ${quorateText(spec, ...exportWords(change))}`,
+  );
 }
 
 /** One refusal with its cause, in place of those that each member's certificates and CRL lead to. */
 export function withCaChange(
   spec: Spec,
   problems: readonly Problem[],
-  change: AccessEntry | undefined,
+  change: CaChange | undefined,
 ): readonly Problem[] {
   const follows = ({ code, severity }: Problem): boolean =>
     severity === "refuse" && (code === "E_TRUST_REPLACED" || code === "E_LIST_FOREIGN");

@@ -12,7 +12,7 @@ import { joinCrls } from "../../pki/join-revocations.js";
 import { readableCertificates } from "../../pki/leaf-certificate.js";
 import { operatorKey, signAs, type OperatorKey, type Signers } from "../../pki/operator-signature.js";
 import { validityOf } from "../../pki/pem.js";
-import { personOf } from "../../pki/person.js";
+import { ownPerson, personOf } from "../../pki/person.js";
 import { revokedSerials } from "../../pki/revocation-record.js";
 import { shareLeft } from "../../pki/validity.js";
 import { readReplacements } from "../healing.js";
@@ -182,7 +182,7 @@ export function openSharedRecords(sources: SharedSources): SharedRecords {
     successors,
     rootCertificates: () => readCache(spec).operators,
     newReplacements: () => newReplacements,
-    missedCaChange: () => caChange,
+    missedCaChange: () => caChange && { ...caChange, person: ownPerson(spec) },
     forBackup: async () => contentLine({ ...(await draft()).content, values: {} }),
     async takeFromBackup(line) {
       const content = parseSharedFile(line)?.content;

@@ -1,6 +1,7 @@
 import type { X509Certificate } from "node:crypto";
 import type { Replacement } from "../../../cluster-file/replacements.js";
 import type { RecordContent } from "../../host/host.js";
+import type { Person } from "../../pki/authority.js";
 
 /** Who has given or taken access, and when. */
 export interface AccessEntry {
@@ -15,6 +16,12 @@ export interface AccessEntry {
   readonly serial?: string | undefined;
   /** The reason of a revocation, the code of a refusal, or the keys in an export. */
   readonly detail?: string | undefined;
+}
+
+/** Another machine's change of the CA. */
+export interface CaChange extends AccessEntry {
+  /** For whom this machine's records were exported. */
+  readonly person?: Person | undefined;
 }
 
 /** What was read from one member's host. */
@@ -48,7 +55,7 @@ export interface SharedRecords {
   /** Those that were taken from the hosts since this was opened, and so after the cluster file was read. */
   newReplacements(): readonly Replacement[];
   /** The change of the CA that this machine's records lack, by the copies last taken. */
-  missedCaChange(): AccessEntry | undefined;
+  missedCaChange(): CaChange | undefined;
   /** @returns adds the client certificates that this machine has issued since to the access log */
   watchIssuing(by: Pick<AccessEntry, "operator" | "machine">): Promise<() => Promise<void>>;
   /** For a backup: without members and pauses, which a restore must not bring back. */

@@ -1,6 +1,6 @@
 /** What a plan is made from: a survey, and the choices of the operator. Types only. */
 import type { Formed } from "../../../adapters/records/ledger.js";
-import type { AccessEntry } from "../../../adapters/records/shared/shared-records.js";
+import type { CaChange } from "../../../adapters/records/shared/shared-records.js";
 import type { Connection } from "../../../cluster-file/connection.js";
 import type { Spec } from "../../../cluster-file/spec.js";
 import type { UserAddition } from "../../../cluster-file/user-addition.js";
@@ -48,7 +48,7 @@ export interface Survey<C extends Connection = Spec> {
   /** Another operator's run that is later than this operator's last. */
   readonly later?: LaterRun | undefined;
   /** Another machine's change of the CA, which this machine's records lack. */
-  readonly caChange?: AccessEntry | undefined;
+  readonly caChange?: CaChange | undefined;
   /** The clients that exports were made for. */
   readonly clients?: readonly KnownClient[] | undefined;
   /** The users of listed clients that `spec` has, and that the cluster file gets when a plan for it is applied. */
