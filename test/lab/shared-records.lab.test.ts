@@ -7,7 +7,7 @@ import { expectExit } from "./listed-clients.js";
 import { Operator } from "./operator.js";
 
 interface Listing {
-  certificates: { use: string; revoked?: { pending?: true } }[];
+  certificates: { use: string; serial: string; revoked?: { pending?: true } }[];
 }
 
 const onHost = "/var/lib/quorate/lab/shared.json";
@@ -114,6 +114,15 @@ describe("the records that a team shares through the hosts", () => {
     await expectExit(runner, 0, "up", "--yes");
     expect(await acceptedBy("three")).toEqual([false, false, false]);
     expect(await revocationOf(laptop, "three")).not.toHaveProperty("pending");
+  });
+
+  test("a replaced certificate leaves the list once the members refuse it", async () => {
+    const replaced = async () =>
+      (await laptop.json<Listing>(["certs"])).certificates.filter(({ use }) => use === "client twice (replaced)");
+    for (const out of ["first", "second"]) await expectExit(laptop, 0, "certs", "issue", "twice", "--out", out);
+    const [earlier] = await replaced();
+    await expectExit(laptop, 0, "certs", "revoke", earlier!.serial, "--yes");
+    expect(await replaced()).toEqual([]);
   });
 
   test("a copy that root has changed on one host is named, adds no machine, and is replaced", async () => {

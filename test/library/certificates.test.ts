@@ -48,7 +48,7 @@ it("issues, lists and revokes a client certificate, and creates the next CA", as
   expect(await makeNextCa(spec)).toBe(true);
 });
 
-it("lists a replaced client certificate until it ends or is revoked", async () => {
+it("lists a replaced client certificate until it ends, also while its revocation is pending", async () => {
   const { cert } = await issueClient(spec, "app", { days: 2 });
   await issueClient(spec, "app");
   const { serialNumber } = new X509Certificate(cert);
@@ -60,7 +60,9 @@ it("lists a replaced client certificate until it ends or is revoked", async () =
   expect(await listedAfter(1)).toEqual(["client app (replaced)"]);
   expect(await listedAfter(3)).toEqual([]);
   expect((await revoke(spec, world, serialNumber)).added).toMatchObject([{ name: "app" }]);
-  expect(await listedAfter(1)).toEqual([]);
+  const { rows } = await collectCertificates(spec, world);
+  expect(rows.filter(({ serial }) => serial === serialNumber)).toMatchObject([{ revoked: { pending: true } }]);
+  expect(await listedAfter(3)).toEqual([]);
 });
 
 it("refuses to revoke while another run holds the lock", async () => {
