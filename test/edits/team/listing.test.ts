@@ -41,7 +41,7 @@ describe("the judge of `certs`", () => {
   });
 
   test("misses a certificate that has no row", () => {
-    expect(untrueRows([{ serial: "ff" }], valid)).toEqual(["does not list the certificate of guest"]);
+    expect(untrueRows([{ serial: "ff" }], valid)).toEqual(["does not list the certificate a1b2 of guest"]);
   });
 
   test("names a member that accepts what it has refused before", () => {

@@ -56,7 +56,7 @@ function untruthOf({ revoked }: Row, seen: Enforcement): string | undefined {
 
 export function untrueRows(rows: readonly Row[], seen: Enforcement): string[] {
   const own = rowsOf(rows, seen.serial);
-  if (own.length === 0) return [`does not list the certificate of ${seen.holder}`];
+  if (own.length === 0) return [`does not list the certificate ${seen.serial.slice(0, 6)} of ${seen.holder}`];
   return own.flatMap((row) => untruthOf(row, seen) ?? []).map((text) => `lists ${seen.holder} ${text}`);
 }
 
