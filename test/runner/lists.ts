@@ -229,6 +229,8 @@ export const gateFiles: readonly string[] = [
   lab("layouts"),
   // One short life on hosts that fall sick
   lab("lives"),
+  // One short life of a team
+  lab("team-lives"),
   // A recovery whose database stays on its host
   lab("recover-on-host"),
   ...longUnitFiles,
