@@ -199,7 +199,9 @@ function refusalOf({ machine, job, answer }: Attempt): Complaint {
 
 /** The first command that the answer advises, with the consent that it needs. */
 function advisedJob(answer: Answer): Job | undefined {
-  const [words] = adviceIn(answer, [], []).commands;
+  // What has ended a run comes before what its plan has warned of.
+  const failures = answer.documents.flatMap(({ failure }) => (failure === undefined ? [] : [{ failure }]));
+  const [words] = adviceIn(failures.length > 0 ? { ...answer, documents: failures } : answer, [], []).commands;
   if (words === undefined) return undefined;
   const name =
     ["recover", "rebuild"].includes(verbOf(words)) && !words.includes("--name") ? ["--name", clusterName] : [];
