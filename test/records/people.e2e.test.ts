@@ -172,6 +172,7 @@ test("a renewal and a CRL that are only due hold up no other change", async () =
   const before = served();
   const text = await runner.ends(0, "up", "--yes", "--accept-downtime");
   expect(text).toMatch(/E_CERT_DUE.*certificates of m0 end on .*the CRL is to be renewed by .*restart m0/);
+  expect(await runner.ends(1, "certs", "renew", "--force", "--yes")).toContain("E_CA_KEY_ABSENT");
   expect(served()).toBe(before);
   await runner.ends(0, "plan");
 }, 600_000);

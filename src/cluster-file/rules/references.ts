@@ -22,12 +22,9 @@ export function references({ file, entries, context, spec }: Candidate): (Proble
     ...tlsReferences(writtenTls(file)),
     { written: file.release?.from, path: ["release", "from"], folderToo: true },
   ];
-  const isWithheld = ({ written, path }: Reference): boolean =>
-    written !== undefined &&
-    /^tls\.(peer-)?ca\.key$/.test(path.join(".")) &&
-    context.inspect(operatorPath(context, written)).kind === "missing" &&
-    context.inspect(join(spec.stateDir, personFile)).kind === "file";
-  return named.map((reference) => (isWithheld(reference) ? undefined : judge(reference, context)));
+  const isWithheld = ({ path }: Reference): boolean =>
+    /^tls\.(peer-)?ca\.key$/.test(path.join(".")) && context.inspect(join(spec.stateDir, personFile)).kind === "file";
+  return named.map((reference) => judge(reference, context, isWithheld));
 }
 
 function tlsReferences(tls: ReturnType<typeof writtenTls>): Reference[] {
@@ -51,13 +48,16 @@ function tlsReferences(tls: ReturnType<typeof writtenTls>): Reference[] {
 }
 
 function judge(
-  { written, path, folderToo = false, mayBeAbsent = false }: Reference,
+  reference: Reference,
   context: Candidate["context"],
+  isWithheld: (missing: Reference) => boolean,
 ): Problem | undefined {
+  const { written, path, folderToo = false, mayBeAbsent = false } = reference;
   if (written === undefined) return undefined;
   const absolute = operatorPath(context, written);
   const state = context.inspect(absolute);
   if (mayBeAbsent && (state.kind === "missing" || state.kind === "unreadable")) return undefined;
+  if (state.kind === "missing" && isWithheld(reference)) return undefined;
   const base = {
     code: "E_SPEC_REFERENCE",
     path,

@@ -17,7 +17,8 @@ export interface RenewOptions extends ChangeOptions, Pick<ClientChoices, "client
 
 /**
  * Renew the certificates that are due, of the members and of the listed clients. No member is restarted.
- * @throws QuorateError E_KUBEADM for a cluster of kubeadm, after its login was read from the nodes again
+ * @throws QuorateError E_KUBEADM for a cluster of kubeadm, after its login was read from the nodes again;
+ * E_CA_KEY_ABSENT for `force` without the CA's key
  */
 export async function renewCertificates(context: Context, options: RenewOptions = {}): Promise<ChangeResult> {
   const spec = await context.readSpec();
@@ -30,6 +31,10 @@ export async function renewCertificates(context: Context, options: RenewOptions 
   const renew = options.force === true ? { members, before: Date.now() } : undefined;
   return context.inWorld({ check: true, renew }, (_spec, world) => {
     demandMembers(spec, members);
+    const own = world.authority.ownCertificate?.();
+    // A renewal that is only due can wait for a machine with the key. One that was asked for must not pass as done.
+    if (renew !== undefined && own?.hasCaKey === false)
+      throw new QuorateError("E_CA_KEY_ABSENT", "a forced renewal needs the CA's key, which is not on this machine");
     const question = `Renew these certificates of ${spec.name}? ${spec.clients ? "No member" : "Nothing"} is restarted.`;
     const planning = { goal: "renewed", only: members, clients: options.clients } as const;
     return makeChange(context, { spec, world, planning, question }, options);
