@@ -10,7 +10,7 @@ const shared = {
   testTimeout: 600_000,
   hookTimeout: 600_000,
   // The runner starts vitest once for each slow file, and each would compile the product again.
-  experimental: { fsModuleCache: true },
+  fsModuleCache: true,
 };
 
 // test/runner chooses the files, and gives each its turn and its namespace. Without it, files run one at a time.

@@ -62,12 +62,11 @@ function blobIn(work) {
     ...assetFiles.map((path) => [path, join(project, path)]),
     ...assetFolders.flatMap((folder) => filesBelow(project, folder)),
   ];
-  writeFileSync(join(work, "assets.txt"), files.map(([name]) => name).join("\n"));
   const config = {
     main: "main.js",
     output: "quorate.blob",
     disableExperimentalSEAWarning: true,
-    assets: Object.fromEntries([...files, ...filesBelow(work, "code"), ["assets.txt", "assets.txt"]]),
+    assets: Object.fromEntries([...files, ...filesBelow(work, "code")]),
   };
   writeFileSync(join(work, "sea.json"), JSON.stringify(config));
   // Without a code cache or a snapshot, the result fits this version of Node on every architecture.

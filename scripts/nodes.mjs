@@ -3,9 +3,6 @@ import { join } from "node:path";
 import { fetchPackage } from "./fetch-package.mjs";
 import { testCache } from "./test-cache.mjs";
 
-/** The oldest supported version, and the newer supported release lines. */
-export const nodeVersions = ["20", "22", "24", "26"];
-
 /**
  * @param version such as "24" or "24.9.0"
  * @param arch Node's name of the architecture: "x64", "arm64"

@@ -1,4 +1,7 @@
-/** The Node that is in the executables. */
+/**
+ * The Node that is in the executables. It is older than the one that the package needs: from 25 on, Node's builds need
+ * libatomic, which a minimal host lacks, and the executable is for hosts on which nothing can be installed.
+ */
 import { nodeBinary } from "./nodes.mjs";
 import { sha256Of } from "./sha256.mjs";
 

@@ -18,7 +18,7 @@ jobs:
     timeout-minutes: 150
     # The labs need root on Debian, with the right to make namespaces, mounts and control groups.
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --privileged --init --cgroupns=host
       volumes:
         # Overlay mounts need a real disk below them, and the kernel's modules.

@@ -21,7 +21,7 @@ jobs:
         part: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16]
     # The labs need root on Debian, with the right to make namespaces, mounts and control groups.
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --privileged --init --cgroupns=host
       volumes:
         # Overlay mounts need a real disk below them, and the kernel's modules.

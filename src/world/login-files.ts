@@ -46,5 +46,5 @@ async function readPair(certPath: string, keyPath: string): Promise<ClientPem> {
   const key = plainKey(await readKeyFile(keyPath), keyPath);
   if (certificatesIn(cert, certPath)[0]?.checkPrivateKey(key) !== true)
     throw new QuorateError("E_KEY_MISMATCH", `${keyPath} is not the key of ${certPath}`, { where: keyPath });
-  return { cert, key: key.export({ type: "pkcs8", format: "pem" }).toString() };
+  return { cert, key: key.export({ type: "pkcs8", format: "pem" }) };
 }

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { advise, isPressing } from "../../src/engine/diagnosis/advice/advise.js";
 import type { AdvisedCluster, AdvisedMember } from "../../src/engine/diagnosis/advice/input.js";
@@ -239,8 +239,8 @@ describe("properties of advice", () => {
     )
     .map((change): Partial<AdvisedMember> => change);
 
-  it("is sorted by severity, and has a problem, a reason, a next step and a source", () => {
-    law(fc.tuple(anything, anything, anything), (changes) => {
+  it("is sorted by severity, and has a problem, a reason, a next step and a source", async () => {
+    await law(fc.tuple(anything, anything, anything), (changes) => {
       const names = ["a", "b", "c"];
       const all = advise(healthyCluster((one) => ({ ...one, ...changes[names.indexOf(one.name)] })));
       const grades = all.map(({ severity }) => ["critical", "warn", "note"].indexOf(severity));

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { Listing } from "../../src/data/archive/listing.js";
 import { groupsIn } from "../../src/data/archive/merge-groups.js";
@@ -32,7 +32,7 @@ test.each([
   expect(parsed && stemOf(parsed) + parsed.ending).toBe(name);
 });
 
-test("a listing finds what a search through all whole segments finds", () => {
+test("a listing finds what a search through all whole segments finds", async () => {
   const base = 2n ** 32n - 20n;
   const drawn = fc
     .tuple(
@@ -42,7 +42,7 @@ test("a listing finds what a search through all whole segments finds", () => {
       fc.constantFrom(undefined, undefined, "header", "content"),
     )
     .map(([from, more, isMerged, lacks]): Drawn => ({ first: base + from, last: base + from + more, isMerged, lacks }));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(drawn, { maxLength: 80 }), fc.bigInt(base, base + 50n), (segments, revision) => {
       const listing = listingOf(segments);
       const found = segments.filter(({ first, last, lacks }) => !lacks && first <= revision && revision <= last);

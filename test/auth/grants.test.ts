@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { grantText, parseGrant, type Grant } from "../../src/cluster-file/grant.js";
 
@@ -20,9 +20,9 @@ test.each(["", "read", "own /x", "read /c .. /a", String.raw`read \q`, "read .. 
   expect(parseGrant(text)).toBeUndefined();
 });
 
-test("every grant of etcd can be formatted and parsed without loss", () => {
+test("every grant of etcd can be formatted and parsed without loss", async () => {
   const bytes = fc.uint8Array({ minLength: 1, maxLength: 6 }).map((raw) => Buffer.from(raw).toString("latin1"));
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.constantFrom("read", "write", "readwrite"),
       bytes,

@@ -1,5 +1,5 @@
 import { utimesSync } from "node:fs";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { newName, numberOf } from "../../src/data/backup/names.js";
 import { reasonsToKeep, type RestorePoint } from "../../src/data/backup/retention.js";
@@ -29,14 +29,14 @@ test.each<[Keep, number[]]>([
   expect(kept(points, keep).map(({ name }) => Number(name))).toEqual(expected);
 });
 
-test("with any clock, the newest good and the last proven backup stay, and a second run removes nothing", () => {
+test("with any clock, the newest good and the last proven backup stay, and a second run removes nothing", async () => {
   const point = fc.record({
     hour: fc.nat(3_000),
     state: fc.constantFrom("proven", "unproven", "damaged"),
     isExtra: fc.boolean(),
   });
   const rules = fc.record({ last: fc.nat(2), daily: fc.integer({ min: 1, max: 3 }), monthly: fc.nat(2) });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(point), rules, (drawn, keep) => {
       const points = drawn.map(({ hour, state, isExtra }, index) => ({
         name: `${index}`,
@@ -80,14 +80,14 @@ test("the rules count extra backups separately, and neither a pin nor a stale co
   });
 });
 
-test("every regular backup that would stay without the extra ones stays with them, also around breaks", () => {
+test("every regular backup that would stay without the extra ones stays with them, also around breaks", async () => {
   const point = fc.record({
     state: fc.constantFrom("proven", "unproven"),
     isExtra: fc.boolean(),
     isAfterBreak: fc.boolean(),
   });
   const rules = fc.record({ last: fc.nat(2), daily: fc.integer({ min: 1, max: 3 }) });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(point, { maxLength: 30, size: "max" }), rules, (drawn, keep) => {
       const points = drawn.map((one, index) => ({
         ...one,

@@ -1,5 +1,5 @@
 /** Years of a job that remembers nothing. The location and the key must be all that a restore needs. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { JobModel } from "./years/job-model.js";
 
@@ -28,7 +28,7 @@ async function expectYears(kinds: readonly Kind[], { mayAsk = false } = {}): Pro
     hours: fc.constantFrom(1, 24, 24 * 90),
     writes: fc.constantFrom(1, 20, 3_000),
   });
-  const property = fc.asyncProperty(fc.array(event, { maxLength: 24, size: "max" }), async (events) => {
+  const property = fc.property(fc.array(event, { maxLength: 24, size: "max" }), async (events) => {
     const model = new JobModel();
     await model.backUp();
     for (const { kind, hours, writes } of events) {

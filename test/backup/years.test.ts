@@ -1,5 +1,5 @@
 /** Years of backups on one location. The model judges each removal and each choice by the truth that it has made. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { readCatalogue } from "../../src/data/backup/catalogue.js";
 import { Model, type Setting, type Stored } from "./years/model.js";
@@ -81,7 +81,7 @@ function keptOf(backups: readonly Stored[], { last = 0, daily = 0, monthly = 0 }
 }
 
 test("whatever happens, no needed backup is removed or passed over, and one accepted backup ends every doubt", async () => {
-  const property = fc.asyncProperty(settings, eventsOf(troubled), async (setting, events) => {
+  const property = fc.property(settings, eventsOf(troubled), async (setting, events) => {
     const model = await play(setting, events);
     const machine = await tidyUp(model, true);
     expect((await model.latest(machine))?.name).toBe(model.stored.at(-1)?.name);
@@ -90,7 +90,7 @@ test("whatever happens, no needed backup is removed or passed over, and one acce
 });
 
 test("an ordinary history is pruned exactly to `keep`", async () => {
-  const property = fc.asyncProperty(settings, eventsOf(ordinary), async (setting, events) => {
+  const property = fc.property(settings, eventsOf(ordinary), async (setting, events) => {
     const model = await play(setting, events);
     const machine = await tidyUp(model, false);
     expect((await model.latest(machine))?.name).toBe(model.stored.at(-1)?.name);

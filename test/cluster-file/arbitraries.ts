@@ -1,5 +1,5 @@
 /** Random valid cluster files, and the options to read them with. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Draft, DraftMember, DraftTls } from "../../src/cluster-file/draft.js";
 import { baseOptions } from "./reading.js";
 

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { QuorateError, QuorateErrors } from "../../src/base/errors/errors.js";
 import { readSpec } from "../../src/cluster-file/load.js";
@@ -73,18 +73,18 @@ const punctuation = [
   "\uFEFF",
 ];
 
-test("reads any text or reports its problems", () => {
+test("reads any text or reports its problems", async () => {
   const pieces = fc.array(
     fc.oneof(fc.constantFrom(...words), fc.constantFrom(...punctuation), fc.string({ maxLength: 4, unit: "binary" })),
     { maxLength: 30 },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(pieces, (parts) => void readOrRefuse(parts.join(""))),
     { numRuns: 400 },
   );
 });
 
-test("reads a valid file with one random change, or reports its problems", () => {
+test("reads a valid file with one random change, or reports its problems", async () => {
   const change = fc.tuple(
     anyDraft,
     fc.nat(),
@@ -92,7 +92,7 @@ test("reads a valid file with one random change, or reports its problems", () =>
     fc.oneof(fc.constantFrom(...words, ...punctuation), fc.string({ maxLength: 3 })),
   );
   let read = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(change, ([draft, place, length, piece]) => {
       const text = writeSpec(draft);
       const at = place % text.length;
@@ -103,8 +103,8 @@ test("reads a valid file with one random change, or reports its problems", () =>
   expect(read).toBeGreaterThan(0);
 });
 
-test("decodes any bytes or throws a QuorateError", () => {
-  fc.assert(
+test("decodes any bytes or throws a QuorateError", async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 40 }), (bytes) => {
       try {
         readOrRefuse(decodeText(bytes, "/srv/op/cluster.yaml"));

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Draft } from "../../src/cluster-file/draft.js";
 import { readSpec } from "../../src/cluster-file/load.js";
@@ -6,8 +6,8 @@ import { writeSpec } from "../../src/cluster-file/write.js";
 import { anyDraft, machine } from "./arbitraries.js";
 import { draftOf } from "./draft-of.js";
 
-test("reads a written spec as the same spec", () => {
-  fc.assert(
+test("reads a written spec as the same spec", async () => {
+  await fc.assert(
     fc.property(anyDraft, (draft) => {
       const { spec } = readSpec(writeSpec(draft), machine);
       expect(readSpec(writeSpec(draftOf(spec)), machine).spec).toEqual(spec);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
   flagOfGate,
@@ -76,8 +76,8 @@ describe("feature gates", () => {
     });
   });
 
-  test("are the same after writing and reading", () => {
-    law(fc.dictionary(fc.constantFrom(...gatesOf("3.7.1")), fc.constantFrom("true", "false")), (set) => {
+  test("are the same after writing and reading", async () => {
+    await law(fc.dictionary(fc.constantFrom(...gatesOf("3.7.1")), fc.constantFrom("true", "false")), (set) => {
       expect(Object.fromEntries(readGates(writeGates(set)).set)).toEqual({ ...set });
     });
   });
@@ -142,8 +142,8 @@ function statements(name: string, value = ""): string[] {
 const oneWay = ["debug", "log-output", "logger"];
 
 describe("properties of translation", () => {
-  test("returns only flags that the version has, each once", () => {
-    law(fc.tuple(version, anySettings), ([to, requested]) => {
+  test("returns only flags that the version has, each once", async () => {
+    await law(fc.tuple(version, anySettings), ([to, requested]) => {
       const names = settingsFor(to, requested).flags.map(([name]) => name);
       expect(names.filter((name) => !flagsOf(to).includes(name))).toEqual([]);
       expect(names).toEqual([...new Set(names)].sort());
@@ -152,8 +152,8 @@ describe("properties of translation", () => {
     });
   });
 
-  test("passes, translates or refuses every setting", () => {
-    law(fc.tuple(version, anySettings), ([to, requested]) => {
+  test("passes, translates or refuses every setting", async () => {
+    await law(fc.tuple(version, anySettings), ([to, requested]) => {
       const reported = settingsFor(to, requested);
       const missing = Object.keys(requested).filter((name) => outcomeOf(reported, name).length === 0);
       const spelledTwice = (name: string): boolean => {
@@ -166,8 +166,8 @@ describe("properties of translation", () => {
     });
   });
 
-  test("leaves translated settings unchanged", () => {
-    law(fc.tuple(version, anySettings), ([to, requested]) => {
+  test("leaves translated settings unchanged", async () => {
+    await law(fc.tuple(version, anySettings), ([to, requested]) => {
       const once = settingsFor(to, requested);
       expect(settingsFor(to, Object.fromEntries(once.flags))).toEqual({
         flags: once.flags,
@@ -177,8 +177,8 @@ describe("properties of translation", () => {
     });
   });
 
-  test("gives the same result directly and through an intermediate version", () => {
-    law(fc.tuple(version, version, anySettings), ([one, other, requested]) => {
+  test("gives the same result directly and through an intermediate version", async () => {
+    await law(fc.tuple(version, version, anySettings), ([one, other, requested]) => {
       const [by, to] = versions.indexOf(one) <= versions.indexOf(other) ? [one, other] : [other, one];
       const intermediate = settingsFor(by, requested);
       fc.pre(intermediate.problems.length === 0 && intermediate.translated.every((each) => each.to !== undefined));
@@ -188,8 +188,8 @@ describe("properties of translation", () => {
     });
   });
 
-  test("gives the first result again after translation to another version and back", () => {
-    law(fc.tuple(version, version, anySettings), ([here, there, requested]) => {
+  test("gives the first result again after translation to another version and back", async () => {
+    await law(fc.tuple(version, version, anySettings), ([here, there, requested]) => {
       const first = settingsFor(here, requested);
       const second = settingsFor(there, Object.fromEntries(first.flags));
       fc.pre(first.flags.every(([name]) => !oneWay.includes(name)));

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { parseAddress, urlOf } from "../../src/cluster-file/address.js";
 import { pathText, quoted } from "../../src/cluster-file/problem.js";
@@ -28,9 +28,9 @@ test.each(["", "100", "1h 30", "h", "-1s", "1M", "1mo", "1,5h", "١s"])("%j is n
   expect(parseDuration(text)).toBeUndefined();
 });
 
-test("writes a duration that Go reads as the same time", () => {
+test("writes a duration that Go reads as the same time", async () => {
   const units = { h: 3_600_000, m: 60_000, s: 1000, ms: 1 } as const;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(10_000_000), (milliseconds) => {
       const [, amount, unit] = /^(\d+)(h|m|s|ms)$/.exec(goDuration(milliseconds)) ?? [];
       expect(Number(amount) * units[unit as keyof typeof units]).toBe(milliseconds);
@@ -38,8 +38,8 @@ test("writes a duration that Go reads as the same time", () => {
   );
 });
 
-test("reads formatted days as the same number", () => {
-  fc.assert(
+test("reads formatted days as the same number", async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 36_500 }), (days) => parseDuration(formatDays(days)) === days * 86_400_000),
   );
   expect([365, 730, 90].map(formatDays)).toEqual(["365d", "2y", "90d"]);
@@ -66,8 +66,8 @@ test.each(["", "8G", "8g", "8i", "8,000", "-1", "0.3B", "99999999TiB", "1e9"])("
   expect(parseSize(text)).toBeUndefined();
 });
 
-test("reads a formatted size as the same number", () => {
-  fc.assert(fc.property(fc.maxSafeNat(), (bytes) => parseSize(formatSize(bytes)) === bytes));
+test("reads a formatted size as the same number", async () => {
+  await fc.assert(fc.property(fc.maxSafeNat(), (bytes) => parseSize(formatSize(bytes)) === bytes));
   expect([8 * 2 ** 30, 1_000_000, 2 ** 20].map(formatSize)).toEqual(["8GiB", "1000000", "1MiB"]);
 });
 
@@ -82,8 +82,8 @@ test.each([
   expect(parseAddress(text)).toEqual({ kind, text: canonical });
 });
 
-test("reads a canonical address as itself", () => {
-  fc.assert(
+test("reads a canonical address as itself", async () => {
+  await fc.assert(
     fc.property(fc.oneof(fc.ipV4(), fc.ipV6(), fc.domain()), (text) => {
       const once = parseAddress(text);
       if (once.kind !== "wrong") expect(parseAddress(once.text)).toEqual(once);

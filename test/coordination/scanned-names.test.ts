@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { viewOf } from "../../src/adapters/etcd/database/byte-view.js";
 import { mayHaveReadings, readingsOf } from "../../src/data/coordination/patroni.js";
@@ -6,8 +6,8 @@ import { patroniKeys } from "./sample-keys.js";
 
 const parts = fc.constantFrom(...Object.keys(patroniKeys), "members", "optime", "xmembers", "leaders", "pg", "");
 
-test("the scan of a database passes over exactly the names that cannot be Patroni's", () => {
-  fc.assert(
+test("the scan of a database passes over exactly the names that cannot be Patroni's", async () => {
+  await fc.assert(
     fc.property(fc.array(parts, { minLength: 1, maxLength: 4 }), (path) => {
       const name = `/${path.join("/")}`;
       const page = viewOf(Buffer.from(`/members${name}/leader`));

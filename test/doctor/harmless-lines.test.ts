@@ -1,6 +1,6 @@
 /** Harmless lines change no finding. Time that passes may, so they get the times of the lines around them. */
 import { readdirSync, readFileSync } from "node:fs";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
 import type { Diagnosis } from "../../src/engine/diagnosis/diagnosis.js";
@@ -78,7 +78,7 @@ test.each([
   ["parts of real logs", excerpts],
   ["a few lines of trouble", complaints],
 ])("harmless lines among %s change no finding", async (_, logs) => {
-  const property = fc.asyncProperty(logs, insertions, async (lines, added) => {
+  const property = fc.property(logs, insertions, async (lines, added) => {
     const padded = lines.flatMap((line, index) => [
       ...added
         .filter(([place]) => place % lines.length === index)

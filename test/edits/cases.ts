@@ -1,5 +1,6 @@
 /** A case is a cluster file and some edits of it. Its ID says all of that, such as `own:quota+any-peer@3.6.16`. */
-import fc from "fast-check";
+import * as fc from "fast-check";
+import { draw } from "../support/draw.js";
 import type { BaseName } from "./bases.js";
 import { overlap, type Edit, type End } from "./edit.js";
 import { flagEdits, otherEdits, portEdits } from "./local-edits.js";
@@ -45,7 +46,7 @@ export const singles: readonly EditCase[] = singlesOf([...tlsEdits, ...flagEdits
 export function drawnCase(seed: number, table: readonly Edit[] = localEdits): EditCase {
   const isAllowed = (one: Edit, base: BaseName): boolean =>
     seed % 4 === 0 || (one.on[base] ?? one.on.own) !== "refused";
-  const numbers = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 5 });
+  const numbers = draw(fc.nat(), seed, 5);
   const pick = <T>(choices: readonly T[]): T => choices[numbers.pop()! % choices.length]!;
   const first = pick(singlesOf(table).filter(({ base, edits }) => isAllowed(edits[0]!, base)));
   const fitting = table.filter((one) => fits(one, first.base) && isAllowed(one, first.base));

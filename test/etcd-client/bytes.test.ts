@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { bytesOf, prefixEnd } from "../../src/adapters/etcd/keys/bytes.js";
 
@@ -19,9 +19,9 @@ it("returns the end of all keys for a prefix that contains only 0xff bytes", () 
   expect([...prefixEnd(Uint8Array.of(1, 0xff))]).toEqual([2]);
 });
 
-it("returns an end so that [prefix, end) contains exactly the keys with this prefix", () => {
+it("returns an end so that [prefix, end) contains exactly the keys with this prefix", async () => {
   const bytes = fc.uint8Array({ minLength: 1, maxLength: 4 });
-  fc.assert(
+  await fc.assert(
     fc.property(bytes, bytes, (prefix, key) => {
       const end = prefixEnd(prefix);
       const isUnlimited = end.length === 1 && end[0] === 0;

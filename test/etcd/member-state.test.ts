@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { alarmsIn, memberState, statusIn } from "../../src/adapters/etcd/member-state.js";
 import { AlarmResponse, AlarmType, StatusResponse } from "../../src/adapters/etcd/proto/rpc.js";
@@ -46,7 +46,7 @@ const unsigned = fc.bigInt({ min: 0n, max: 2n ** 64n - 1n });
 const signed = fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n });
 
 describe("a response", () => {
-  it("with the status is converted completely", () => {
+  it("with the status is converted completely", async () => {
     const status = fc.record({
       clusterId: unsigned,
       memberId: unsigned,
@@ -63,7 +63,7 @@ describe("a response", () => {
       isLearner: fc.boolean(),
       downgrading: fc.boolean(),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(status, ({ clusterId, memberId, revision, leader, downgrading, ...rest }) => {
         const sent = StatusResponse.fromPartial({
           ...rest,
@@ -86,10 +86,10 @@ describe("a response", () => {
     );
   });
 
-  it("with alarms is converted completely", () => {
+  it("with alarms is converted completely", async () => {
     const alarm = fc.record({ memberID: unsigned, alarm: fc.constantFrom(AlarmType.NOSPACE, AlarmType.CORRUPT, 9) });
     const names: Readonly<Record<number, string>> = { 1: "NOSPACE", 2: "CORRUPT", 9: "UNKNOWN" };
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(alarm), (alarms) => {
         const bytes = AlarmResponse.encode(AlarmResponse.fromPartial({ header: { memberId: 3n }, alarms })).finish();
         expect(alarmsIn(AlarmResponse.decode(bytes))).toEqual(

@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { etcdctlEnvironment } from "../../src/jobs/export/formats/etcdctl-environment.js";
 import { exportLine } from "../../src/jobs/export/formats/shell-words.js";
@@ -41,7 +41,7 @@ test("adds two lines with the name and address of a member", () => {
 
 test("prints the same variables again after a round trip through a cluster file", async () => {
   await fc.assert(
-    fc.asyncProperty(anyDraft, async (draft) => {
+    fc.property(anyDraft, async (draft) => {
       const once = tutorialEnvironment(parseSpec(writeSpec({ ...draft, name: "etcd" }), machine));
       const again = await draftFrom({ environmentFile: { file: "environment.sh", text: once } });
       const accepted = { "allow-even": "true", "allow-single": "true" };
@@ -69,12 +69,12 @@ test("prints only the endpoints for a plaintext cluster", () => {
   );
 });
 
-test("quotes values so that a POSIX shell reads them unchanged", () => {
+test("quotes values so that a POSIX shell reads them unchanged", async () => {
   const values = fc.array(
     fc.string({ maxLength: 30, unit: "grapheme" }).filter((text) => !text.includes("\0")),
     { minLength: 1, maxLength: 20 },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(values, (texts) => {
       const script = texts
         .map((text, index) => `${exportLine(`V${index}`, text)}\nprintf '%s\\0' "$V${index}"`)

@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, expect, test } from "vitest";
 import { withBoltFile } from "../../src/adapters/etcd/database/bolt-file.js";
 import { DamagedDatabase } from "../../src/adapters/etcd/database/bolt-meta.js";
@@ -61,12 +61,12 @@ test("a branch with a changed key is refused, since etcd would not find the keys
   expect(isRefused(changed(small, (copy) => copy.writeUInt8(1, secondKey + 16)))).toBe(true);
 });
 
-test("a changed byte in the header or the elements of a page is refused", () => {
+test("a changed byte in the header or the elements of a page is refused", async () => {
   // The only entry of a small bucket may grow into the zeros behind it: bbolt can have written that page.
   const bytesOf = (node: number): number => (countAt(small, node) === 1 ? 24 : 16 + 16 * countAt(small, node));
   const offsets = nodesIn(small, 1, 2).flatMap((node) => Array.from({ length: bytesOf(node) }, (_, at) => node + at));
   const property = fc.property(fc.constantFrom(...offsets), fc.integer({ min: 1, max: 255 }), (at, bits) => {
     expect(isRefused(changed(small, (copy) => copy.writeUInt8(small.readUInt8(at) ^ bits, at)))).toBe(true);
   });
-  fc.assert(property, { seed: 1, numRuns: Number(process.env["QUORATE_LAW_RUNS"] ?? 2_000) });
+  await fc.assert(property, { seed: 1, numRuns: Number(process.env["QUORATE_LAW_RUNS"] ?? 2_000) });
 });

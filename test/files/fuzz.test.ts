@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync, truncateSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, expect, test } from "vitest";
 import { withBoltFile, type BoltFile } from "../../src/adapters/etcd/database/bolt-file.js";
 import { DamagedDatabase, metaChecksum } from "../../src/adapters/etcd/database/bolt-meta.js";
@@ -72,7 +72,7 @@ function bytesOfKeys(file: BoltFile): void {
   expect(bytes).toBeLessThan(db.length);
 }
 
-test("the readers of a database file throw only DamagedDatabase", () => {
+test("the readers of a database file throw only DamagedDatabase", async () => {
   const readers = [(file: BoltFile) => file.check(), bytesOfKeys, storeState, hashKvOf, leasesIn, authIn];
   const reasons = new Set<string>();
   const attempt = (work: () => unknown): void => {
@@ -84,14 +84,14 @@ test("the readers of a database file throw only DamagedDatabase", () => {
     }
   };
   const readAll = (file: BoltFile): void => readers.forEach((reader) => attempt(() => reader(file)));
-  fc.assert(
+  await fc.assert(
     fc.property(damagedDatabase, (bytes) => attempt(() => withFile(bytes, readAll))),
     settings,
   );
   expect(reasons.size).toBeGreaterThanOrEqual(8);
 });
 
-test("the reader of a streamed database throws only RangeError", () => {
+test("the reader of a streamed database throws only RangeError", async () => {
   const property = fc.property(damagedDatabase, (bytes) => {
     const reader = positionReader();
     try {
@@ -101,7 +101,7 @@ test("the reader of a streamed database throws only RangeError", () => {
       if (!(error instanceof RangeError)) throw error;
     }
   });
-  fc.assert(property, settings);
+  await fc.assert(property, settings);
 });
 
 test("a page that claims gigabytes of a large file is not read", () => {
@@ -122,16 +122,13 @@ const [segment = Buffer.of()] = segmentsOf(records);
 test("a damaged log is read up to its damage, and gains no entry", async () => {
   const starts = records.map((_, count) => segmentsOf(records.slice(0, count))[0]!.length);
   const nearStart = fc.tuple(fc.constantFrom(0, ...starts), fc.nat(20)).map(([start, distance]) => start + distance);
-  const property = fc.asyncProperty(
-    damaged(segment, fc.oneof(nearStart, fc.nat(segment.length - 1))),
-    async (bytes) => {
-      readWalIdentity(bytes.subarray(0, 512));
-      const log = await read([bytes]);
-      expect(log.lastIndex).toBeLessThanOrEqual(3n);
-      expect(log.end.offset).toBeLessThanOrEqual(bytes.length);
-      for (const { data } of log.tail) expect(Buffer.alloc(2_000, "x").equals(data)).toBe(true);
-    },
-  );
+  const property = fc.property(damaged(segment, fc.oneof(nearStart, fc.nat(segment.length - 1))), async (bytes) => {
+    readWalIdentity(bytes.subarray(0, 512));
+    const log = await read([bytes]);
+    expect(log.lastIndex).toBeLessThanOrEqual(3n);
+    expect(log.end.offset).toBeLessThanOrEqual(bytes.length);
+    for (const { data } of log.tail) expect(Buffer.alloc(2_000, "x").equals(data)).toBe(true);
+  });
   await fc.assert(property, settings);
 });
 
@@ -144,7 +141,7 @@ test("a log and a Raft snapshot with right checksums may have any content", asyn
   const number = fc.bigInt(0n, 6n);
   const logged = fc.tuple(number, number, fc.oneof(junk, request)).map((fields) => messageOf(0n, ...fields));
   const record = fc.oneof(fc.tuple(fc.constant(2n), logged), fc.tuple(number, fc.oneof(junk, logged)));
-  const property = fc.asyncProperty(fc.array(record), junk, async (written, members) => {
+  const property = fc.property(fc.array(record), junk, async (written, members) => {
     const { tail } = await read(segmentsOf(written));
     expect(tail.map(requestIn).length).toBeLessThanOrEqual(written.length);
     const content = messageOf(members, messageOf(members, 1n, 1n));
@@ -155,7 +152,7 @@ test("a log and a Raft snapshot with right checksums may have any content", asyn
 
 const texts = fc.oneof(fc.string(), fc.json({ maxDepth: 2 }));
 
-test("a change of members with any content adds at most one member", () => {
+test("a change of members with any content adds at most one member", async () => {
   const described = fc.record({ peerURLs: fc.jsonValue(), name: fc.jsonValue() }).map((value) => JSON.stringify(value));
   const number = fc.bigInt(0n, 4n);
   const change = fc.tuple(number, number, fc.oneof(texts, described)).map(([type, id, text]) => ({
@@ -167,7 +164,7 @@ test("a change of members with any content adds at most one member", () => {
   const property = fc.property(fc.array(change), (changes) => {
     expect(afterChanges([], changes).length).toBeLessThanOrEqual(changes.length);
   });
-  fc.assert(property, settings);
+  await fc.assert(property, settings);
 });
 
 test("a Raft snapshot keeps its voters, whatever its v2 store holds", async () => {
@@ -183,7 +180,7 @@ test("a Raft snapshot keeps its voters, whatever its v2 store holds", async () =
     const snapshot = { index: 3n, term: 3n, voters: ["a"], learners: [], v2Store: Buffer.from(text) };
     expect(raftMembers(snapshot, log, [], 3n).map(({ id }) => id)).toEqual(["a"]);
   });
-  fc.assert(property, settings);
+  await fc.assert(property, settings);
 });
 
 test("a record of an impossible length ends the log before more is read", async () => {

@@ -1,7 +1,7 @@
 /** The keys and the usage of a file, against plain lists and maps. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { viewOf } from "../../src/adapters/etcd/database/byte-view.js";
 import { NameTable } from "../../src/data/keys/name-table.js";
@@ -54,7 +54,7 @@ test("has the keys of any history at any revision", async () => {
   const key = fc.string({ unit: fc.constantFrom("/", "a", "é"), minLength: 1, maxLength: 3 });
   const value = fc.nat(9_000).map((length) => "v".repeat(length));
   const history = fc.array(fc.tuple(key, fc.option(value, { nil: undefined, freq: 4 })), { size: "medium" });
-  const property = fc.asyncProperty(history, fc.nat(), key, async (all, number, prefix) => {
+  const property = fc.property(history, fc.nat(), key, async (all, number, prefix) => {
     const upTo = number % (all.length + 1);
     const existing = (some: typeof all): [string, string][] =>
       [...new Map(some)]

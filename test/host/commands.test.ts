@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { existsSync, statSync, watch } from "node:fs";
 import { mkdir, readdir, readFile, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -83,7 +83,7 @@ describe("actions on this machine", () => {
     const host = trial.open();
     await writeFile(join(trial.folder, "canary"), "alive");
     await fc.assert(
-      fc.asyncProperty(names, names, async (name, other) => {
+      fc.property(names, names, async (name, other) => {
         const folder = `d-${name}`;
         await host.act([
           { do: "make-directory", path: join(trial.folder, folder), mode: "0700", ...me },

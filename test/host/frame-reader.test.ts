@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { ErrorReader, OutputReader, type OutputEvent } from "../../src/adapters/host/frame-reader.js";
 
@@ -17,11 +17,11 @@ function read(bytes: Buffer, cuts: readonly number[], limit = 1_000_000): { even
 }
 
 describe("OutputReader", () => {
-  it("finds the same answers for any chunk boundaries", () => {
+  it("finds the same answers for any chunk boundaries", async () => {
     const outputs = fc.array(fc.record({ body: fc.uint8Array({ maxLength: 60 }), status: fc.nat(255) }), {
       maxLength: 5,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(outputs, fc.array(fc.nat(), { maxLength: 20 }), (answers, cuts) => {
         const frames = answers.map(({ body, status }, index) =>
           Buffer.concat([body, Buffer.from(`\n${nonce} ${index + 1} ${status}\n`)]),
@@ -54,14 +54,14 @@ describe("OutputReader", () => {
     expect(() => read(Buffer.alloc(100_000, "y"), [])).toThrow(RangeError);
   });
 
-  it("throws only RangeError for arbitrary input", () => {
+  it("throws only RangeError for arbitrary input", async () => {
     const pieces = fc.array(
       fc.oneof(
         fc.uint8Array({ maxLength: 40 }),
         fc.constantFrom(`\n${nonce} `, `${nonce} ready `, "\n", " 0\n", "1").map((text) => Buffer.from(text)),
       ),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(pieces, (chunks) => {
         const reader = new OutputReader(nonce, 500);
         try {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { QuorateError } from "../../src/base/errors/errors.js";
 import type { HostQuestion } from "../../src/adapters/host/host.js";
@@ -252,7 +252,7 @@ describe("parseObservation", () => {
     expect(() => parse(Buffer.from("bash: syntax error"))).toThrow(expect.objectContaining({ code: "E_HOST_OUTPUT" }));
   });
 
-  it("throws only QuorateError for arbitrary output", () => {
+  it("throws only QuorateError for arbitrary output", async () => {
     const heads = [
       "system",
       "net",
@@ -289,7 +289,7 @@ describe("parseObservation", () => {
         fc.constant("a:b:c:d:/x\n1 2 3 4\nk=v\n{}\n"),
       ),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(section, { maxLength: 20 }), fc.constantFrom("systemd", "process"), (sections, kind) => {
         try {
           parse(output(system, ...sections), {

@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { quote, quoteAccount, quoteMode, quoteOwnPath, quotePath, quoteUnit } from "../../src/adapters/host/quote.js";
 
@@ -29,8 +29,8 @@ const hostile = fc.string({
 });
 
 describe("quote", () => {
-  it("makes a shell reproduce any text exactly", () => {
-    fc.assert(
+  it("makes a shell reproduce any text exactly", async () => {
+    await fc.assert(
       fc.property(fc.array(hostile, { minLength: 1, maxLength: 20 }), (texts) => {
         const script = texts.map((text) => `printf '%s\\0' ${quote(text)}`).join("\n");
         expect(execFileSync("sh", ["-c", script], { encoding: "utf8" }).split("\0").slice(0, -1)).toEqual(texts);

@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, expect, it } from "vitest";
 import { renderRunScript } from "../../src/adapters/host/places/process/run-script.js";
 
@@ -19,8 +19,8 @@ const run = (script: string): unknown =>
 
 const text = fc.string({ unit: fc.constantFrom("'", '"', "$", "`", "\\", "\n", " ", "%", ";", "a"), maxLength: 12 });
 
-it("passes arguments and variables exactly", () => {
-  fc.assert(
+it("passes arguments and variables exactly", async () => {
+  await fc.assert(
     fc.property(text, text, (argument, variable) => {
       const script = renderRunScript({
         execStart: [...print, "--", argument],

@@ -1,5 +1,5 @@
 /** Reads what the scripts print about a static pod and its node. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { Sections } from "../../src/adapters/host/observe/observe-sections.js";
 import { factsIn } from "../../src/adapters/host/places/static-pod/observe.js";
@@ -78,11 +78,11 @@ it.each<[Record<string, string>, string, string?]>([
   expect(parse(printed).node?.apiServer).toEqual({ ready, why });
 });
 
-it("any output gives a state that is known, and a number of restarts", () => {
+it("any output gives a state that is known, and a number of restarts", async () => {
   const keys = fc.constantFrom("pod", "control-plane", "readyz", "api-server-log", "process", "log", "manifest-copies");
   const lines = fc.tuple(fc.constantFrom("", "state ", "restarts ", "data-since "), fc.string({ unit: "binary" }));
   const texts = fc.array(lines).map((all) => all.map((line) => line.join("")).join("\n"));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.dictionary(keys, texts), (printed) => {
       const { state, restarts } = parse(printed).service;
       return ["running", "starting", "failed", "stopped"].includes(state) && Number.isInteger(restarts);

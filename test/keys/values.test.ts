@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { Lag } from "../../src/data/archive/lag.js";
 import { parseMoment } from "../../src/cli/moment-options.js";
@@ -8,9 +8,9 @@ import { keyText, parseKey } from "../../src/data/keys/key-text.js";
 import { withExportedKeys } from "../../src/data/keys/read-export.js";
 import { printable } from "../../src/render/printable.js";
 
-it("every key has a text that is safe for a terminal and reads back", () => {
+it("every key has a text that is safe for a terminal and reads back", async () => {
   const texts = fc.oneof(fc.string({ unit: "binary" }), fc.constant("\\x41")).map((text) => Buffer.from(text));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(fc.uint8Array(), texts), (key) => {
       expect(printable(keyText(key))).toBe(keyText(key));
       expect(parseKey(keyText(key))).toEqual(Buffer.from(key));

@@ -1,7 +1,7 @@
 /** The verbs that show objects, on files with values of a real API server. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { decodeObject } from "../../src/data/kubernetes/decode/decode-object.js";
@@ -135,8 +135,8 @@ test("a field of a later release is reported, and the rest is decoded", () => {
   });
 });
 
-test("a changed byte gives an object or a reason", () => {
-  fc.assert(
+test("a changed byte gives an object or a reason", async () => {
+  await fc.assert(
     fc.property(fc.constantFrom(...stored.values()), fc.nat(), fc.nat(255), (value, place, byte) => {
       const changed = Buffer.from(value);
       changed[place % value.length] = byte;

@@ -93,7 +93,7 @@ export class BitnamiPlace extends PodPlace {
     const { privateKey } = generateKeyPairSync("rsa", { modulusLength: 2048 });
     await this.apply([
       { apiVersion: "v1", kind: "Namespace", metadata: { name: this.name, labels: restricted } },
-      secret("etcd-jwt-token", { "jwt-token.pem": String(privateKey.export({ type: "pkcs1", format: "pem" })) }),
+      secret("etcd-jwt-token", { "jwt-token.pem": privateKey.export({ type: "pkcs1", format: "pem" }) }),
       ...(tls ? [secret("etcd-certs", await this.#issue())] : []),
       ...(password === undefined ? [] : [secret("etcd", { "etcd-root-password": password })]),
       ...this.members.map((member) => this.#volume(member)),

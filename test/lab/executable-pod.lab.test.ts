@@ -64,7 +64,7 @@ const putPod = (name: string, spec: object): Promise<void> =>
 async function startEtcdUnderKubelet(): Promise<void> {
   const authority = testAuthority(lab.folder);
   const pair = authority.issue("both");
-  const signingKey = generateKeyPairSync("ed25519").privateKey.export({ type: "pkcs8", format: "pem" }).toString();
+  const signingKey = generateKeyPairSync("ed25519").privateKey.export({ type: "pkcs8", format: "pem" });
   const secret = { "ca.crt": authority.ca, "client.crt": pair.cert, "client.key": pair.key };
   for (const [name, text] of Object.entries({ ...secret, "signing-key.pem": signingKey }))
     await put(`srv/secrets/${name}`, text);

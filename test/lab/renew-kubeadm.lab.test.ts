@@ -109,11 +109,11 @@ beforeAll(async () => {
 afterAll(() => lab?.destroy());
 
 test("after its certificates have expired, one command makes three members healthy", async () => {
-  await expect.poll(healthyMembers, patience).toBe(3);
+  await expect.poll(() => healthyMembers(), patience).toBe(3);
   await distributeCertificates("1s");
   // Open connections would hide the expiry.
   await Promise.all(lab.hosts.map((host) => host.must("kill -KILL $(pgrep -x etcd)")));
-  await expect.poll(healthyMembers, patience).toBe(0);
+  await expect.poll(() => healthyMembers(), patience).toBe(0);
   expect(await expectExit(1, "certs", ...ofMembers)).toContain(`quorate certs renew ${ofMembers.join(" ")}`);
   // After a second exit, kubelet waits before it starts the pod again.
   await lab.host("etcd-host1").must("until pgrep -x etcd; do sleep 0.2; done; kill -KILL $(pgrep -x etcd)");

@@ -116,7 +116,7 @@ async function sceneOf(shape: Shape) {
   };
 }
 
-test.each(sampleShapes(seed))("%j", async (shape) => {
+test.each(await sampleShapes(seed))("%j", async (shape) => {
   const { folder, member, host, etcdctl, outside, observe, start } = await sceneOf(shape);
   const { data, walDir = `${data}/member/wal` } = member.paths;
   const value = () => etcdctl("get", "key", "--print-value-only").trim();

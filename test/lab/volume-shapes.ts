@@ -1,5 +1,5 @@
 /** Pods of one member with every way to lay out their volumes, run in mount namespaces in place of a kubelet. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Pod } from "../../src/adapters/host/places/container/pod/objects.js";
 
 /** Relative to the root of the pod's mounts. `a` is the first volume, and `b` the second. */
@@ -27,8 +27,8 @@ export const shapes = fc.record({
 export type Shape = typeof shapes extends fc.Arbitrary<infer Value> ? Value : never;
 
 /** Each layout at least once, with the rest chosen by the seed. */
-export const sampleShapes = (seed: number): Shape[] =>
-  fc.sample(shapes, { seed, numRuns: 2 * layouts.length }).map((shape, index) => ({
+export const sampleShapes = async (seed: number): Promise<Shape[]> =>
+  (await fc.sample(shapes, { seed, numRuns: 2 * layouts.length })).map((shape, index) => ({
     ...shape,
     layout: layouts[index % layouts.length]!,
   }));

@@ -3,8 +3,7 @@
  * has detected yet. Modules are imported only once, so a mutation costs only the time of its tests.
  */
 import { appendFileSync, readFileSync } from "node:fs";
-import { inject, vi, type RunnerTestCase, type RunnerTestSuite } from "vitest";
-import { VitestTestRunner } from "vitest/runners";
+import { inject, TestRunner, vi, type RunnerTestCase, type RunnerTestSuite } from "vitest";
 
 /**
  * A line in the file of trials. imported: the code runs only at the import. fatal: the test process hung or exited.
@@ -38,13 +37,13 @@ async function prepareAgain(test: RunnerTestCase): Promise<void> {
   for (let suite = test.suite; suite !== undefined; suite = suite.suite) suites.push(suite);
   suites.push(test.file);
   for (const suite of suites)
-    for (const hook of VitestTestRunner.getSuiteHooks(suite).afterEach) await hook(test.context, suite);
+    for (const hook of TestRunner.getSuiteHooks(suite).afterEach) await hook(test.context, suite);
   vi.restoreAllMocks();
   for (const suite of suites.toReversed())
-    for (const hook of VitestTestRunner.getSuiteHooks(suite).beforeEach) await hook(test.context, suite);
+    for (const hook of TestRunner.getSuiteHooks(suite).beforeEach) await hook(test.context, suite);
 }
 
-export default class MutationRunner extends VitestTestRunner {
+export default class MutationRunner extends TestRunner {
   private readonly trials = inject("trials");
   /** Trials of the processes before this one. */
   private readonly earlier = readFileSync(this.trials, "utf8")
@@ -54,7 +53,7 @@ export default class MutationRunner extends VitestTestRunner {
     this.earlier.flatMap(({ id, status }) => (["noticed", "fatal", "finished"].includes(status) ? [id] : [])),
   );
 
-  override async importFile(...given: Parameters<VitestTestRunner["importFile"]>): Promise<void> {
+  override async importFile(...given: Parameters<TestRunner["importFile"]>): Promise<void> {
     if (product.mutantCoverage !== undefined) product.mutantCoverage.static = {};
     await super.importFile(...given);
     for (const id of Object.keys(product.mutantCoverage?.static ?? {})) this.note({ id, status: "imported" });
@@ -65,7 +64,7 @@ export default class MutationRunner extends VitestTestRunner {
     product.currentTestId = test.id;
     const [begun, begunAt] = [process.cpuUsage(), performance.now()];
     try {
-      await VitestTestRunner.getTestFn(test)();
+      await TestRunner.getTestFn(test)();
     } finally {
       product.currentTestId = undefined;
     }
@@ -84,7 +83,7 @@ export default class MutationRunner extends VitestTestRunner {
       await this.tryOut(test, id, hits);
     }
     // A test that fails whenever it is repeated would seem to detect every mutation.
-    if ([...tried].some((id) => this.settled.has(id))) await prepareAgain(test).then(VitestTestRunner.getTestFn(test));
+    if ([...tried].some((id) => this.settled.has(id))) await prepareAgain(test).then(TestRunner.getTestFn(test));
   }
 
   private async tryOut(test: RunnerTestCase, id: string, hits: number): Promise<void> {
@@ -92,7 +91,7 @@ export default class MutationRunner extends VitestTestRunner {
     Object.assign(product, { activeMutant: id, hitCount: 0, hitLimit: 100 * hits + 1_000 });
     let noticed = false;
     try {
-      await VitestTestRunner.getTestFn(test)();
+      await TestRunner.getTestFn(test)();
     } catch {
       noticed = true;
     }

@@ -6,7 +6,6 @@ import { delimiter, dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { fetchPackage } from "../../scripts/fetch-package.mjs";
 import { pack } from "../../scripts/packed.mjs";
-import { releaseNode } from "../../scripts/release-node.mjs";
 import { sha256Of } from "../../scripts/sha256.mjs";
 import { testCache } from "../../scripts/test-cache.mjs";
 import { project } from "../lab/folders.js";
@@ -17,12 +16,9 @@ export interface Npm {
   readonly env: NodeJS.ProcessEnv;
 }
 
-/** Call these in the test file itself, so that the runner fetches them first. npm 12 does not run on Node 20. */
-export const needNewestNpm = (): Promise<Npm> => offlineNpm("12.2.3", releaseNode());
-export const needOlderNpms = async (): Promise<Npm[]> => [
-  await offlineNpm("10.9.11", process.execPath),
-  await offlineNpm("11.21.3", process.execPath),
-];
+/** Call these in the test file itself, so that the runner fetches them first. */
+export const needNewestNpm = (): Promise<Npm> => offlineNpm("12.2.3");
+export const needOlderNpm = (): Promise<Npm> => offlineNpm("11.21.3");
 
 /** Runs a line of sh. @returns its output @throws Error when it fails */
 export async function shell(line: string, cwd: string, env: NodeJS.ProcessEnv): Promise<string> {
@@ -33,10 +29,10 @@ export async function shell(line: string, cwd: string, env: NodeJS.ProcessEnv): 
 /** The variables by which `npm test` would point npm at the checkout, or at itself. */
 const ofOuterNpm = /^npm_(config_(local_|global_)?prefix|package_|lifecycle_|(node_)?execpath)/;
 
-async function offlineNpm(version: string, node: string): Promise<Npm> {
+async function offlineNpm(version: string): Promise<Npm> {
   const env = {
     ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !ofOuterNpm.test(name))),
-    PATH: [commandsOf(version), dirname(node), process.env["PATH"]].join(delimiter),
+    PATH: [commandsOf(version), dirname(process.execPath), process.env["PATH"]].join(delimiter),
     npm_config_audit: "false",
     npm_config_update_notifier: "false",
   };

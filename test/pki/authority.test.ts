@@ -69,8 +69,7 @@ test("a renewal keeps the keys, and returns a signed certificate again until it 
   const authority = openAuthority(exampleSpec(folder));
   const { server, peer } = await pairOf(await authority.issue("kube-node1"));
   const renewed = await authority.renew("kube-node1", { server, peer });
-  const keyOf = (pem: string): string =>
-    new X509Certificate(pem).publicKey.export({ type: "spki", format: "pem" }) as string;
+  const keyOf = (pem: string): string => new X509Certificate(pem).publicKey.export({ type: "spki", format: "pem" });
   expect(renewed.server).not.toBe(server);
   expect([keyOf(renewed.server), keyOf(renewed.peer)]).toEqual([keyOf(server), keyOf(peer)]);
   expect(await authority.renew("kube-node1", { server, peer })).toEqual(renewed);

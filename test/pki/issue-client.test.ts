@@ -1,6 +1,6 @@
 import { readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { inspectPem, serialOf } from "./inspect-pem.js";
 import { issueClient } from "../../src/adapters/pki/issue-client.js";
@@ -79,7 +79,7 @@ test("preserves any common name in the certificate", async () => {
     .string({ unit: "grapheme", minLength: 1, maxLength: 30 })
     .filter((text) => text.length <= 64 && !/\p{Cc}/u.test(text));
   await fc.assert(
-    fc.asyncProperty(printable, async (commonName) => {
+    fc.property(printable, async (commonName) => {
       const { cert } = await issueClient(spec, "any", { commonName });
       writeFileSync(join(folder, "any.pem"), cert);
       const text = openssl(

@@ -1,7 +1,7 @@
 /** For any spec of members: every certificate covers its own member's addresses, and no peer certificate another's. */
 import { X509Certificate } from "node:crypto";
 import { isIP } from "node:net";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { MemberTrust } from "../../src/adapters/pki/authority.js";
 import { missingNames } from "../../src/adapters/pki/judge.js";
@@ -27,8 +27,8 @@ const members = fc
     ),
   );
 
-test("profiles: peer certificates have the peers' CN, and server certificates cover loopback", () => {
-  fc.assert(
+test("profiles: peer certificates have the peers' CN, and server certificates cover loopback", async () => {
+  await fc.assert(
     fc.property(members, label, (list, cluster) => {
       const spec = exampleSpec("/srv/none", {}, { name: cluster, members: list });
       for (const member of list) {
@@ -52,7 +52,7 @@ async function certificates(
 
 test("issued certificates are valid for their own member and do not cover another member's addresses", async () => {
   await fc.assert(
-    fc.asyncProperty(members, async (list) => {
+    fc.property(members, async (list) => {
       const authority = openAuthority(exampleSpec(testFolder(), {}, { members: list }));
       for (const member of list) {
         const { server, peer, pair } = await certificates(await authority.issue(member.name));

@@ -1,5 +1,5 @@
 /** Properties 3, 4 and 5 of ARCHITECTURE.md: plans for random facts, including impossible ones. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { plannedClusterId } from "../../src/engine/observe/facts-of.js";
 import { equal, silent, withMember, type Facts } from "../../src/engine/observe/facts.js";
@@ -70,8 +70,8 @@ const inTheMiddle = (step: Step, now: Facts): Facts =>
     : now;
 
 describe("property 3: a plan for a running cluster", () => {
-  it("keeps the quorum after every step and in the middle of every restart", () => {
-    law(anyCase(["running"]), ({ facts, plan }) => {
+  it("keeps the quorum after every step and in the middle of every restart", async () => {
+    await law(anyCase(["running"]), ({ facts, plan }) => {
       if (quorum(facts).spare < 0) return;
       for (const { step, now } of prefixes(plan, facts)) {
         expect(quorum(inTheMiddle(step, now)).spare, `in ${step.kind}`).toBeGreaterThanOrEqual(0);
@@ -80,8 +80,8 @@ describe("property 3: a plan for a running cluster", () => {
     });
   });
 
-  it("stops a process permanently only if its member is not in the member list", () => {
-    law(anyCase(["running"]), ({ facts, plan }) => {
+  it("stops a process permanently only if its member is not in the member list", async () => {
+    await law(anyCase(["running"]), ({ facts, plan }) => {
       for (const { step, now } of prefixes(plan, facts)) {
         const [before, after] = [now.members[step.member], effectOf(step, now).members[step.member]?.process];
         if (before?.process === "up" && after !== "up")
@@ -92,16 +92,16 @@ describe("property 3: a plan for a running cluster", () => {
 });
 
 describe("property 4: after a plan, there is nothing left to plan", () => {
-  it("for every goal", () => {
-    law(anyCase(goals), ({ request, plan }) => {
+  it("for every goal", async () => {
+    await law(anyCase(goals), ({ request, plan }) => {
       expect(converge(request, plan.after, []).stages).toEqual([]);
     });
   });
 });
 
 describe("a plan", () => {
-  it("has only stages that change something, and their combined effect as `after`", () => {
-    law(anyCase(goals), ({ facts, plan }) => {
+  it("has only stages that change something, and their combined effect as `after`", async () => {
+    await law(anyCase(goals), ({ facts, plan }) => {
       let now = facts;
       for (const { steps, title } of plan.stages) {
         const next = steps.reduce((before, step) => effectOf(step, before), now);
@@ -112,16 +112,16 @@ describe("a plan", () => {
     });
   });
 
-  it("has no step that is already done", () => {
-    law(anyCase(goals), ({ facts, plan }) => {
+  it("has no step that is already done", async () => {
+    await law(anyCase(goals), ({ facts, plan }) => {
       for (const { step, now } of prefixes(plan, facts)) {
         expect(isDone(step, now), `${step.kind} on ${step.member}`).toBe(false);
       }
     });
   });
 
-  it("has no steps on unreachable hosts", () => {
-    law(anyCase(goals), ({ facts, plan }) => {
+  it("has no steps on unreachable hosts", async () => {
+    await law(anyCase(goals), ({ facts, plan }) => {
       for (const { steps } of plan.stages)
         for (const { kind, member } of steps)
           if (!onCluster.has(kind)) expect(facts.members[member]?.reachable, kind).toBe("yes");
@@ -130,24 +130,24 @@ describe("a plan", () => {
 });
 
 describe("property 5: a plan", () => {
-  it("can be converted to JSON and back, and contains no secret", () => {
-    law(anyCase(goals), ({ plan }) => {
+  it("can be converted to JSON and back, and contains no secret", async () => {
+    await law(anyCase(goals), ({ plan }) => {
       const text = JSON.stringify(plan);
       expect(equal(JSON.parse(text), plan)).toBe(true);
       expect(text).not.toMatch(new RegExp(`${keyCanary}|PRIVATE KEY`));
     });
   });
 
-  it("is the same for the same facts", () => {
-    law(anyCase(goals), ({ request, facts, plan }) => {
+  it("is the same for the same facts", async () => {
+    await law(anyCase(goals), ({ request, facts, plan }) => {
       expect(converge(request, structuredClone(facts), [])).toEqual(plan);
     });
   });
 });
 
 describe("a plan that does not remove the cluster", () => {
-  it("does not start an empty member that is known to have had data", () => {
-    law(anyCase(["running"]), ({ facts, plan }) => {
+  it("does not start an empty member that is known to have had data", async () => {
+    await law(anyCase(["running"]), ({ facts, plan }) => {
       for (const { step, now } of prefixes(plan, facts)) {
         const member = now.members[step.member];
         if (step.kind !== "start-member" || member?.data === "ours") continue;
@@ -158,8 +158,8 @@ describe("a plan that does not remove the cluster", () => {
     });
   });
 
-  it("does not move or remove a member's own data", () => {
-    law(anyCase(["running", "stopped"]), ({ request, facts, plan }) => {
+  it("does not move or remove a member's own data", async () => {
+    await law(anyCase(["running", "stopped"]), ({ request, facts, plan }) => {
       for (const { step, now } of prefixes(plan, facts)) {
         expect(step.kind).not.toBe("remove-files");
         if (step.kind === "move-aside")

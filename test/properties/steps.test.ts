@@ -14,8 +14,8 @@ const anyCase = anySpec.chain((spec) =>
 );
 
 describe("property 1: an effect is idempotent", () => {
-  it("for every kind of step and any facts", () => {
-    law(anyCase, ({ facts, step }) => {
+  it("for every kind of step and any facts", async () => {
+    await law(anyCase, ({ facts, step }) => {
       const once = effectOf(step, facts);
       expect(effectOf(step, once)).toEqual(once);
       expect(isDone(step, once)).toBe(true);
@@ -24,8 +24,8 @@ describe("property 1: an effect is idempotent", () => {
 });
 
 describe("property 6: a step changes only the members that it names", () => {
-  it("for every kind of step and any facts", () => {
-    law(anyCase, ({ facts, step }) => {
+  it("for every kind of step and any facts", async () => {
+    await law(anyCase, ({ facts, step }) => {
       const after = effectOf(step, facts);
       expect(Object.keys(after.members)).toEqual(Object.keys(facts.members));
       const touched = new Set([step.member, ...(kindOf(step).others?.(step) ?? [])]);
@@ -37,16 +37,16 @@ describe("property 6: a step changes only the members that it names", () => {
 });
 
 describe("a step", () => {
-  it("has a title that begins with a verb", () => {
-    law(anyCase, ({ step }) => {
+  it("has a title that begins with a verb", async () => {
+    await law(anyCase, ({ step }) => {
       expect(kindOf(step).title(step)).toMatch(
         /^(add|allow|cancel|change|check|clear|compact|compare|create|defragment|delete|disable|disarm|drop|enable|forget|freeze|install|kill|leave|let|look|make|mark|move|promote|put|raise|record|remove|renew|restart|save|set|sign|start|stop|take|tell|transfer|trust|try|update|verify|write) /,
       );
     });
   });
 
-  it("does not change facts that do not contain its member", () => {
-    law(anyCase, ({ step }) => {
+  it("does not change facts that do not contain its member", async () => {
+    await law(anyCase, ({ step }) => {
       expect(effectOf(step, nothing).members).toEqual({});
     });
   });

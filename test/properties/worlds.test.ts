@@ -1,6 +1,6 @@
 /** Properties 2 and 7 of ARCHITECTURE.md, on the fake world. */
 import { dirname } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { beforeAll, describe, expect, it } from "vitest";
 import type { Facts, MemberFacts } from "../../src/engine/observe/facts.js";
 import { equal } from "../../src/engine/observe/facts.js";
@@ -13,7 +13,7 @@ import { sampleSpec } from "../fake/sample-spec.js";
 import { withAnyLeader } from "../scenarios/reference.js";
 import { arrange, formOnce, stateNames, type Formed, type State } from "./arrange.js";
 import { stepOf } from "./arbitrary/step.js";
-import { lawAsync } from "./law.js";
+import { law } from "./law.js";
 
 let formed: readonly Formed[];
 beforeAll(async () => {
@@ -106,7 +106,7 @@ describe("property 2: the observation after a step matches its effect", () => {
         (state): [number, [State, State, State], boolean, Step["kind"], number] => [0, all(state), true, kind, 1],
       ),
     );
-    await lawAsync(
+    await law(
       anyCase,
       async ([which, states, known, kind, index]) => {
         const from = formed[which];
@@ -162,7 +162,7 @@ describe("property 7: after a kill at any point of a plan, another run reaches t
       fc.boolean(),
       fc.array(fc.integer({ min: 1, max: 20 }), { minLength: 1, maxLength: 2 }),
     );
-    await lawAsync(
+    await law(
       anyCase,
       async ([which, states, known, boundaries]: [number, [State, State, State], boolean, number[]]) => {
         const from = formed[which];

@@ -241,7 +241,7 @@ test("reads the passphrase of the CA's key from a file of its own", async () => 
   const { folder, laptop, exporting } = await team();
   const keyFile = join(laptop.stateDir, "pki/ca-key.pem");
   const key = createPrivateKey(await readFile(keyFile));
-  await put(keyFile, String(key.export({ type: "pkcs8", format: "pem", cipher: "aes-256-cbc", passphrase: "of CA" })));
+  await put(keyFile, key.export({ type: "pkcs8", format: "pem", cipher: "aes-256-cbc", passphrase: "of CA" }));
   expect((await exporting("--for", "ci")).err).toContain("--ca-passphrase-file");
   await put(join(folder, "ca-passphrase"), "of CA\n");
   expect(await exporting("--for", "ci", "--ca-passphrase-file", join(folder, "ca-passphrase"))).toMatchObject({

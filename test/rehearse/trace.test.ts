@@ -1,5 +1,5 @@
 import { spawnSync } from "node:child_process";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { traceStart } from "../../src/engine/observe/shell/trace.js";
 import { readScripts, startBehindScript } from "../../src/engine/observe/start-script.js";
@@ -31,8 +31,8 @@ const { script } = fc.letrec<{ script: string }>((tie) => {
   return { script: fc.oneof({ maxDepth: 3 }, simple, compound, compound) };
 });
 
-test("every program that a real shell starts is in the trace", () => {
-  fc.assert(
+test("every program that a real shell starts is in the trace", async () => {
+  await fc.assert(
     fc.property(script, (text) => {
       const printed = spawnSync("sh", ["-c", `a=; ${text}`], { encoding: "utf8" })
         .stdout.split("\n")

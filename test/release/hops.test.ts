@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { hopsBetween, targetOf, type Hops, type HopRefusal, type UpgradeHop } from "../../src/base/versions/hops.js";
 import { minorsApart } from "../../src/base/versions/versions.js";
@@ -143,8 +143,8 @@ function movesIn({ kind, to }: UpgradeHop, from: string): boolean {
 }
 
 describe("properties of hops", () => {
-  it("finds a path exactly when the minimal rules have one", () => {
-    law(
+  it("finds a path exactly when the minimal rules have one", async () => {
+    await law(
       fc.tuple(version, version, versions),
       ([from, to, through]) => {
         const answer = hopsBetween(from, to, through);
@@ -154,8 +154,8 @@ describe("properties of hops", () => {
     );
   });
 
-  it("uses only allowed hops to available versions, and ends at the target", () => {
-    law(
+  it("uses only allowed hops to available versions, and ends at the target", async () => {
+    await law(
       fc.tuple(version, version, versions),
       ([from, to, through]) => {
         const answer = hopsBetween(from, to, through);
@@ -174,8 +174,8 @@ describe("properties of hops", () => {
     );
   });
 
-  it("brings a mixed cluster to the target, with members at most one minor version apart after each hop", () => {
-    law(
+  it("brings a mixed cluster to the target, with members at most one minor version apart after each hop", async () => {
+    await law(
       fc.tuple(fc.array(version, { minLength: 1, maxLength: 5 }), version, versions),
       ([from, to, through]) => {
         const answer = hopsBetween(from, to, through);
@@ -192,8 +192,8 @@ describe("properties of hops", () => {
     );
   });
 
-  it("accepting a hazard does not allow any other hazard", () => {
-    law(
+  it("accepting a hazard does not allow any other hazard", async () => {
+    await law(
       fc.tuple(version, version, versions),
       ([from, to, through]) => {
         const closed = hopsBetween(from, to, through);

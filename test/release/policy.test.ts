@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { newestKnownLine, versionRules } from "../../src/base/versions/known-versions.js";
 import { choose, judgeVersion, requireAllowed } from "../../src/base/versions/policy.js";
@@ -77,11 +77,11 @@ describe("the choice among offered versions", () => {
     expect(choose([])).toBeUndefined();
   });
 
-  test("is never a refused version, and always from the newest allowed minor version", () => {
+  test("is never a refused version, and always from the newest allowed minor version", async () => {
     const offered = fc.array(
       fc.tuple(fc.integer({ min: 2, max: 9 }), fc.nat(40)).map(([minor, patch]) => `3.${minor}.${patch}`),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(offered, (versions) => {
         const chosen = choose(versions);
         const known = versions.filter((one) => compareVersions(`${lineOf(one)}.0`, `${newestKnownLine}.0`) <= 0);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
   compareVersions,
@@ -45,8 +45,8 @@ describe("the order of versions", () => {
     ]);
   });
 
-  test("is total: antisymmetric, transitive, and equal only to itself", () => {
-    fc.assert(
+  test("is total: antisymmetric, transitive, and equal only to itself", async () => {
+    await fc.assert(
       fc.property(version, version, version, (a, b, c) => {
         expect(Math.sign(compareVersions(a, b))).toBe(-Math.sign(compareVersions(b, a)) + 0);
         if (compareVersions(a, b) <= 0 && compareVersions(b, c) <= 0)
@@ -56,14 +56,14 @@ describe("the order of versions", () => {
     );
   });
 
-  test("applies only to versions of three numbers, which are parsed without loss", () => {
-    fc.assert(
+  test("applies only to versions of three numbers, which are parsed without loss", async () => {
+    await fc.assert(
       fc.property(version, (text) => {
         const { major, minor, patch } = parseVersion(text);
         expect(`${major}.${minor}.${patch}`).toBe(text);
       }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string(), (text) => {
         fc.pre(!/^\d+\.\d+\.\d+$/.test(text));
         expect(isExactVersion(text)).toBe(false);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { unifiedDiff } from "../../src/render/diff.js";
 import { diffLines } from "../../src/render/diff-text.js";
@@ -39,9 +39,9 @@ describe("a diff", () => {
     ]);
   });
 
-  it("converts the first text to the second when it is applied", () => {
+  it("converts the first text to the second when it is applied", async () => {
     const text = fc.array(fc.constantFrom("a", "b", "c"), { maxLength: 20 });
-    fc.assert(
+    await fc.assert(
       fc.property(text, text, (before, after) => {
         expect(
           patched(

@@ -1,6 +1,7 @@
 /** The cases of the comparison with etcd's own tools: a history, and damage to each member, both chosen by a seed. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { damages, type Damage } from "../truth/catalogue/damage.js";
+import { draw } from "../support/draw.js";
 import { happenings, type Happening } from "./history.js";
 
 export interface RescueCase {
@@ -44,7 +45,7 @@ const anyCase = fc.record({
 /** @param versions take turns by the seed, so that each gets its share */
 export function caseOf(seed: number, versions: readonly string[]): RescueCase {
   // The first values of neighbouring seeds resemble each other.
-  const chosen = fc.sample(anyCase, { seed, numRuns: 3, unbiased: true }).at(-1);
+  const chosen = draw(anyCase, seed, 3).at(-1);
   const version = versions[seed % versions.length];
   if (chosen === undefined || version === undefined) throw new Error("there is no version of etcd to test");
   return { ...chosen, seed, version, hasV2: chosen.hasV2 && /^3\.[45]\./.test(version) };

@@ -30,12 +30,12 @@ const byCall: Readonly<Record<string, Provide>> = {
   buildReleases: orReason(async () => (await import("../releases/releases.js")).buildReleases()),
   buildLastRelease: orReason(async () => (await import("../releases/releases.js")).buildLastRelease()),
   needNewestNpm: orReason(async () => (await import("../package/npms.js")).needNewestNpm()),
-  needOlderNpms: orReason(async () => (await import("../package/npms.js")).needOlderNpms()),
+  needOlderNpm: orReason(async () => (await import("../package/npms.js")).needOlderNpm()),
   needActionlint: orReason(async () => (await import("../package/actionlint.js")).needActionlint()),
   builtExecutable: orReason(async () => (await import("../../scripts/release-node.mjs")).releaseNode()),
   needPorcupine: orReason(async () => (await import("../drill/porcupine.js")).needPorcupine()),
   needFlanneld: orReason(async () => (await import("../layouts/programs.js")).needFlanneld()),
-  needNodes: orReason(async () => (await import("../package/nodes.js")).needNodes()),
+  releaseNode: orReason(async () => (await import("../../scripts/release-node.mjs")).releaseNode()),
 };
 
 const byTier: Readonly<Record<string, Provide>> = {

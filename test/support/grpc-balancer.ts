@@ -1,6 +1,12 @@
 /** A proxy for gRPC without TLS that chooses a member for each request. It serves no metrics. */
 import { once } from "node:events";
-import { connect, createServer, type ClientHttp2Session, type ServerHttp2Session } from "node:http2";
+import {
+  connect,
+  createServer,
+  type ClientHttp2Session,
+  type ServerHttp2Session,
+  type ServerHttp2Stream,
+} from "node:http2";
 import type { AddressInfo } from "node:net";
 
 export interface GrpcBalancer {
@@ -20,7 +26,7 @@ export async function grpcBalancer(targets: readonly string[]): Promise<GrpcBala
   const upstream = new Map<string, ClientHttp2Session>();
   const ignore = (): void => undefined;
   server.on("session", (session) => clients.add(session));
-  server.on("stream", async (stream, headers) => {
+  server.on("stream", async (stream: ServerHttp2Stream, headers) => {
     stream.on("error", ignore);
     const method = String(headers[":path"]).split("/").at(-1) ?? "";
     await balancer.before(method);

@@ -10,7 +10,7 @@ export function httpStatus(url: string, tls?: { ca: string; cert: string; key: s
     };
     const options = { agent: false as const, timeout: 2000 };
     const request = url.startsWith("https:")
-      ? // Some Node 22 versions do not recognize IPv6 addresses in certificates. Other tests verify the names.
+      ? // Other tests verify the names.
         httpsGet(url, { ...options, ...tls, checkServerIdentity: () => undefined }, answered)
       : httpGet(url, options, answered);
     request.once("timeout", () => request.destroy());

@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { leafIn, readableCertificates } from "../../src/adapters/pki/leaf-certificate.js";
 import { fingerprintsOf } from "../../src/adapters/pki/pem.js";
@@ -93,7 +93,7 @@ const pairs: readonly Pair[] = [
   ["rsa", "rsa12", "rsa", "rsa12"],
   ["rsa", "rsa12", "usual", "ecdsa12"],
   ["ed25519", "ecdsa12", "usual", "ecdsa12"],
-  ...fc.sample(fc.tuple(...drawn, ...drawn), { seed, numRuns: 25 }),
+  ...(await fc.sample(fc.tuple(...drawn, ...drawn), { seed, numRuns: 25 })),
 ];
 
 const settingsOf = ([leaf, flag]: Member) => ({

@@ -17,7 +17,7 @@ const serverOf = (spec: Spec, index: number): X509Certificate =>
   );
 
 const publicKeyOf = (certificate: X509Certificate): string =>
-  certificate.publicKey.export({ type: "spki", format: "pem" }).toString();
+  certificate.publicKey.export({ type: "spki", format: "pem" });
 
 describe.each(onVersion("3.7.3"))("three members of etcd %s", (version) => {
   let site: TrustSite;

@@ -2,7 +2,8 @@
  * Makes a case in which one member and the two others go through different things, so that their copies may part.
  * Nothing here knows a cause of quorate.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
+import { draw } from "../support/draw.js";
 import type { Damage } from "./catalogue/damage.js";
 import type { Disturbance, Primitive, Repair, Transaction, TruthCase } from "./case.js";
 import { versions, weighted } from "./generate.js";
@@ -92,7 +93,7 @@ function casesOf(heals: boolean) {
 export function lossCaseOf(seed: number): TruthCase {
   const heals = Math.floor(seed / versions.length) % 3 === 2;
   // The first values of neighbouring seeds resemble each other.
-  const { snapshotCount, phases, by, member } = fc.sample(casesOf(heals), { seed, numRuns: 3, unbiased: true }).at(-1)!;
+  const { snapshotCount, phases, by, member } = draw(casesOf(heals), seed, 3).at(-1)!;
   const disturbances = phases.flat().map((one): Disturbance => ({ ...one, writes: true }));
   const layout = {
     version: versions[seed % versions.length]!,

@@ -1,5 +1,6 @@
 /** Makes a case from a seed. Nothing here knows a cause of quorate. */
-import fc from "fast-check";
+import * as fc from "fast-check";
+import { draw } from "../support/draw.js";
 import { damages, type Damage } from "./catalogue/damage.js";
 import type { Act, Change, Disturbance, Part, Primitive, TruthCase } from "./case.js";
 
@@ -83,7 +84,7 @@ const anyCase = fc.constantFrom(1, 1, 3, 3, 3, 3, 3, 3, 3, 5).chain((size) =>
 
 export function caseOf(seed: number): TruthCase {
   // The first values of neighbouring seeds resemble each other.
-  const chosen = fc.sample(anyCase, { seed, numRuns: 3, unbiased: true }).at(-1)!;
+  const chosen = draw(anyCase, seed, 3).at(-1)!;
   const hasFront = chosen.disturbances.some(({ kind }) => kind === "proxy" || kind === "balancer");
   return { seed, version: versions[seed % versions.length]!, ...chosen, access: hasFront ? "front" : chosen.access };
 }

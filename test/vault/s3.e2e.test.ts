@@ -59,7 +59,7 @@ test("a lock in a bucket that cannot lock is an error", async () => {
 test.each([100, 9 << 20])("%i bytes that change on their way are not stored", async (size) => {
   const proxy = createServer((near) => {
     const far = connect(server.port, "127.0.0.1").on("error", () => near.destroy());
-    near.on("data", (chunk) => far.write(chunk.map((byte) => (byte === 0xfe ? 0xff : byte))));
+    near.on("data", (chunk: Buffer) => far.write(chunk.map((byte) => (byte === 0xfe ? 0xff : byte))));
     far.pipe(near.on("error", () => far.destroy()));
   }).listen(0, "127.0.0.1");
   await once(proxy.unref(), "listening");

@@ -1,5 +1,5 @@
 /** Checks the oracle with a model of etcd: it accepts the model's histories, and detects every mutation of them. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { law } from "../properties/law.js";
 import { modelHistory, randomFrom } from "./model-history.js";
@@ -10,8 +10,8 @@ const lax = { failed: Number.MAX_SAFE_INTEGER, perClient: 0 };
 const seeds = fc.integer({ min: 0, max: 2 ** 31 });
 
 describe("the model's histories", () => {
-  it("are accepted by the oracle", () => {
-    law(seeds, (seed) => {
+  it("are accepted by the oracle", async () => {
+    await law(seeds, (seed) => {
       expect(judge(modelHistory(seed), lax)).toMatchObject({ outcome: "held", findings: [] });
     });
   });
@@ -32,9 +32,9 @@ describe("the model's histories", () => {
 });
 
 describe("the oracle detects in any history that", () => {
-  it.each(mutations.map((mutation) => [mutation.name, mutation] as const))("%s", (_, { kinds, apply }) => {
+  it.each(mutations.map((mutation) => [mutation.name, mutation] as const))("%s", async (_, { kinds, apply }) => {
     let tried = 0;
-    law(
+    await law(
       seeds,
       (seed) => {
         const random = randomFrom(seed);

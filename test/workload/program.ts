@@ -1,4 +1,4 @@
-/** The workload as one file of plain JavaScript, which Node 20 can run in any network namespace. */
+/** The workload as one file of plain JavaScript, which Node can run in any network namespace. */
 import { createHash, randomUUID } from "node:crypto";
 import { existsSync, mkdirSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

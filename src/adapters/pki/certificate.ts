@@ -112,7 +112,8 @@ function alternativeNames(library: X509Library, names: readonly string[]): impor
   return [new library.SubjectAlternativeNameExtension(items)];
 }
 
-export const spkiOf = (key: KeyObject): Uint8Array => new Uint8Array(key.export({ type: "spki", format: "der" }));
+export const spkiOf = (key: KeyObject): Uint8Array<ArrayBuffer> =>
+  new Uint8Array(key.export({ type: "spki", format: "der" }));
 
 /** The subject key identifier: 160 bits of a SHA-256 over the public key (RFC 7093 §2, method 4). */
 const keyIdentifier = (publicKey: Uint8Array): string =>

@@ -22,7 +22,7 @@ export function makeKey(algorithm: KeyAlgorithm): Promise<{ publicKey: KeyObject
 }
 
 /** Unencrypted PKCS#8 PEM, which etcd can read. */
-export const keyPem = (key: KeyObject): string => key.export({ type: "pkcs8", format: "pem" }).toString();
+export const keyPem = (key: KeyObject): string => key.export({ type: "pkcs8", format: "pem" });
 
 /** A private key in the form that the X.509 library needs. */
 export interface SigningKey {

@@ -2,7 +2,6 @@
  * Extracts etcd's binaries, and nothing else, from release archives and packages. Only files with exactly the expected
  * names are written, under those names, so an archive cannot choose where a file is written.
  */
-import { once } from "node:events";
 import { createReadStream, createWriteStream } from "node:fs";
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
@@ -50,11 +49,13 @@ export async function unpackPackage(
 
 /** The name of the folder at the top of a .tar.gz; undefined when the file cannot be read as one. */
 export async function topFolder(file: string): Promise<string | undefined> {
-  const { list } = await import("tar");
-  let top: string | undefined;
-  const onReadEntry = ({ path }: { path: string }): void => void (top ??= path.replace(/^\.\//, "").split("/")[0]);
-  await list({ file, onReadEntry }).catch(() => undefined);
-  return top;
+  const { entries } = await import("tar");
+  try {
+    for await (const { path } of entries(createReadStream(file))) return path.replace(/^\.\//, "").split("/")[0];
+  } catch {
+    // Unpacking it names the cause.
+  }
+  return undefined;
 }
 
 /**
@@ -67,48 +68,28 @@ async function takeBinaries(
   into: string,
   limits: Limits,
 ): Promise<readonly BinaryName[]> {
-  const { Parser } = await import("tar");
-  const written = new Map<BinaryName, Promise<void>>();
-  let entries = 0;
+  const { entries } = await import("tar");
+  const written: BinaryName[] = [];
+  let count = 0;
   let bytes = 0;
-  const failed = new AbortController();
-  const fail = (error: unknown): void => failed.abort(unusable(error));
-  const parser = new Parser({
-    strict: true,
-    onReadEntry: (entry) => {
-      entries += 1;
+  try {
+    for await (const entry of entries(archive, { strict: true })) {
+      count += 1;
       bytes += entry.size;
       const path = entry.path.replace(/^\.\//, "");
+      if (count > limits.entries) throw unusable(`it has more than ${limits.entries} entries`);
+      if (bytes > limits.bytes) throw unusable(`it unpacks to more than ${limits.bytes} bytes`);
+      if (path.startsWith("/") || path.split("/").includes("..")) throw unusable(`an entry points outside: ${path}`);
       const name = binaryNames.find((known) => known === where.exec(path)?.[1]);
-      if (entries > limits.entries) fail(`it has more than ${limits.entries} entries`);
-      else if (bytes > limits.bytes) fail(`it unpacks to more than ${limits.bytes} bytes`);
-      else if (path.startsWith("/") || path.split("/").includes("..")) fail(`an entry points outside: ${path}`);
-      else if (name !== undefined && entry.type !== "File" && entry.type !== "OldFile")
-        fail(`${name} in it is a ${entry.type}`);
-      else if (name !== undefined && written.has(name)) fail(`it holds ${name} twice`);
-      else if (name !== undefined) {
-        const file = createWriteStream(join(into, name), { flags: "wx", mode: 0o755 });
-        written.set(name, pipeline(entry, file));
-        written.get(name)?.catch(fail);
-        return;
-      }
-      entry.resume();
-    },
-  });
-  parser.on("error", fail);
-  const ended = once(parser, "end", { signal: failed.signal });
-  ended.catch(() => undefined);
-  try {
-    for await (const chunk of archive) {
-      failed.signal.throwIfAborted();
-      if (!parser.write(chunk)) await once(parser, "drain", { signal: failed.signal });
+      if (name === undefined) continue;
+      if (entry.type !== "File" && entry.type !== "OldFile") throw unusable(`${name} in it is a ${entry.type}`);
+      if (written.includes(name)) throw unusable(`it holds ${name} twice`);
+      await pipeline(entry.body, createWriteStream(join(into, name), { flags: "wx", mode: 0o755 }));
+      written.push(name);
     }
-    parser.end();
-    await ended;
-    await Promise.all(written.values());
-    return [...written.keys()];
+    return written;
   } catch (error) {
-    throw failed.signal.aborted ? failed.signal.reason : unusable(error);
+    throw unusable(error);
   }
 }
 

@@ -27,8 +27,7 @@ export const packageText = (...path: readonly string[]): string =>
 /** The paths below a folder of the package, relative to that folder. */
 export function packagePathsIn(folder: string): string[] {
   if (!isExecutable) return readdirSync(packageFile(folder), { recursive: true, encoding: "utf8" });
-  // Node 20 cannot list assets.
-  const paths = packageText("assets.txt").split("\n");
+  const paths = sea.getAssetKeys();
   return paths.filter((path) => path.startsWith(`${folder}/`)).map((path) => path.slice(folder.length + 1));
 }
 

@@ -14,7 +14,7 @@ import { decodePem } from "../../adapters/pki/supplied-pem.js";
 import type { Keyring, StoreOptions } from "./store.js";
 
 export const signingKeyPath = (stateDir: string): string => join(stateDir, "signing", "key.pem");
-const publicPem = (key: KeyObject): string => key.export({ type: "spki", format: "pem" }).toString();
+const publicPem = (key: KeyObject): string => key.export({ type: "spki", format: "pem" });
 
 /** The text of a signing key or an age identity. @throws QuorateError E_BACKUP_KEY */
 export async function readKeyFile(path: string): Promise<string> {

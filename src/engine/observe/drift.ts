@@ -81,11 +81,9 @@ export const canonicalValue = (name: string, written: string | undefined, versio
 
 function differences(before: Values, after: Values, version: string): Change[] {
   const canonical = (name: string, written: string | undefined): string => canonicalValue(name, written, version);
-  return (
-    Object.keys({ ...before, ...after })
-      .toSorted()
-      .map((name) => ({ name, from: canonical(name, before[name]), to: canonical(name, after[name]) }))
-      // Only systemd can replace the specifiers that are left in a unit.
-      .filter(({ from, to }) => from !== to && !/%[A-Za-z]/.test(`${from} ${to}`))
-  );
+  return Object.keys({ ...before, ...after })
+    .toSorted()
+    .map((name) => ({ name, from: canonical(name, before[name]), to: canonical(name, after[name]) }))
+    // Only systemd can replace the specifiers that are left in a unit.
+    .filter(({ from, to }) => from !== to && !/%[A-Za-z]/.test(`${from} ${to}`));
 }

@@ -34,8 +34,7 @@ const label = "# Held by quorate until `quorate up` has finished this move: ";
 const ofEveryStart = "ConditionPathExists=!/\n";
 /** From systemd 254 on, an automatic restart skips the conditions in [Unit]. A hold of 0.4.0 lacks these lines. */
 const ofAutomaticRestart = "[Service]\nExecCondition=+/bin/false\n[Unit]\n";
-const literally = (text: string): string => text.replace(/[[\]+]/g, "\\$&");
-const hold = new RegExp(`^${label}(.*)\n(?:${ofEveryStart}(?:${literally(ofAutomaticRestart)})?|exit 1\n)?`, "m");
+const hold = new RegExp(`^${label}(.*)\n(?:${ofEveryStart}(?:${RegExp.escape(ofAutomaticRestart)})?|exit 1\n)?`, "m");
 
 /** @param text of a systemd unit or a run script of quorate. The hold follows its first line. */
 export function heldUnit(text: string, record: MoveRecord): string {

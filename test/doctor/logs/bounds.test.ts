@@ -1,6 +1,6 @@
 /** Long and damaged logs give a result of bounded size that loses no count. */
 import { gzipSync } from "node:zlib";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { readLogs } from "../../../src/jobs/doctor/read-logs.js";
 import { inputOf, linesOfKind, read, sample } from "./reading.js";
@@ -89,7 +89,7 @@ test("a damaged log gives plain JSON with printable texts, however its bytes arr
     expect(texts.filter((text) => text.length > 450 || /[\p{Cc}\p{Cf}]/u.test(text))).toEqual([]);
     expect(await readLogs([inputOf(bytes, "etcd.log", chunkBytes)])).toEqual(result);
   };
-  await fc.assert(fc.asyncProperty(damagedLog, fc.integer({ min: 500, max: 9000 }), holds), settings);
+  await fc.assert(fc.property(damagedLog, fc.integer({ min: 500, max: 9000 }), holds), settings);
 });
 
 const records = sample("3.6.16")
@@ -108,7 +108,7 @@ test("a field of any type ends no reading", async () => {
     expect(sources[0]?.why ?? "").toMatch(ownReasons);
   };
   const examples = Array.from({ length: 30 }, (_, place): [number, object] => [place, { toString: 1 }]);
-  await fc.assert(fc.asyncProperty(fc.nat(60), value, holds), {
+  await fc.assert(fc.property(fc.nat(60), value, holds), {
     numRuns: settings.numRuns + examples.length,
     examples,
   });

@@ -1,6 +1,6 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { withBoltFile } from "../../../src/adapters/etcd/database/bolt-file.js";
 import { hashKvOf } from "../../../src/adapters/etcd/database/hash-kv.js";
@@ -33,7 +33,7 @@ test.each(everyVersion)(
       let compacted = 1n;
       let safe = 1n;
       let newest = 1n;
-      for (const [step, one] of fc.sample(action, { seed, numRuns: 60 }).entries()) {
+      for (const [step, one] of (await fc.sample(action, { seed, numRuns: 60 })).entries()) {
         // A compaction at a rewrite destroys its keys, and etcd crashes.
         if (one === "compact" && safe > compacted) await kv.compact((compacted = safe), { physical: true });
         if (one !== "compact") {

@@ -3,7 +3,7 @@ import { randomUUID } from "node:crypto";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, expect, test } from "vitest";
 import { openBoltFile, withBoltFile } from "../../../src/adapters/etcd/database/bolt-file.js";
 import { writeBoltFile, type Pair } from "../../../src/adapters/etcd/database/bolt-writer.js";
@@ -16,7 +16,7 @@ import { writeSnapshot } from "../../../src/adapters/etcd/database/snapshot-writ
 import { storedMembersIn } from "../../../src/adapters/etcd/database/stored-members.js";
 import { KeyValue } from "../../../src/adapters/etcd/proto/kv.js";
 import { crc32c } from "../../../src/adapters/etcd/wal/crc32c.js";
-import { lawAsync } from "../../properties/law.js";
+import { law } from "../../properties/law.js";
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-readers-"));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -106,7 +106,7 @@ async function expectAllToRead(shape: Shape): Promise<void> {
   for (const path of [database, snapshot]) rmSync(path);
 }
 
-test("every reader reads what the writer wrote", { timeout: 120_000 }, () => lawAsync(anyShape, expectAllToRead, 0.2));
+test("every reader reads what the writer wrote", { timeout: 120_000 }, () => law(anyShape, expectAllToRead, 0.2));
 
 const empty: Shape = { keys: 0, valueBytes: [0], members: 0, removed: 0, leases: 0, hasMeta: false, chunkBytes: 4_096 };
 

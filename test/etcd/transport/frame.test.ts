@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { frame, Unframer } from "../../../src/adapters/etcd/transport/request.js";
 
@@ -7,8 +7,8 @@ describe("gRPC frames", () => {
     expect(frame(Buffer.from("abc"))).toEqual(Buffer.from([0, 0, 0, 0, 3, 97, 98, 99]));
   });
 
-  it("are read completely for any chunk boundaries", () => {
-    fc.assert(
+  it("are read completely for any chunk boundaries", async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.uint8Array({ maxLength: 40 })),
         fc.array(fc.integer({ min: 1, max: 9 })),

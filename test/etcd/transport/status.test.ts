@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   percentDecode,
@@ -24,8 +24,10 @@ describe("statusIn", () => {
 });
 
 describe("percentDecode", () => {
-  it("reverses the encoding of any text", () => {
-    fc.assert(fc.property(fc.string({ unit: "grapheme" }), (text) => percentDecode(encodeURIComponent(text)) === text));
+  it("reverses the encoding of any text", async () => {
+    await fc.assert(
+      fc.property(fc.string({ unit: "grapheme" }), (text) => percentDecode(encodeURIComponent(text)) === text),
+    );
   });
   it.each(["100%", "%", "%zz", "50% of %1"])("returns the invalid text %s unchanged", (text) => {
     expect(percentDecode(text)).toBe(text);

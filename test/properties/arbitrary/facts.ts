@@ -1,5 +1,5 @@
 import { unknownHost } from "../../../src/engine/observe/host-facts.js";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { plannedClusterId } from "../../../src/engine/observe/facts-of.js";
 import { silent, type Facts, type MemberFacts, type TriState } from "../../../src/engine/observe/facts.js";
 import { desiredOf } from "../../../src/engine/plan/desired.js";

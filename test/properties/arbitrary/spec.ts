@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Spec } from "../../../src/cluster-file/spec.js";
 import { sampleSpec, type SampleSpecOptions } from "../../fake/sample-spec.js";
 

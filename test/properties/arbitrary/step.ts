@@ -1,5 +1,5 @@
 import type { NoteRecovery } from "../../../src/engine/steps/note-recovery.js";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { plannedClusterId } from "../../../src/engine/observe/facts-of.js";
 import { currentLink, releasePath, trustPaths, trustRoot } from "../../../src/engine/observe/question.js";
 import { desiredOf, stateOwnerOf } from "../../../src/engine/plan/desired.js";

@@ -1,5 +1,6 @@
 /** A case of the outside judge in containers or pods, from a seed. Nothing here knows a cause of quorate. */
-import fc from "fast-check";
+import * as fc from "fast-check";
+import { draw } from "../../support/draw.js";
 
 export const places = ["docker", "pods"] as const;
 
@@ -42,9 +43,7 @@ export function placeCaseOf(place: PlaceCase["place"], seed: number): PlaceCase 
     isSecured: fc.boolean(),
     version: fc.constantFrom(...versions),
   });
-  const [{ order, ...layout }] = fc.sample(choices, { seed, numRuns: 1, unbiased: true }) as [
-    { order: string[]; isSecured: boolean; version: string },
-  ];
+  const [{ order, ...layout }] = draw(choices, seed, 1) as [{ order: string[]; isSecured: boolean; version: string }];
   const [survivor = "", ...others] = order;
   // The sequences take turns, so that ten seeds in a row have each of them.
   const faults = sequences[seed % sequences.length]!.map((kind, index): Fault =>

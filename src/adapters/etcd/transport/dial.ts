@@ -92,10 +92,7 @@ function contextOf(material: TlsMaterial = {}): SecureContext {
   return context;
 }
 
-/**
- * Accepts what etcdctl accepts, where Node's check refuses it: a short wildcard, and with some releases of Node 22 any
- * IPv6 address.
- */
+/** Accepts what etcdctl accepts, where Node's check refuses it, such as a short wildcard. */
 function checkIdentity(
   host: string,
   certificate: PeerCertificate,

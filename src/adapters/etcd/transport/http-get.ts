@@ -1,7 +1,6 @@
 /**
  * A GET over HTTP/1.1, which is how a member serves its metrics and its peer listener. undici is wrong for it: a probe
- * that is left open would keep the process alive, and on Node 20 its WebAssembly parser fails under `ulimit -v 4000000`,
- * so that a repair would see no member.
+ * that is left open would keep the process alive.
  */
 import type { IncomingMessage } from "node:http";
 import type { Readable } from "node:stream";

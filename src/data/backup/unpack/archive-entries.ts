@@ -22,40 +22,25 @@ const regularFiles = new Set(["File", "OldFile", "ContiguousFile"]);
 
 /** @throws the errors of the parser, of `content` and of `visit`; Unusable */
 export async function visitTar(content: AsyncIterable<Buffer>, visit: Visit): Promise<void> {
-  const { Parser } = await import("tar");
-  const parser = new Parser({ strict: true });
-  const failed = new AbortController();
-  const { signal } = failed;
-  const fail = (error: unknown): void => failed.abort(error);
-  let visits = Promise.resolve();
-  let hasEnd = false;
-  const onEntry = (entry: ReadEntry): void => {
-    // The parser reads neither of GNU tar's forms of a sparse file.
-    if (entry.type === "SparseFile" || entry.path.includes("GNUSparseFile."))
-      fail(new Unusable(`has the sparse file ${quoted(entry.path)}`, "unpack it with tar, and name the directory"));
-    const isFile = regularFiles.has(entry.type);
-    if (!isFile) entry.resume();
-    const found = { name: entry.path, at: entry.mtime?.getTime(), content: isFile ? entry : undefined };
-    visits = visits.then(() => (signal.aborted ? undefined : visit(found))).catch(fail);
-  };
-  parser.on("entry", onEntry).on("ignoredEntry", onEntry).on("error", fail);
-  parser.on("eof", () => (hasEnd = true));
-  const ended = once(parser, "end", { signal }).catch(fail);
-  try {
-    for await (const chunk of content) {
-      signal.throwIfAborted();
-      // What follows the end is padding. It is still read, since gzip has its checksum there.
-      if (!hasEnd && !parser.write(chunk) && !hasEnd) await once(parser, "drain", { signal });
-    }
-  } catch (error) {
-    fail(error);
+  const { entries } = await import("tar");
+  const chunks = content[Symbol.asyncIterator]();
+  // The reader stops at the mark of the end. It asks for more than there is only if that mark is missing.
+  async function* untilEnd(): AsyncGenerator<Buffer> {
+    for (let next = await chunks.next(); next.done !== true; next = await chunks.next()) yield next.value;
+    throw new Unusable("is cut: the end of the tar is missing");
   }
-  // This also ends an entry that is cut, so that its visit closes its file.
-  parser.end();
-  await ended;
-  await visits;
-  signal.throwIfAborted();
-  if (!hasEnd) throw new Unusable("is cut: the end of the tar is missing");
+  for await (const entry of entries(untilEnd(), { strict: true })) {
+    if (entry.type === "SparseFile")
+      throw new Unusable(`has the sparse file ${quoted(entry.path)}`, "unpack it with tar, and name the directory");
+    const isFile = regularFiles.has(entry.type);
+    await visit({ name: entry.path, at: entry.mtime?.getTime(), content: isFile ? buffersOf(entry) : undefined });
+  }
+  // What follows the end is padding. It is still read, since gzip has its checksum there.
+  while ((await chunks.next()).done !== true);
+}
+
+async function* buffersOf({ body }: ReadEntry): AsyncGenerator<Buffer> {
+  for await (const { buffer, byteOffset, byteLength } of body) yield Buffer.from(buffer, byteOffset, byteLength);
 }
 
 /** @throws the errors of the reader and of `visit`; Unusable */

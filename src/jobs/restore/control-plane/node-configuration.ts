@@ -27,7 +27,7 @@ export function savedAddresses(part: ControlPlanePart): string[] {
 /** The pod of a program as it is to run on the member's node: the saved one, with that node's name and address. */
 export function podFor(part: ControlPlanePart, member: MemberSpec, program: string): SavedPod {
   const pod = savedPod(part, program);
-  const old = savedAddresses(part).map((address) => address.replaceAll(/[^\w:]/g, "\\$&"));
+  const old = savedAddresses(part).map(RegExp.escape);
   const address = new RegExp(`(?<=^|[=/,[])(${old.join("|")})(?=$|[\\],/]|:\\d+(?:$|[,/]))`, "g");
   const moved = pod.words.map((word) => (old.length === 0 ? word : word.replaceAll(address, member.peer.address)));
   if (program !== "etcd") return { ...pod, words: moved };

@@ -1,6 +1,6 @@
 /** Asks the rule of new connections about quorate and a member that was found. The planner does so for a cluster file. */
 import type { X509Certificate } from "node:crypto";
-import tls from "node:tls";
+import { getCACertificates } from "node:tls";
 import { leafIn, readableCertificates } from "../../../adapters/pki/leaf-certificate.js";
 import { fingerprintsOf } from "../../../adapters/pki/pem.js";
 import { QuorateError } from "../../../base/errors/errors.js";
@@ -69,7 +69,7 @@ function nextStepFor(obstacle: Obstacle): readonly Remedy[] {
 }
 
 function dialOf({ member, settings, files, own, host }: Handshake, now: number): Dial {
-  const ownCas = readableCertificates(own?.ca ?? defaultCas());
+  const ownCas = readableCertificates(own?.ca ?? getCACertificates().join("\n"));
   const memberCas = readableCertificates(files?.ca);
   const certificate = leafIn(files?.certificate, ownCas, now);
   return {
@@ -82,7 +82,3 @@ function dialOf({ member, settings, files, own, host }: Handshake, now: number):
 
 const known = (cas: readonly X509Certificate[]): string[] | undefined =>
   cas.length === 0 ? undefined : fingerprintsOf(cas);
-
-/** Node tells from 22.15 on which CAs it trusts. */
-const defaultCas = (): string | undefined =>
-  (tls as { getCACertificates?: () => string[] }).getCACertificates?.().join("\n");

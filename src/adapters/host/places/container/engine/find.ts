@@ -149,11 +149,7 @@ async function copyOut(engine: Engine, container: string, path: string): Promise
   // A podman with docker's name refuses that option.
   const { status, stdout } = ofDocker === undefined || ofDocker.status === usageFailure ? await copy() : ofDocker;
   if (status !== 0) return undefined;
-  const { Parser } = await import("tar");
-  const chunks: Buffer[] = [];
-  await new Promise((resolve) => {
-    const parser = new Parser({ onReadEntry: (entry) => entry.on("data", (chunk) => chunks.push(chunk)) });
-    parser.on("end", resolve).on("error", resolve).end(stdout);
-  });
-  return Buffer.concat(chunks).toString("utf8");
+  const { entries } = await import("tar");
+  for await (const entry of entries(stdout)) return entry.text();
+  return undefined;
 }

@@ -1,9 +1,9 @@
 /** Finds the patterns that apply to a line. Most lines match none, so one search rules them all out. */
 import { everyPattern } from "../every-pattern.js";
 import type { LogLine, LogPattern } from "../pattern.js";
-import { escaped, harmlessTexts } from "../patterns/warnings.js";
+import { harmlessTexts } from "../patterns/warnings.js";
 
-const anyText = new RegExp(everyPattern.flatMap(({ texts }) => texts.map(escaped)).join("|"));
+const anyText = new RegExp(everyPattern.flatMap(({ texts }) => texts.map(RegExp.escape)).join("|"));
 const none: readonly LogPattern[] = [];
 
 /** The messages of JSON lines repeat. */

@@ -70,9 +70,7 @@ export const harmlessTexts: readonly string[] = [
   "server is likely overloaded",
 ];
 
-export const escaped = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
-
-const harmlessText = new RegExp(harmlessTexts.map(escaped).join("|"));
+const harmlessText = new RegExp(harmlessTexts.map(RegExp.escape).join("|"));
 
 /** How the line about a slow request begins, of which the end is often cut. */
 const slowRequest = /^(?:read-only range request |request "header:)/;

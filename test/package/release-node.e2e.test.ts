@@ -1,20 +1,15 @@
-/** The tests of `npm test` on other versions of Node. */
+/** The tests of `npm test` on the Node of the executable, which is older than that of the package. */
 import { spawnSync } from "node:child_process";
 import { delimiter, dirname, join } from "node:path";
 import { expect, test } from "vitest";
+import { releaseNode } from "../../scripts/release-node.mjs";
 import { project } from "../lab/folders.js";
 import { filesOf, tierOf } from "../runner/files.js";
-import { oneOf } from "../support/matrix.js";
-import { needNodes } from "./nodes.js";
 
-const nodes = needNodes();
+const node = releaseNode();
 const vitest = join(project, "node_modules", "vitest", "vitest.mjs");
-const cells = oneOf("26", [...nodes.keys()]).flatMap((version) =>
-  oneOf("e2e", ["e2e", "unit"]).map((tier) => [tier, version] as const),
-);
 
-test.each(cells)("the main %s tests pass on Node %s", { timeout: 1_800_000 }, (tier, version) => {
-  const node = nodes.get(version)!;
+test.each(["e2e", "unit"])("the main %s tests pass on the executable's Node", { timeout: 1_800_000 }, (tier) => {
   const files = tier === "e2e" ? ["test/cli/life.e2e.test.ts"] : filesOf("all").filter((file) => tierOf(file) === tier);
   const { QUORATE_REPORT: _report, QUORATE_EXPLORE: _seed, ...env } = process.env;
   const { status, stdout, stderr } = spawnSync(node, [vitest, "run", "--project", tier, ...files], {
