@@ -81,3 +81,13 @@ it("completes a change, and reports its exit code, when the reader closes the pi
     await operator.leave();
   }
 });
+
+it("names a Node that is too old, and prints no stack trace", () => {
+  const asOld = 'data:text/javascript,Object.defineProperty(process.versions, "node", { value: "22.12.0" })';
+  const { status, stderr } = spawnSync(process.execPath, ["--import", asOld, main, "status"], {
+    env,
+    encoding: "utf8",
+  });
+  expect(status).toBe(1);
+  expect(stderr).toMatch(/^quorate needs Node 26, but .* is Node 22\.12\.0\.\nInstall Node 26.*\n$/);
+});
