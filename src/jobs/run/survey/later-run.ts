@@ -1,5 +1,6 @@
 /** Whether another operator changed the cluster after this one did: the hosts keep the journals of all operators. */
 import { readFile } from "node:fs/promises";
+import { ownPerson } from "../../../adapters/pki/person.js";
 import { byHand, quorate } from "../../../base/errors/advice.js";
 import type { Observation } from "../../../engine/observe/observation.js";
 import type { Problem } from "../../../engine/plan/plan.js";
@@ -40,6 +41,8 @@ export async function laterRun(spec: Spec, world: Records, { hosts }: Observatio
     for (const run of asked) {
       const begun = applied(journals.get(run) ?? "", run);
       if (begun === undefined) continue;
+      // A runner that starts empty has none of its earlier runs.
+      if (begun.operator === ownPerson(spec)?.name) return undefined;
       const here = await readFile(spec.file, "utf8").then(withoutPingUrl, () => undefined);
       const sameFile = begun.file === undefined || here === undefined ? "unknown" : begun.file === here ? "yes" : "no";
       const { operator, machine, command, at } = begun;
