@@ -1,4 +1,4 @@
-import type { DataFact } from "../../../adapters/host/host.js";
+import type { DataFact, ServiceFact } from "../../../adapters/host/host.js";
 import { again, byHand, joined, quorate, repeating, withBlank, withFile } from "../../../base/errors/advice.js";
 import { generally } from "../../../base/errors/instructions.js";
 import type { Remedy } from "../../../base/errors/remedy.js";
@@ -169,11 +169,17 @@ function describeData(data: DataFact | undefined): string {
     : data.found.slice(0, 5).join(", ");
 }
 
+/** While a unit starts, it may have no process, one that has just ended, or systemd's own, which then becomes etcd. */
+const showsNoProgram = ({ state, executable }: ServiceFact): boolean =>
+  state === "starting" && (executable === undefined || /\/systemd(-executor)?( \(deleted\))?$/.test(executable));
+
 /** A running unit of a member that quorate did not start. */
 export const changeHazards: HazardCheck = (context) =>
   context.spec.members.flatMap((member): Problem[] => {
     const now = context.facts.members[member.name];
     if (context.adopts === true || now?.reachable !== "yes" || now.process !== "up" || now.config !== "") return [];
+    const host = reachableHost(context.observation, member.name);
+    if (host !== undefined && showsNoProgram(host.service)) return [];
     const message = `unit ${member.unit} runs, but quorate did not start it`;
     const remedies =
       now.data === "ours" && now.marker !== "yes"
