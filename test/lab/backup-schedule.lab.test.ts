@@ -86,3 +86,17 @@ test("a timer takes backups at the times of `at`", async () => {
   await moreProvenBackups(2);
   await prints("Removed the system unit quorate-backup-lab.timer.", "backup schedule --remove", "");
 });
+
+test("a timer requests the ping, whose URL is only in service.env", async () => {
+  const receiver = `require("http").createServer((asked, answer) => { require("fs").appendFileSync("/run/pings", asked.url); answer.end(); }).listen(8099, "127.0.0.1")`;
+  await writeFile(join(host.root, "opt/quorate/receiver.cjs"), receiver);
+  await host.must(`systemd-run /opt/quorate/node /opt/quorate/receiver.cjs && touch /run/pings && cd '${folder}'
+    sed -i 's/backup: {[^}]*}/backup: { every: 5s, ping: "\${BACKUP_PING}" }/' cluster.yaml
+    echo BACKUP_PING=http://127.0.0.1:8099/secret-word | install -o ops -m 600 /dev/stdin .quorate/lab/service.env`);
+  await prints("is healthy", "up --yes");
+  await prints("quorate-backup-lab.timer is enabled and active", "backup schedule", "");
+  await until("the ping", 180_000, async () => (await host.must("cat /run/pings")).includes("/secret-word"));
+  const visible = await host.must("systemctl cat quorate-backup-lab.service; journalctl -u quorate-backup-lab.service");
+  expect(visible).not.toContain("secret-word");
+  await prints("Removed the system unit quorate-backup-lab.timer.", "backup schedule --remove", "");
+});

@@ -6,6 +6,14 @@ import { must } from "./execute.js";
 import { project } from "./folders.js";
 import type { LabHost } from "./host.js";
 
+/** What Node needs beyond the libraries of a minimal host. The lab's hosts lack it, so the executable is tried without. */
+export async function libatomicOfNode(): Promise<string> {
+  const libraries = await must(["ldd", process.execPath]);
+  const path = /libatomic\.so\.1 => (\S+)/.exec(libraries)?.[1];
+  if (path === undefined) throw new Error(`this Node does not use libatomic:\n${libraries}`);
+  return path;
+}
+
 /** Copies Node, quorate and, by default, etcd 3.5.30 to /opt/quorate. @returns the command that runs quorate there */
 export async function installQuorate(host: LabHost, { withEtcd = true } = {}): Promise<string> {
   const folder = join(host.root, "opt/quorate");
@@ -13,6 +21,7 @@ export async function installQuorate(host: LabHost, { withEtcd = true } = {}): P
   const ofPackage = ["dist", "schema", "package.json"].map((name) => join(project, name));
   const programs = [process.execPath, ...ofPackage, ...(withEtcd ? [etcdFolder("3.5.30")] : [])];
   await must(["cp", "-rL", ...programs, folder]);
+  await must(["cp", "-L", await libatomicOfNode(), join(host.root, "usr/lib")]);
   await host.must("chmod -R a+rX /opt/quorate");
   return "/opt/quorate/node /opt/quorate/dist/cli/main.js";
 }

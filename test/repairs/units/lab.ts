@@ -3,6 +3,7 @@ import { chmodSync, copyFileSync, mkdirSync, mkdtempSync, realpathSync, rmSync, 
 import { join } from "node:path";
 import { must } from "../../lab/execute.js";
 import { createLab, type Lab } from "../../lab/lab.js";
+import { libatomicOfNode } from "../../lab/operator-machine.js";
 import { etcdFolder, minorVersions } from "../../support/etcd-binaries.js";
 import { createCertificates } from "../certificates.js";
 import { packageParts } from "../copy-build.js";
@@ -62,6 +63,7 @@ async function layerOfPrograms(build: string): Promise<string> {
     await must(["cp", "-rLl", ...paths]).catch(() => must(["cp", "-rL", ...paths]));
   };
   await add("opt/quorate", [realpathSync(process.execPath)]);
+  await add("usr/lib", [await libatomicOfNode()]);
   await add(
     "opt/quorate",
     packageParts.map((name) => join(build, name)),
