@@ -82,13 +82,23 @@ describe("a runner with an export of its own", () => {
 
   test("is alone in being shut out by its revocation, and says why", async () => {
     const asRunner = await runner.exportedEtcdctl();
+    const behind = lab.host(members[0]!);
+    const crl = "/etc/etcd/ssl/lab/revoked.crl";
+    await behind.must(`cp ${crl} /root/before.crl`);
     expect(await expectExit(laptop, 0, "certs", "revoke", "ci", "--yes")).toMatch(/ci keeps any SSH login/);
     expect((await asRunner(["put", "key", "refused"])).code).not.toBe(0);
     expect((await laptop.etcdctl(["put", "key", "served"])).code).toBe(0);
-    for (const command of ["backup", "status", "doctor", "plan"]) {
-      const text = await expectExit(runner, 1, command);
-      expect(text).toMatch(/certificate \(ci\).*revoked/);
-      expect(text).not.toContain("E_NO_QUORUM");
-    }
+    const expectTold = async (): Promise<void> => {
+      for (const command of ["backup", "status", "doctor", "plan"]) {
+        const text = await expectExit(runner, 1, command);
+        expect(text, command).toMatch(/certificate \(ci\).*revoked/);
+        expect(text, command).not.toContain("E_NO_QUORUM");
+      }
+    };
+    // One host with the CRL from before still accepts the runner.
+    await behind.must(`cp ${crl} /root/after.crl && cat /root/before.crl > ${crl}`);
+    await expectTold();
+    await behind.must(`cat /root/after.crl > ${crl}`);
+    await expectTold();
   }, 900_000);
 });

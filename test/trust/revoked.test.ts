@@ -98,6 +98,19 @@ describe("a further revocation", () => {
     expect(kindsOf(await attempt(world, { goal: "renewed" }))).toEqual([Array(3).fill("put-list")]);
   });
 
+  it("is not sent by `certs renew` to a host that `up` has not set up, which is named", async () => {
+    const world = await running();
+    world.operator.authority.revoke();
+    await attempt(world);
+    world.operator.authority.revoke();
+    const spec = sampleSpec({ members: 4 });
+    world.add(spec);
+    const done = await attempt(world, { goal: "renewed", spec });
+    expect(kindsOf(done)).toEqual([Array(3).fill("put-list")]);
+    expect(done.plan?.problems).toMatchObject([{ code: "E_NOT_AS_WANTED", member: "d", severity: "degraded" }]);
+    expect(done.report?.outcome).toBe("degraded");
+  });
+
   it("from other records is refused, because their CRL may be incomplete", async () => {
     const world = await running();
     world.operator.authority.revoke();

@@ -20,9 +20,12 @@ type Api = Pick<ConnectionWorld, "cluster" | "authority" | "clock">;
 
 /**
  * For a command that has only asked the members' API: any cause explains more than its failure does.
- * @returns the error to report; the same one unless it is E_NO_QUORUM and a cause is found
+ * @returns the error to report; the same one unless it is E_NO_QUORUM and a cause is found, or too few members could be
+ *   read because most refuse this machine
  */
 export async function explainSilence(failure: unknown, connection: Connection, api: Api): Promise<unknown> {
+  if (failure instanceof QuorateError && failure.code === "E_SNAPSHOT")
+    return (await askForRefusal(failure, connection, api)) ?? failure;
   if (!isNoQuorum(failure)) return failure;
   return (await askForCause(failure, connection, api)) ?? failure;
 }
@@ -43,7 +46,9 @@ export async function askForRefusal(
 ): Promise<QuorateError | undefined> {
   const observation = await askAgain(connection, api);
   const endpoints = Object.values(observation.etcd);
-  if (endpoints.some(({ state }) => state === "serving") || !endpoints.some(tlsRefusalOf)) return undefined;
+  const refusals = endpoints.filter(tlsRefusalOf).length;
+  const isServed = endpoints.some(({ state }) => state === "serving");
+  if (refusals === 0 || (isServed && refusals * 2 <= endpoints.length)) return undefined;
   return withCause(failure, await observeAnswers(connection, api, observation, timeoutMs), ownRefusal);
 }
 

@@ -11,7 +11,10 @@ export interface Circumstances {
   readonly lacksNeededKey: boolean;
   /** This machine has begun a change of the CA. */
   readonly changesCa: boolean;
-  /** The name and the address of a member that is off or has an older disk, if the work needs every member. */
+  /**
+   * The name and the address of a member that is off or has an older disk, if the work needs every member. For a
+   * renewal, also one whose new host is not set up yet.
+   */
   readonly sickMember: readonly string[];
 }
 

@@ -36,6 +36,8 @@ export class Team {
   caChange: CaChange | undefined;
   /** The cluster file has an edit that needs a signature of the CA, and that no run has applied yet. */
   hasUnsignedEdit = false;
+  /** The name of a member to which the cluster file gives a new host, until an `up` has succeeded. */
+  unbuilt: string | undefined;
 
   /** @param hasPeople the build has `state export --for` */
   constructor(

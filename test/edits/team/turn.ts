@@ -50,8 +50,10 @@ export class Performance {
   async #commit(operation: Operation): Promise<void> {
     const { team } = this;
     const { site } = team;
-    if (operation.kind === "replace") await site.nameSuccessor(operation.seat);
-    else if (operation.kind !== "edit") return;
+    if (operation.kind === "replace") {
+      await site.nameSuccessor(operation.seat);
+      team.unbuilt = site.memberIn(operation.seat).name;
+    } else if (operation.kind !== "edit") return;
     else if (operation.edit !== "revocation") return site.write(toggled(site.file, operation.edit));
     else if (site.file.tls === undefined) site.write(edited(site.file, { "tls.revocation": true }));
     else return;

@@ -163,7 +163,10 @@ export class Work {
       hasOldCa: team.hasOldCa(machine),
       lacksNeededKey: !machine.hasCaKey && (job.needs.includes("key") || (isPlan && isSignatureDue)),
       changesCa: machine === team.changer,
-      sickMember: isPlan && fault !== undefined ? [fault.member.name, fault.member.address] : [],
+      sickMember: [
+        ...(isPlan && fault !== undefined ? [fault.member.name, fault.member.address] : []),
+        ...(job.words[1] === "renew" && team.unbuilt !== undefined ? [team.unbuilt] : []),
+      ],
     };
   }
 
@@ -181,6 +184,7 @@ export class Work {
     const isPartly = code === 3 && (reason === "sick member" || (reason === undefined && job.mayLeaveAdvice === true));
     if (code === 0 || isPartly) await job.onAnswer?.(machine, answer);
     if (code === 0 && job.words[0] === "up" && machine.hasCaKey) team.hasUnsignedEdit = false;
+    if (code === 0 && job.words[0] === "up") team.unbuilt = undefined;
     // No change of the CA can end before the application has its new certificate.
     const hasNewCa = team.caChange?.from !== team.certificates.of(application).at(-1)?.authority;
     if (code === 0 && job.words[0] === "up" && machine === team.changer && hasNewCa) team.caChange!.isOver = true;

@@ -1,8 +1,12 @@
+import { byHand, quorate } from "../../../base/errors/advice.js";
+import { adviceFor } from "../../../platforms/of-cluster.js";
+import type { HazardCheck } from "../hazards.js";
+import type { Problem } from "../plan.js";
 import { dueHazards } from "../hazards/own-certificate.js";
 import { ownerHazards, unitHazards } from "../hazards/places.js";
 import { reachHazards } from "../hazards/reach.js";
 import { foreignListLeft, tlsOffHazards, trustHazards } from "../hazards/trust.js";
-import { listNext } from "../rules/revoke.js";
+import { isPrepared, listWherePrepared } from "../rules/revoke.js";
 import type { GoalKind } from "./goal.js";
 import type { Rule } from "../request.js";
 import { getsNewKeys, trustSteps } from "../rules/trust.js";
@@ -26,12 +30,24 @@ const renew: Rule = (request, now) => {
   return inTurn(request, now, { title: "renew certificates in place", steps });
 };
 
+/** The cluster file may name a member, or a new host of one, that `up` has not set up yet. */
+const unpreparedHazards: HazardCheck = ({ spec, request, facts }) =>
+  spec.members.flatMap((member): Problem[] => {
+    const { name } = member;
+    const now = facts.members[name];
+    if (spec.tls === undefined || now?.reachable !== "yes" || request.only?.includes(name) === false) return [];
+    if (now.process === "up" || isPrepared(spec, member, now)) return [];
+    const message = `${name} is not set up on ${member.peer.address} yet, so nothing of it is renewed`;
+    const advice = adviceFor(spec, byHand`run ${quorate("up")}`);
+    return [{ code: "E_NOT_AS_WANTED", member: name, message, severity: "degraded", ...advice }];
+  });
+
 /** All certificates that were due have been renewed. */
 export const renewed: GoalKind<"renewed"> = {
   goal: "renewed",
-  rules: [renew, listNext],
+  rules: [renew, listWherePrepared],
   clients: { rules: [forClients(updateClients("certificate"))], updates: "certificate" },
-  hazards: [unitHazards, reachHazards, tlsOffHazards, ownerHazards, trustHazards, dueHazards],
+  hazards: [unitHazards, reachHazards, tlsOffHazards, ownerHazards, trustHazards, dueHazards, unpreparedHazards],
   unmended: foreignListLeft,
   nothingToDo: (cluster, but) =>
     `Nothing to do: no certificate of a member of ${cluster} is due${but}; --force renews them anyway.`,

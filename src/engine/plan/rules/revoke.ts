@@ -12,12 +12,21 @@ import type { Rule, PlanRequest } from "../request.js";
 export const listFirst: Rule = (request, now) =>
   stage(request, (member) => {
     const facts = now.members[member.name];
-    const isPrepared = facts?.directories[trustRoot(request.spec, member)] !== undefined;
-    return facts?.list === undefined && isPrepared ? facts : undefined;
+    return facts?.list === undefined && isPrepared(request.spec, member, facts) ? facts : undefined;
   });
 
 /** Update the CRL after the certificates: it may revoke a member's own certificate, which has to be replaced first. */
 export const listNext: Rule = (request, now) => stage(request, (member) => now.members[member.name]);
+
+/** For a goal that prepares no host. The file may already name one that `up` has not set up yet. */
+export const listWherePrepared: Rule = (request, now) =>
+  stage(request, (member) => {
+    const facts = now.members[member.name];
+    return isPrepared(request.spec, member, facts) ? facts : undefined;
+  });
+
+export const isPrepared = (spec: Spec, member: MemberSpec, facts: MemberFacts | undefined): boolean =>
+  facts?.directories[trustRoot(spec, member)] !== undefined;
 
 /** @param factsOf the facts of a member that may get a CRL now; undefined for others */
 function stage(request: PlanRequest, factsOf: (member: MemberSpec) => MemberFacts | undefined): ReturnType<Rule> {

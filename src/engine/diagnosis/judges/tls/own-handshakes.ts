@@ -13,11 +13,14 @@ export const refusesQuorate = ({ api }: Pick<MemberEvidence, "api">): boolean =>
 
 /** Members that treat quorate's certificate as revoked. One that dies can close a connection in the same way. */
 export function closingAfterHandshake(evidence: ClusterEvidence): SilentMember[] {
-  const isKnown = evidence.login?.own?.revokedAt !== undefined;
-  if (!isKnown && evidence.members.some(({ api }) => api?.state === "serving" || api?.state === "denied")) return [];
   // A member that has lost its CRL does this to every client.
   const hasItsFiles = (member: MemberEvidence): boolean => (installedOf(member)?.tlsFaults ?? []).length === 0;
-  return silentMembers(evidence).filter((member) => member.api.isAfterHandshake === true && hasItsFiles(member));
+  const closing = silentMembers(evidence).filter((one) => one.api.isAfterHandshake === true && hasItsFiles(one));
+  const isKnown = evidence.login?.own?.revokedAt !== undefined;
+  const isAccepted = evidence.members.some(({ api }) => api?.state === "serving" || api?.state === "denied");
+  // A host that was away, or has an older disk, still has the CRL from before.
+  const areMost = closing.length * 2 > givenMembers(evidence).length;
+  return isKnown || !isAccepted || areMost ? closing : [];
 }
 
 const ofUnknownCa = /^UNABLE_TO_(VERIFY_LEAF_SIGNATURE|GET_ISSUER_CERT)|^SELF_SIGNED_CERT_IN_CHAIN$/;
