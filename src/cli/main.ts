@@ -4,7 +4,7 @@ import { keepThreadPoolAwake } from "./thread-pool.js";
 
 // npm only warns of an old Node, and a timer keeps the Node that it was installed with. The executable has 24.
 if (Number.parseInt(process.versions.node, 10) < 24) {
-  console.error(`quorate needs Node 26, but ${process.execPath} is Node ${process.versions.node}.`);
+  console.error(`quorate needs Node 26, but was started by Node ${process.versions.node}.`);
   console.error("Install Node 26, or take quorate's executable, which needs no Node.");
   process.exit(1);
 }

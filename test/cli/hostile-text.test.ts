@@ -75,6 +75,7 @@ describe("text with control characters", () => {
     );
     const makingPrintable = ["cli/keys/output.ts", "cli/parser/tree.ts", "cli/session.ts"];
     const printingForPrograms = ["cli/export-environment.ts", "cli/state/export.ts"];
-    expect(writers.toSorted()).toEqual([...makingPrintable, ...printingForPrograms].toSorted());
+    const printingOwnText = ["cli/main.ts"];
+    expect(writers.toSorted()).toEqual([...makingPrintable, ...printingForPrograms, ...printingOwnText].toSorted());
   });
 });

@@ -89,5 +89,5 @@ it("names a Node that is too old, and prints no stack trace", () => {
     encoding: "utf8",
   });
   expect(status).toBe(1);
-  expect(stderr).toMatch(/^quorate needs Node 26, but .* is Node 22\.12\.0\.\nInstall Node 26.*\n$/);
+  expect(stderr).toMatch(/^quorate needs Node 26, but was started by Node 22\.12\.0\.\nInstall Node 26.*\n$/);
 });

@@ -3,7 +3,7 @@ import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evi
 import type { LogEvent } from "../../evidence/log-evidence.js";
 import type { Reason } from "../../evidence/log/patterns/peer-failure.js";
 import { platformOf } from "../../site-of.js";
-import { givenMembers, installedOf, silentMembers, type SilentMember } from "../of-observed.js";
+import { givenMembers, installedOf, isLed, silentMembers, type SilentMember } from "../of-observed.js";
 
 /** Node's codes for the alerts with which a server refuses a client's certificate. */
 const alerts = /^ERR_SSL_.*ALERT_(BAD_CERTIFICATE|CERTIFICATE_|UNKNOWN_CA)/;
@@ -18,9 +18,9 @@ export function closingAfterHandshake(evidence: ClusterEvidence): SilentMember[]
   const closing = silentMembers(evidence).filter((one) => one.api.isAfterHandshake === true && hasItsFiles(one));
   const isKnown = evidence.login?.own?.revokedAt !== undefined;
   const isAccepted = evidence.members.some(({ api }) => api?.state === "serving" || api?.state === "denied");
-  // A host that was away, or has an older disk, still has the CRL from before.
-  const areMost = closing.length * 2 > givenMembers(evidence).length;
-  return isKnown || !isAccepted || areMost ? closing : [];
+  // A host with an older disk still has the CRL from before. If its member has a leader, most members are not dying.
+  const areMostAlive = closing.length * 2 > givenMembers(evidence).length && evidence.members.some(isLed);
+  return isKnown || !isAccepted || areMostAlive ? closing : [];
 }
 
 const ofUnknownCa = /^UNABLE_TO_(VERIFY_LEAF_SIGNATURE|GET_ISSUER_CERT)|^SELF_SIGNED_CERT_IN_CHAIN$/;
