@@ -48,7 +48,8 @@ export const unusableCertificate: Ending = {
       ? {
           kind: "change-settings",
           members: [name],
-          change: "set cert-file and key-file, and peer-cert-file and peer-key-file, or use http",
+          change:
+            "set cert-file and key-file, and peer-cert-file and peer-key-file (in a configuration file, below client-transport-security and peer-transport-security), or use http",
         }
       : byHand`put a certificate and its own key, both in PEM, in place of the files`;
     return { clause, what: `on ${name}, ${clause}`, remedies: [correction, start], restoreIsUseless: true };

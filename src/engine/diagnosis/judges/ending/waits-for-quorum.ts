@@ -1,10 +1,11 @@
-import { byHand, namesText } from "../../../../base/errors/advice.js";
+import { byHand, namesText, onlyIf, otherwise } from "../../../../base/errors/advice.js";
 import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
 import type { LogEvent } from "../../evidence/log-evidence.js";
 import type { Found, Judge } from "../../finding.js";
 import {
   ageMs,
   eventsOf,
+  eventsOfLastRun,
   isExcerptOf,
   isFollowedBy,
   isOngoing,
@@ -13,6 +14,7 @@ import {
   secondsIn,
   spanOf,
 } from "../log-events.js";
+import { votersIn } from "../../members/list-in-evidence.js";
 import { runs, sinceLastLeader } from "../peers/member-state.js";
 import { rosterOf } from "../peers/roster.js";
 import { isAbsent, isServing, lastingEnd } from "./runs.js";
@@ -47,6 +49,7 @@ export const waitsForQuorum: Judge = {
         remedies: [byHand`leave ${names} running, and bring the other members back; give doctor their logs too`],
         restoreIsUseless: true,
         ...whileOthersRun(evidence, namesIn(waiting)),
+        ...(isOne && ofOnlyVoter(evidence, waiting[0])),
       },
     ];
   },
@@ -67,6 +70,40 @@ function whileOthersRun(
       : "all members run, and their messages do not arrive at each other",
     test: "dial the peer ports in both directions; if that works and `ping -M do -s 1472 HOST` gets no answer, large packets are dropped",
     remedies: [byHand`leave ${names} running, and check the firewalls, routes and MTU between the members`],
+  };
+}
+
+/** etcd's ID for a member with the default name and peer URL, at which no other machine reaches it. */
+const defaultId = "8e9e05c52164694d";
+
+function isOnlyVoter(evidence: ClusterEvidence, member: MemberEvidence): boolean {
+  if (eventsOfLastRun(member, "vote-request", "peer-added", "dial-failed").length > 0 && votersIn(evidence) !== 1)
+    return false;
+  if (evidence.members.length > 1) return false;
+  const saysSo = eventsOfLastRun(member, "single-node").length > 0 || member.id === defaultId;
+  return (votersIn(evidence) ?? (saysSo ? 1 : 0)) === 1;
+}
+
+/** @returns undefined unless it is a cluster of one, which has nobody to bring back */
+function ofOnlyVoter(evidence: ClusterEvidence, waiting: Waiting | undefined): Partial<Found> | undefined {
+  const member = evidence.members.find(({ name }) => name === waiting?.name);
+  if (member === undefined || !isOnlyVoter(evidence, member)) return undefined;
+  const { name } = member;
+  if (waiting?.isStarting !== true)
+    return {
+      what: `${name} is the only voter, and has not elected itself: it is still starting, or its disk stalls`,
+      test: 'see whether "ready to serve client requests" follows in its log, or "slow fdatasync"',
+      remedies: [byHand`leave ${name} running, and let its clients wait and try again`],
+    };
+  return {
+    symptom: `${name} has started, and does not become ready`,
+    what: `${name} is the only voter, and does not get its own requests applied: its disk stalls, or its data is at fault`,
+    test: "start the same etcd on an empty directory of that disk; if that serves, the data is at fault",
+    remedies: [
+      onlyIf("the disk stalls", byHand`take other load off it, or move the data to a faster one`),
+      otherwise(byHand`keep a copy of the data directory, and restore a backup`),
+    ],
+    restoreIsUseless: undefined,
   };
 }
 

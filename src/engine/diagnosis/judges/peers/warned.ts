@@ -115,7 +115,7 @@ export const peerBacklog = judgeOf({
   remedy: "examine that peer, and the network to it",
   leastSeconds: 10,
   isAboutPeer: true,
-  explain: ({ name }) => ({
+  explain: ({ name }, events) => ({
     members: [],
     symptom: `${name} drops messages of Raft`,
     impact: "slow",
@@ -124,7 +124,42 @@ export const peerBacklog = judgeOf({
     test: "run doctor with the --endpoints of all members while it lasts: it times their disks, CPUs and network",
     remedies: [byHand`examine that peer and the network to it`],
     restoreIsUseless: true,
+    ...ofInactivePeer(name, events.at(-1)?.fields["inactive"]),
   }),
+});
+
+/** etcd blames an overloaded network also where it has no connection to the peer at all. */
+function ofInactivePeer(name: string, peer: string | undefined): Partial<Found> | undefined {
+  if (peer === undefined) return undefined;
+  return {
+    what: `${name} has no connection to the member ${peer}, which is down or cut off; the line does not show an overloaded network`,
+    test: `see whether ${peer} runs; if so, dial its peer port from ${name}`,
+    remedies: [byHand`bring ${peer} back, and give doctor its log too`],
+  };
+}
+
+export const snapshotRefused = judgeOf({
+  id: "snapshot-refused",
+  texts: ["failed to be sent out (unexpected http status Internal Server Error"],
+  cause: "a follower cannot store the snapshots that the leader sends it, as a rule for lack of space",
+  remedy: "make room on that follower's disk, or mend it",
+  leastSeconds: 2,
+  isAboutPeer: true,
+  explain: ({ name }, events) => {
+    const host = events.at(-1)?.fields["host"] ?? "";
+    return {
+      members: [],
+      symptom: `the member at ${host} does not catch up`,
+      impact: "member",
+      certainty: "likely",
+      what: `the member at ${host} cannot store the snapshots that ${name} sends it: its disk is full, or fails`,
+      test: "its own log has the error with which it fails to save an incoming snapshot",
+      remedies: [
+        byHand`see its data disk with ${command("df", "-h")}, and make room for a second copy of the database`,
+      ],
+      restoreIsUseless: true,
+    };
+  },
 });
 
 export const tokenOfOtherKey = judgeOf({

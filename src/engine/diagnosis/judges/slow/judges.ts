@@ -1,10 +1,11 @@
 import type { Judge } from "../../finding.js";
-import { peerBacklog } from "../peers/warned.js";
+import { peerBacklog, snapshotRefused } from "../peers/warned.js";
 import { clockDrift } from "./clock-drift.js";
 import { defragmenting } from "./defragmenting.js";
 import { largeReads } from "./large-reads.js";
 import { leakedConnections } from "./leaked-connections.js";
 import { leakedWatches } from "./leaked-watches.js";
+import { handshakesStall, writesTimeOut } from "./logged-timeouts.js";
 import { longCompaction } from "./long-compaction.js";
 import { processPaused } from "./process-paused.js";
 import { sharedStorage } from "./shared-storage.js";
@@ -27,6 +28,9 @@ export const slowJudges: readonly Judge[] = [
   slowNetwork,
   waitingForOthers,
   peerBacklog,
+  snapshotRefused,
+  writesTimeOut,
+  handshakesStall,
   longCompaction,
   leakedConnections,
   leakedWatches,

@@ -45,6 +45,6 @@ export function digestLines(lines: Iterable<string>, options: DigestOptions & { 
     run.add(line, start?.isNew === true);
   }
   whole.append(run);
-  whole.skipped += reader.unfinished;
+  whole.skipped += reader.unfinished().length;
   return { ...whole.identity, log: whole.evidence(isLive) };
 }

@@ -20,7 +20,15 @@ export class LineReader {
   read(text: string): ParsedLine | "skipped" | undefined {
     if (text.length > mostLineLength) return "skipped";
     const envelope = this.whole(this.unwrapped(text));
-    if (envelope === undefined) return undefined;
+    return envelope === undefined ? undefined : this.parsed(envelope);
+  }
+
+  /** The lines whose last part has not come, as far as they go. */
+  unfinished(): (ParsedLine | "skipped")[] {
+    return [...this.parts.values()].map((envelope) => this.parsed(envelope));
+  }
+
+  private parsed(envelope: Envelope): ParsedLine | "skipped" {
     if (envelope.body.length > mostLineLength) return "skipped";
     const line = parseBody(envelope);
     if (line.format === "broken") return "skipped";
@@ -29,11 +37,6 @@ export class LineReader {
       this.prefixes.set(prefix, origin);
     this.previous = this.timed(line);
     return this.previous;
-  }
-
-  /** Lines whose last part has not come. */
-  get unfinished(): number {
-    return this.parts.size;
   }
 
   private unwrapped(text: string): Envelope {

@@ -56,7 +56,7 @@ const isKnownError = ({ kind }: ClientError): boolean => kind !== "unknown";
 
 export class Sorter {
   private readonly reader: LineReader;
-  private readonly paste = new Paste((text) => this.addLine(text));
+  private readonly paste = new Paste((text) => this.addLine(this.reader.read(text)));
   private readonly client = new ClientLog();
   private heading: Heading | undefined;
   /** By origin and process. */
@@ -88,8 +88,7 @@ export class Sorter {
     this.paste.add(text);
   }
 
-  private addLine(text: string): void {
-    const line = this.reader.read(text);
+  private addLine(line: ParsedLine | "skipped" | undefined): void {
     if (line === "skipped") this.addSkipped();
     if (typeof line !== "object") return;
     this.lines += 1;
@@ -122,7 +121,7 @@ export class Sorter {
 
   finish(): Sorted {
     this.paste.finish();
-    for (let left = this.reader.unfinished; left > 0; left -= 1) this.addSkipped();
+    for (const line of this.reader.unfinished()) this.addLine(line);
     for (const key of this.strands.keys()) this.closeStrand(key);
     if (this.closed.length > mostMembers) this.fold();
     const client = this.client.evidence();

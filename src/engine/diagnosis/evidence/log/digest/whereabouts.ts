@@ -65,7 +65,9 @@ export function headingIn({ message, format, envelope }: ParsedLine): Heading | 
   if (typed === null) return undefined;
   const [command = ""] = message.slice(typed[0].length, 1000).split("|");
   const origin = originOfCommand(command);
-  return { place: origin.pod ?? origin.container ?? "", origin };
+  // The header of `systemctl status` has no prefix, and the journal's lines below it name the host.
+  const host = /^(?:sudo )?systemctl /.test(command) ? /@([\w.-]+)/.exec(typed[0])?.[1] : undefined;
+  return { place: origin.pod ?? origin.container ?? host ?? "", origin };
 }
 
 function originOfCommand(command: string): Origin {

@@ -114,7 +114,9 @@ function fromJournal(line: string): Envelope | undefined {
   const syslog = syslogPrefix.exec(line);
   const found = syslog ?? journalPrefix.exec(line);
   if (found === null) return undefined;
-  const [prefix, time = "", origin = "", program, pid] = found;
+  const [prefix, time = "", origin = "", name, pid] = found;
+  // A unit's SyslogIdentifier, or the editor of a report, may give the name a capital.
+  const program = name?.replace(/^etcd/i, "etcd");
   const body = line.slice(prefix.length);
   if (syslog !== null) return { body, origin, wrapper: "systemd", program, pid, yearless: time };
   // With kubectl's time before it, "fatal error: " looks like a host and a program.

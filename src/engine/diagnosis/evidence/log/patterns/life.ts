@@ -62,6 +62,7 @@ export const lifePatterns: readonly LogPattern[] = [
     label: "has no leader",
     isGeneral: true,
   },
+  { kind: "single-node", texts: [" as single-node; fast-forwarding"] },
   {
     kind: "vote-request",
     texts: ["Vote request to ", "sent vote request to "],

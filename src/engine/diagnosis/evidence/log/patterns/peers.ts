@@ -69,6 +69,21 @@ export const peersPatterns: readonly LogPattern[] = [
       return { fields: { error, reason: reasonOf(error) ?? "other" } };
     },
   },
+  {
+    kind: "peer-backlog",
+    texts: ["buffer is full"],
+    isGeneral: true,
+    read: ({ fields }) =>
+      fields["remote-peer-active"] === false ? { fields: { inactive: textOf(fields["remote-peer-id"]) } } : {},
+  },
+  {
+    kind: "snapshot-refused",
+    texts: ["unexpected http status Internal Server Error while posting to"],
+    read: ({ message, fields }) => {
+      const host = /\/\/([\w.:[\]-]{1,260})\/raft\/snapshot/.exec(`${message} ${textOf(fields["error"])}`)?.[1];
+      return host === undefined ? undefined : { subject: host, fields: { host } };
+    },
+  },
   { kind: "stream-lost", texts: ["lost TCP streaming connection", "lost the TCP streaming connection"] },
   { kind: "peer-active", texts: ["became active"], read: aboutPeer(/^peer ([0-9a-f]+) became active/) },
   {

@@ -1,6 +1,7 @@
 /** Lines about requests, syncs and heartbeats that are late, and about what the prober of a peer finds. */
 import { durationMs } from "../lines/times.js";
 import type { LineFacts, LogLine, LogPattern } from "../pattern.js";
+import { textOf } from "./reading.js";
 
 /** Shorter waits are common on a busy machine, and harm nobody. */
 const leastWaitMs = 250;
@@ -35,6 +36,12 @@ export const slowPatterns: readonly LogPattern[] = [
       const tookMs = requestMs(line) ?? 0;
       return tookMs >= stalledMs ? { tookMs } : undefined;
     },
+  },
+  {
+    // A member revokes expired leases by writes of its own.
+    kind: "write-timeout",
+    texts: ["failed to revoke "],
+    read: (line) => (textOf(line).includes("etcdserver: request timed out") ? {} : undefined),
   },
   { kind: "long-compaction", texts: ["finished scheduled compaction"], read: readLongCompaction },
   { kind: "defragmentation-failed", texts: ["failed to defragment"], label: "failed to defragment" },

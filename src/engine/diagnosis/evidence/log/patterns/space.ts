@@ -32,6 +32,8 @@ export const spacePatterns: readonly LogPattern[] = [
     isGeneral: true,
     isOfOthers: true,
   },
+  // k3s quotes the errors of the member's status.
+  { kind: "space-alarm", texts: ["alarm:NOSPACE ]"], isOfOthers: true },
   { kind: "space-alarm", texts: healthTexts, read: ifUnhealthyFor("NOSPACE") },
   {
     kind: "space-disarmed",

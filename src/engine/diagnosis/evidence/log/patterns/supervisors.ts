@@ -81,11 +81,23 @@ export const supervisorEndings: readonly LogPattern[] = [
     read: ifOfEtcd((message) => ({ fields: { step: /status=\d+\/([A-Z_]+)/.exec(message)?.[1] ?? "" } })),
   },
   {
+    // The header of `systemctl status` outlasts the lines of the start that has failed.
+    kind: "not-executed",
+    texts: setUpStatuses.map((status) => `status=${status}`),
+    isHint: true,
+    isGeneral: true,
+    isState: true,
+    read: ({ message }) => {
+      const step = /^Main PID: .*status=\d+\/([A-Z_]+)/.exec(message)?.[1];
+      return step === undefined ? undefined : { fields: { step } };
+    },
+  },
+  {
     kind: "k3s-refuses",
     texts: [
       "bootstrap data already found and encrypted with different token",
       "duplicate node name found",
-      "newer than datastore and could cause a cluster outage",
+      "newer than datastore and could cause",
       "restart without --cluster-reset flag",
       "not a member of the etcd cluster",
     ],

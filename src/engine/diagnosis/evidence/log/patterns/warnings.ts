@@ -113,7 +113,6 @@ export const namedWarnings: Readonly<Record<string, readonly string[]>> = {
   ],
   "removed-member-calls": ["from removed member", "because it was removed", "since it was removed"],
   "storage-version-unknown": ["missing confstate information"],
-  "peer-backlog": ["buffer is full"],
   "revision-compacted": ["required revision has been compacted"],
   "request-too-large": ["request is too large", "message larger than max"],
 };
