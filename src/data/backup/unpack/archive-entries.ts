@@ -25,9 +25,10 @@ export async function visitTar(content: AsyncIterable<Buffer>, visit: Visit): Pr
   const { entries } = await import("tar");
   const chunks = content[Symbol.asyncIterator]();
   // The reader stops at the mark of the end. It asks for more than there is only if that mark is missing.
+  let hasEnd = true;
   async function* untilEnd(): AsyncGenerator<Buffer> {
     for (let next = await chunks.next(); next.done !== true; next = await chunks.next()) yield next.value;
-    throw new Unusable("is cut: the end of the tar is missing");
+    hasEnd = false;
   }
   for await (const entry of entries(untilEnd(), { strict: true })) {
     if (entry.type === "SparseFile")
@@ -35,6 +36,7 @@ export async function visitTar(content: AsyncIterable<Buffer>, visit: Visit): Pr
     const isFile = regularFiles.has(entry.type);
     await visit({ name: entry.path, at: entry.mtime?.getTime(), content: isFile ? buffersOf(entry) : undefined });
   }
+  if (!hasEnd) throw new Unusable("is cut: the end of the tar is missing");
   // What follows the end is padding. It is still read, since gzip has its checksum there.
   while ((await chunks.next()).done !== true);
 }
