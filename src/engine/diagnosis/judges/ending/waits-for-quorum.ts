@@ -77,11 +77,11 @@ function whileOthersRun(
 const defaultId = "8e9e05c52164694d";
 
 function isOnlyVoter(evidence: ClusterEvidence, member: MemberEvidence): boolean {
-  if (eventsOfLastRun(member, "vote-request", "peer-added", "dial-failed").length > 0 && votersIn(evidence) !== 1)
-    return false;
   if (evidence.members.length > 1) return false;
-  const saysSo = eventsOfLastRun(member, "single-node").length > 0 || member.id === defaultId;
-  return (votersIn(evidence) ?? (saysSo ? 1 : 0)) === 1;
+  const voters = votersIn(evidence);
+  if (voters !== undefined) return voters === 1;
+  const hasPeers = eventsOfLastRun(member, "vote-request", "peer-added", "dial-failed").length > 0;
+  return !hasPeers && (eventsOfLastRun(member, "single-node").length > 0 || member.id === defaultId);
 }
 
 /** @returns undefined unless it is a cluster of one, which has nobody to bring back */
