@@ -165,6 +165,10 @@ export const dataDirectoryUnfit: Ending = {
     const faults: Readonly<Record<string, readonly [string, Remedy]>> = {
       "desired file permission": ["has another mode than 700, which this version demands", chmod],
       "not a directory": ["is a file, or lies below one", byHand`correct its data-dir, or what is mounted there`],
+      "v2 http proxy": [
+        "is that of a v2 proxy, which etcd has no more since 3.6",
+        byHand`run the proxy with etcd 3.5; or, for a member, give it an empty directory`,
+      ],
       "invalid datadir": [
         "has the files of a member and of a v2 proxy",
         byHand`move the subdirectory named "proxy" out of the data directory`,

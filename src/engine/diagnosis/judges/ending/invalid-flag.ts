@@ -7,13 +7,18 @@ export const invalidFlag: Ending = {
   cause: "this version of etcd does not have a flag, or refuses its value",
   remedy: "remove or correct the flag",
   explain: ({ member, event, start }) => {
-    const { unknown, flag } = event?.fields ?? {};
+    const { unknown, flag, settings = flag } = event?.fields ?? {};
+    const named =
+      settings
+        ?.split(" ")
+        .map((one) => `--${one}`)
+        .join(" or ") ?? "the setting that the line is about";
     const refused = flag === undefined ? "refuses its settings" : `refuses the value of --${flag}`;
     const fault = unknown === undefined ? refused : `has no flag --${unknown}`;
     const members = [member.name];
     const correction: Remedy =
       unknown === undefined
-        ? { kind: "change-settings", members, change: `correct ${flag === undefined ? "that" : `--${flag}`}` }
+        ? { kind: "change-settings", members, change: `correct ${named}` }
         : { kind: "change-settings", members, change: `remove or correct --${unknown}` };
     return {
       clause: `its etcd ${fault}`,

@@ -31,6 +31,7 @@ import {
   leaseLost,
   nameUnresolved,
 } from "./joining.js";
+import { logContradicted } from "./log-contradicted.js";
 import { lostEntries } from "./lost-entries.js";
 import { memberCountUnequal } from "./member-count-unequal.js";
 import { memberRemoved } from "./member-removed.js";
@@ -86,6 +87,7 @@ const plainEndings: readonly Ending[] = [
   diskFailing,
   fileSystemUnfit,
   lostEntries,
+  logContradicted,
   damagedLog,
   damagedDatabase,
   oldDatabase,

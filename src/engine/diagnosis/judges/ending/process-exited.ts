@@ -1,5 +1,6 @@
 /** The process has ended for a reason that has no judge of its own. Its last words are then the answer. */
 import { byHand, onlyIf } from "../../../../base/errors/advice.js";
+import type { Remedy } from "../../../../base/errors/remedy.js";
 import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
 import type { LogEvent } from "../../evidence/log-evidence.js";
 import { fatalKinds } from "../../evidence/log/patterns/ending.js";
@@ -38,15 +39,46 @@ function withLastWords(evidence: ClusterEvidence, member: MemberEvidence): Found
   const [first = last] = inRun(member, last, "fatal").filter((event) => !hasRecovered(member, event));
   const { name } = member;
   const isPast = isServing(member) || hasRecovered(member, last);
+  const { details, isPanic } = first.fields;
+  const before = complaintBefore(member, first);
   return {
     ...outageOf(evidence, member),
     ...spanOf([first, last]),
     ...(isPast && { isPast, symptom: `${name} did not serve` }),
     certainty: "likely",
     what: `${name} has exited with: ${shortened(first.text)}`,
-    evidence: [`log of ${name}: ${first.text}`],
-    remedies: [byHand`correct what that line names; keep its data as it is`, startOf(member)],
+    evidence: [
+      `log of ${name}: ${first.text}${details === undefined ? "" : ` (${details})`}`,
+      ...(before === undefined ? [] : [`before it: ${before.text}`]),
+    ],
+    remedies:
+      isPanic === undefined
+        ? [byHand`correct what that line names; keep its data as it is`, startOf(member)]
+        : [
+            byHand`keep its data as it is, and correct any file or setting that the panic names`,
+            startOf(member),
+            ...afterPanic,
+          ],
   };
+}
+
+const afterPanic: readonly Remedy[] = [
+  onlyIf(
+    "it panics again",
+    byHand`install the newest patch release of its minor version, and report the whole panic to its maintainers`,
+  ),
+];
+
+const explainingMs = 2_000;
+
+/** etcd often logs why a step has failed, and then exits with words that name only the step. */
+function complaintBefore(member: MemberEvidence, fatal: LogEvent): LogEvent | undefined {
+  const events = inRun(member, fatal, "warning", "error", "fatal");
+  const earlier = events.slice(0, events.indexOf(fatal));
+  const recent = earlier.filter(
+    ({ kind, last = 0, text }) => kind !== "fatal" && text !== fatal.text && (fatal.first ?? 0) - last <= explainingMs,
+  );
+  return recent.findLast(({ kind }) => kind === "error") ?? recent.at(-1);
 }
 
 function beforeEtcd(evidence: ClusterEvidence, member: MemberEvidence): Found | undefined {

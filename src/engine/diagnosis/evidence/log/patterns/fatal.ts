@@ -3,6 +3,7 @@ import type { LogLine, LogPattern } from "../pattern.js";
 import { damagePatterns } from "./damage.js";
 import { lackOfMeans, ofHost, renameOfWal } from "./of-host.js";
 import { fieldOf, groups, ifFatal, textOf, unless } from "./reading.js";
+import { refusedSettings } from "./refused-settings.js";
 
 /** The member list in the error of a member that joins, as --initial-cluster would have it. */
 function listedIn(line: LogLine): string {
@@ -30,6 +31,11 @@ const ofData: readonly LogPattern[] = [
     kind: "data-directory-unfit",
     texts: [": not a directory"],
     read: ifFatal(groups(/data directory.*: (?<why>not a directory)/)),
+  },
+  {
+    kind: "data-directory-unfit",
+    texts: ["v2 http proxy has already been deprecated"],
+    read: ifFatal(groups(/(?<why>v2 http proxy)/)),
   },
   {
     kind: "file-system-unfit",
@@ -76,6 +82,19 @@ const ofData: readonly LogPattern[] = [
       /tocommit\((?<commit>\d+)\) is out of range \[lastIndex\((?<last>\d+)\)/,
       /raft log corrupted|tocommit/,
     ),
+  },
+  {
+    kind: "log-contradicted",
+    texts: [
+      "conflict with committed entry",
+      "is out of range [committed(",
+      "is out of range [prevApplied(",
+      "unexpected committed entry index",
+      "first index of committed entry[",
+      "missing log entry [last: ",
+    ],
+    label: "exited: its Raft log does not fit",
+    read: ifFatal(),
   },
   ...damagePatterns.map((pattern) => ({ ...pattern, read: ifFatal(unless(lackOfMeans)) })),
   {
@@ -174,6 +193,13 @@ const ofJoining: readonly LogPattern[] = [
     read: ifFatal(() => ({ fields: { isOwn: "true" } })),
   },
   {
+    // etcd ends with these hints when `initial-cluster` lacks its own URL, and 3.4 logs that error only as "info".
+    kind: "peer-url-mismatch",
+    texts: ["please set --discovery flag", "--discovery flag is not set", "discovery settings (i.e., --discovery"],
+    isHint: true,
+    read: () => ({ fields: { isOwn: "true" } }),
+  },
+  {
     kind: "join-failed",
     texts: ["cannot fetch cluster info from peer urls", "incompatible with current running cluster"],
     label: "exited: it cannot join",
@@ -186,6 +212,12 @@ const ofJoining: readonly LogPattern[] = [
       "duplicated name has already been registered",
       "discovery token was already used",
       "do not reuse the discovery token",
+      "do not reuse discovery token",
+      "please generate a new discovery token",
+      "discovery: found duplicate ",
+      "found duplicate peer from discovery service",
+      "discovery: token not found",
+      "discovery: invalid URL",
       "discovery: cluster is full",
       "discovery: size key",
       "discovery: too many retries",
@@ -219,7 +251,12 @@ const ofSettings: readonly LogPattern[] = [
       return isRefused ? { fields: { arch } } : undefined;
     },
   },
-  { kind: "invalid-flag", texts: ["failed to verify flags", "error verifying flags"], label: "exited: invalid flag" },
+  {
+    kind: "invalid-flag",
+    texts: ["failed to verify flags", "error verifying flags"],
+    label: "exited: invalid flag",
+    read: refusedSettings,
+  },
   {
     kind: "invalid-flag",
     texts: [
@@ -235,8 +272,24 @@ const ofSettings: readonly LogPattern[] = [
       " for ETCD_",
       "unexpected TLS cipher suite",
       "auth: invalid auth options",
+      " are mutually exclusive (cn",
+      " are mutually exclusive (hostname",
+      "--enable-v2 and --v2-deprecation",
+      "must both be present or both absent",
+      "cannot bind both --",
+      "--auto-compaction-mode is undefined",
+      "unsupported compaction mode",
+      "discovery URL should not be set",
+      "selfSignedCertValidity is invalid",
+      "member exists with identical ID",
     ],
-    read: ifFatal(unless(/no such host|failed to resolve/)),
+    read: ifFatal(unless(/no such host|failed to resolve/, refusedSettings)),
+  },
+  {
+    kind: "invalid-flag",
+    texts: ["advertise client URLs are not set", "this etcd process must advertise accessible url"],
+    isHint: true,
+    read: () => ({ fields: { settings: "advertise-client-urls" } }),
   },
 ];
 

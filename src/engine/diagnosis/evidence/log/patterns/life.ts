@@ -1,7 +1,7 @@
 /** What every member logs in its life: starts, elections, compactions and defragmentations. */
 import { durationMs } from "../lines/times.js";
 import type { LineFacts, LogLine, LogPattern } from "../pattern.js";
-import { isCaughtPanic } from "./reading.js";
+import { fieldOf, isCaughtPanic } from "./reading.js";
 import { topicOf } from "./warnings.js";
 
 /** The named groups of the expression are the fields. Each `subject` is an event of its own. */
@@ -22,6 +22,25 @@ const otherGoProgram = /^(?:kubelet|containerd|crio|dockerd)$/;
 /** One error often brings on a second, and the first is the one that tells. */
 const byTopic = ({ message }: LogLine): LineFacts => ({ subject: topicOf(message) });
 
+/** The texts among the fields of etcd's fatal lines that have no key, value or user. */
+const tellingField =
+  /(?:^|-)(?:path|dir|type|id|index|term|version|urls|alarm|job|panic)$|^(?:bucket-)?name$|^member-id-/;
+
+/** `details` has the fields that explain it. `isPanic` is set for a panic that has no field `error`. */
+function lastWordsIn(line: LogLine): LineFacts {
+  const details = Object.entries(line.fields)
+    .filter(([name, value]) =>
+      typeof value === "number" ? name !== "ts" : typeof value === "string" && tellingField.test(name),
+    )
+    .map(([name, value]) => `${name}=${String(value)}`);
+  const hasPanicked = line.level === "panic" || /^(?:panic|fatal error|SIGSEGV): /.test(line.message);
+  const isPanic = hasPanicked && fieldOf(line, "error") === "";
+  return {
+    ...byTopic(line),
+    fields: { ...(details.length > 0 && { details: details.join(", ") }), ...(isPanic && { isPanic: "true" }) },
+  };
+}
+
 export const lifePatterns: readonly LogPattern[] = [
   // Which line is the first of a process depends on those before it: see digest/start-lines.ts.
   { kind: "start", texts: [], label: "started" },
@@ -40,7 +59,7 @@ export const lifePatterns: readonly LogPattern[] = [
     levels: ["fatal", "panic"],
     label: "exited with an error",
     isGeneral: true,
-    read: (line) => (isCaughtPanic(line) ? undefined : byTopic(line)),
+    read: (line) => (isCaughtPanic(line) ? undefined : lastWordsIn(line)),
   },
   {
     kind: "handler-panic",
@@ -54,7 +73,8 @@ export const lifePatterns: readonly LogPattern[] = [
     kind: "fatal",
     texts: ["panic: ", "fatal error: ", "SIGABRT: ", "SIGBUS: ", "SIGILL: ", "SIGQUIT: ", "SIGSEGV: "],
     isGeneral: true,
-    read: (line) => (crash.test(line.message) && !otherGoProgram.test(line.program ?? "") ? byTopic(line) : undefined),
+    read: (line) =>
+      crash.test(line.message) && !otherGoProgram.test(line.program ?? "") ? lastWordsIn(line) : undefined,
   },
   {
     kind: "no-leader",

@@ -102,7 +102,12 @@ export function peerIn({ message, fields }: LogLine): string {
 
 /** Warnings that name their cause. Each kind has a judge, for when they go on. */
 export const namedWarnings: Readonly<Record<string, readonly string[]>> = {
-  "too-many-files": ["too many open files", "of file descriptors are used", "of the file descriptor limit is used"],
+  "too-many-files": [
+    "too many open files",
+    "of file descriptors are used",
+    "of the file descriptor limit is used",
+    "of etcd process is too low",
+  ],
   "member-lists-differ": [
     "failed to find remote peer in cluster",
     "failed to find member ",
