@@ -1,5 +1,6 @@
 /** Converts cfssl's JSON inputs, as the tutorial writes them, to the `tls` part of a cluster file. */
-import { LineCounter, parseDocument } from "yaml";
+import { LineCounter } from "yaml";
+import { parseYaml } from "../../base/files/yaml.js";
 import * as z from "zod/mini";
 import { QuorateError } from "../../base/errors/errors.js";
 import { withLineFeeds } from "../../base/files/user-text.js";
@@ -130,7 +131,7 @@ export function fromCfssl(input: CfsslInput): { tls: CfsslTls; problems: readonl
 function read<T>(file: JsonFile | undefined, shape: z.ZodMiniType<T>, problems: QuorateError[]): T | undefined {
   if (file === undefined) return undefined;
   const lines = new LineCounter();
-  const document = parseDocument(withLineFeeds(file.text), {
+  const document = parseYaml(withLineFeeds(file.text), {
     lineCounter: lines,
     prettyErrors: false,
     uniqueKeys: false,

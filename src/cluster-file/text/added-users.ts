@@ -1,6 +1,7 @@
 /** Writes users and roles into the text of a cluster file. Outside of `auth`, no character changes. */
 import { isDeepStrictEqual } from "node:util";
-import { isMap, isNode, isScalar, isSeq, parseDocument, type Document, type YAMLMap } from "yaml";
+import { isMap, isNode, isScalar, isSeq, type Document, type YAMLMap } from "yaml";
+import { parseYaml } from "../../base/files/yaml.js";
 import { QuorateErrors } from "../../base/errors/errors.js";
 import { withLineFeeds } from "../../base/files/user-text.js";
 import type { ReadOptions } from "../file-context.js";
@@ -14,13 +15,13 @@ export function textWithUsers(
   additions: readonly UserAddition[],
 ): string | undefined {
   const before = withLineFeeds(text);
-  const document = parseDocument(before, { schema: "failsafe" });
+  const document = parseYaml(before, { schema: "failsafe" });
   const auth = document.get("auth");
   if (!isMap(auth)) return undefined;
   const place = placeOfAuth(document, before);
   for (const addition of additions) if (!add(document, auth, addition)) return undefined;
   const whole = document.toString({ lineWidth: 0 });
-  const section = whole.slice(...placeOfAuth(parseDocument(whole), whole));
+  const section = whole.slice(...placeOfAuth(parseYaml(whole), whole));
   const after = before.slice(0, place[0]) + section + before.slice(place[1]);
   if (!saysTheSame(before, after, options, additions)) return undefined;
   return text.includes("\r\n") ? after.replaceAll("\n", "\r\n") : after;

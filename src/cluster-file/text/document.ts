@@ -3,7 +3,6 @@ import {
   CST,
   Lexer,
   LineCounter,
-  parseDocument,
   type Document,
   type YAMLError,
   isAlias,
@@ -12,6 +11,7 @@ import {
   isSeq,
   type Node,
 } from "yaml";
+import { parseYaml } from "../../base/files/yaml.js";
 import { adviceWord } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { encodingOf, withLineFeeds } from "../../base/files/user-text.js";
@@ -47,7 +47,7 @@ export function readDocument(written: string, file: string): ClusterDocument | Q
   if (hasTooManyValues(text))
     return [new QuorateError("E_SPEC_TOO_LARGE", `the file has more than ${mostValues} values`, { where: file })];
   const lines = new LineCounter();
-  const document = parseDocument(text, {
+  const document = parseYaml(text, {
     schema: "failsafe",
     lineCounter: lines,
     prettyErrors: false,

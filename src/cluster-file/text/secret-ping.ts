@@ -1,5 +1,6 @@
 /** The URL of `backup.ping` is a secret. Journals and backups keep the cluster file's text, but not this value. */
-import { isAlias, isMap, isScalar, parseDocument } from "yaml";
+import { isAlias, isMap, isScalar } from "yaml";
+import { parseYaml } from "../../base/files/yaml.js";
 import type { YamlPath } from "../problem.js";
 import { hasReference } from "./document.js";
 
@@ -12,7 +13,7 @@ const standIn = '"${QUORATE_BACKUP_PING}"';
 export function withoutPingUrl(text: string): string {
   if (!text.includes("ping")) return text;
   // A single CR ends a line in a cluster file, and the replacement keeps every offset.
-  const document = parseDocument(text.replaceAll(/\r(?!\n)/g, "\n"), { schema: "failsafe" });
+  const document = parseYaml(text.replaceAll(/\r(?!\n)/g, "\n"), { schema: "failsafe" });
   const resolved = (node: unknown): unknown => (isAlias(node) ? node.resolve(document) : node);
   const backup = resolved(document.get("backup", true));
   const ping = isMap(backup) ? resolved(backup.get("ping", true)) : undefined;

@@ -1,9 +1,10 @@
 /** Compares and exchanges the top-level sections of two texts of a cluster file. Comments and layout do not count. */
 import { isDeepStrictEqual } from "node:util";
-import { isMap, parseDocument, visit, type Document } from "yaml";
+import { isMap, visit, type Document } from "yaml";
+import { parseYaml } from "../../base/files/yaml.js";
 import { withLineFeeds } from "../../base/files/user-text.js";
 
-const parsed = (text: string): Document => parseDocument(withLineFeeds(text), { schema: "failsafe" });
+const parsed = (text: string): Document => parseYaml(withLineFeeds(text), { schema: "failsafe" });
 
 /** A text that is no mapping is one section without a name. */
 function sectionsOf(text: string): ReadonlyMap<string, unknown> {

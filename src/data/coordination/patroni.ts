@@ -1,3 +1,4 @@
+import { jsonIn } from "../../base/files/json.js";
 import { compareAt, viewOf } from "../../adapters/etcd/database/byte-view.js";
 
 /**
@@ -107,9 +108,5 @@ export const isCleared = (value: Uint8Array): boolean => ["", "{}"].includes(Buf
 
 export function fieldsOf(text: string): Readonly<Record<string, unknown>> {
   if (!text.startsWith("{")) return {};
-  try {
-    return JSON.parse(text) as Record<string, unknown>;
-  } catch {
-    return {};
-  }
+  return (jsonIn(text) as Record<string, unknown> | undefined) ?? {};
 }

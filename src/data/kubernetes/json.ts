@@ -1,5 +1,6 @@
 /** JSON as Kubernetes has it: its integers have 64 bits. */
 import { randomUUID } from "node:crypto";
+import { jsonIn } from "../../base/files/json.js";
 
 /** Only an integer that a number cannot hold is a bigint. */
 export type Json = null | boolean | number | bigint | string | readonly Json[] | JsonObject;
@@ -52,7 +53,8 @@ export const stepText = (step: string | number): string =>
 
 /** @throws SyntaxError */
 export function parseJson(text: string): Json {
-  const plain = JSON.parse(text) as Json;
+  const plain = jsonIn(text) as Json | undefined;
+  if (plain === undefined) throw new SyntaxError("it is no JSON, or is nested too deeply");
   if (!/[:,[]\s*-?\d{16}/.test(text)) return plain;
   const mark = randomUUID();
   const marked = text.replaceAll(/"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g, (token) =>

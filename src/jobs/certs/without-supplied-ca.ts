@@ -1,6 +1,7 @@
 /** The text of a cluster file whose supplied CA is replaced by one that quorate has created. Pure. */
 import { dirname, relative } from "node:path";
-import { isMap, isScalar, parseDocument, visit } from "yaml";
+import { isMap, isScalar, visit } from "yaml";
+import { parseYaml } from "../../base/files/yaml.js";
 import { allowedPeerName } from "../../adapters/pki/names.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { again, byHand } from "../../base/errors/advice.js";
@@ -24,7 +25,7 @@ const reasons: Readonly<Record<string, string>> = {
  * @throws QuorateError E_CA_GIVEN where the fields are not written out under `tls`
  */
 export function withoutSuppliedCa(text: string, spec: Spec, successor: SuppliedPair): ClusterFileEdit {
-  const document = parseDocument(withLineFeeds(text));
+  const document = parseYaml(withLineFeeds(text));
   const tls = document.get("tls");
   if (!isMap(tls) || !tls.has("ca")) throw notEditable(spec);
   const changes: string[] = [];

@@ -21,7 +21,7 @@ export async function readBundle(path: string): Promise<ClusterEvidence> {
       remedies: [otherFlag(path)],
     });
   const { value } = parseRecord(kind, text, path);
-  if (value === undefined) throw damagedBundle(path, "it is cut, or not JSON");
+  if (value === undefined) throw damagedBundle(path, "it is cut, nested too deeply, or not JSON");
   const { evidence } = value as { readonly evidence?: unknown };
   const { evidenceShape } = await import("./bundle-shape.js");
   const [issue] = evidenceShape.safeParse(evidence).error?.issues ?? [];

@@ -1,5 +1,6 @@
 /** Reads the manifest of kubeadm's API server, and changes its etcd flags and no other byte. Pure. */
-import { isMap, isScalar, isSeq, parseDocument, type Scalar, type YAMLMap } from "yaml";
+import { isMap, isScalar, isSeq, type Scalar, type YAMLMap } from "yaml";
+import { parseYaml } from "../../../base/files/yaml.js";
 import { tidy } from "../../../cluster-file/spec.js";
 import { equal } from "../facts.js";
 import { apiServerFlags, apiServerValues, etcdFlagsIn, type EtcdFlags } from "./etcd-flags.js";
@@ -19,7 +20,7 @@ interface Word {
 const mapsIn = (list: unknown): YAMLMap[] => (isSeq(list) ? list.items.filter((item) => isMap(item)) : []);
 
 function podIn(text: string): { readonly container: YAMLMap | undefined; readonly volumes: readonly YAMLMap[] } {
-  const document = parseDocument(text, { uniqueKeys: false, schema: "failsafe" });
+  const document = parseYaml(text, { uniqueKeys: false, schema: "failsafe" });
   const isValid = document.errors.every(({ code }) => code === "MULTIPLE_DOCS");
   const containers = isValid ? mapsIn(document.getIn(["spec", "containers"])) : [];
   return {

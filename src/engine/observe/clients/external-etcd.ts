@@ -1,5 +1,6 @@
 /** Reads and changes `etcd.external` in kubeadm's ClusterConfiguration, from which an upgrade writes the manifests. */
-import { isMap, isScalar, isSeq, parseDocument, type YAMLMap } from "yaml";
+import { isMap, isScalar, isSeq, type YAMLMap } from "yaml";
+import { parseYaml } from "../../../base/files/yaml.js";
 import type { Host } from "../../../adapters/host/host.js";
 import { invariant } from "../../../base/errors/errors.js";
 import { includesAll } from "../trusted-cas.js";
@@ -10,7 +11,7 @@ export const kubeadmConfigMap = { name: "kubeadm-config", entry: "ClusterConfigu
 export const externalKeys = { ca: "caFile", cert: "certFile", key: "keyFile" } as const;
 
 /** Every value stays text, so that it is written again as it was. */
-const documentOf = (text: string): ReturnType<typeof parseDocument> => parseDocument(text, { schema: "failsafe" });
+const documentOf = (text: string): ReturnType<typeof parseYaml> => parseYaml(text, { schema: "failsafe" });
 
 function listIn(external: YAMLMap, key: string): string[] {
   const list = external.get(key);

@@ -1,9 +1,10 @@
 /** Sets one of etcd's settings in the text of a cluster file, and leaves every other character as it is. Pure. */
-import { isMap, isScalar, parseDocument, type Node, type Pair, type YAMLMap } from "yaml";
+import { isMap, isScalar, type Node, type Pair, type YAMLMap } from "yaml";
+import { parseYaml } from "../../../base/files/yaml.js";
 
 /** @returns undefined when the file has something else on the way to it, such as an alias */
 export function withSetting(text: string, setting: string, value: string): string | undefined {
-  const { contents } = parseDocument(text);
+  const { contents } = parseYaml(text);
   return isMap(contents) ? withValue(text, contents, ["etcd", "settings", setting], value) : undefined;
 }
 

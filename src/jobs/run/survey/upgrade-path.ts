@@ -1,7 +1,7 @@
 /** The version to upgrade to, the cluster file with that version, and the path to it through versions on offer. */
 import type { Advice } from "../../../base/errors/advised.js";
 import { adviceFor } from "../../../platforms/of-cluster.js";
-import { parseDocument } from "yaml";
+import { parseYaml } from "../../../base/files/yaml.js";
 import { QuorateError } from "../../../base/errors/errors.js";
 import { withLineFeeds } from "../../../base/files/user-text.js";
 import { observe } from "../../../engine/observe/observe.js";
@@ -33,7 +33,7 @@ export async function upgradeTarget(asked: string, spec: Spec, world: World): Pr
 
 /** The text of a cluster file with another `etcd.version`. Comments and order stay as they are. */
 export function withVersion(text: string, version: string): string {
-  const document = parseDocument(withLineFeeds(text));
+  const document = parseYaml(withLineFeeds(text));
   document.setIn(["etcd", "version"], version);
   return document.toString({ lineWidth: 0 });
 }
