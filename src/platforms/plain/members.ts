@@ -81,11 +81,14 @@ export function addMember({ member: name, others }: RemedyOf<"add-member">, site
         };
   const run = (...args: readonly Word[]): Command => ({ ...elsewhere(member, "member", ...args), via: others?.[0] });
   const urls = known(member.peerUrls?.join(","), "URL");
+  // Learners came with 3.4.
+  const asLearner = /^3\.[0-3]\./.test(member.version ?? "") ? [] : ["--learner"];
+  const promote = say`run ${run("promote", { blank: "ID" })}, with its new ID; etcd may refuse this and the next change for 5 s`;
   return [
-    say`run ${run("add", known(member.etcdName, "NAME"), "--learner", "--peer-urls", urls)}`,
+    say`run ${run("add", known(member.etcdName, "NAME"), ...asLearner, "--peer-urls", urls)}`,
     settings,
     { kind: "start", members: [name] },
-    say`run ${run("promote", { blank: "ID" })}, with its new ID; etcd may refuse this and the next change for 5 s`,
+    ...(asLearner.length > 0 ? [promote] : []),
   ];
 }
 

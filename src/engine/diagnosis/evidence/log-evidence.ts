@@ -66,6 +66,7 @@ export interface ClientError {
 export type ClientErrorKind =
   | "space"
   | "corrupt"
+  | "other-cluster"
   | "too-large"
   | "expired"
   | "authority"

@@ -16,6 +16,10 @@ const meanings: Readonly<Record<ClientErrorKind, Meaning>> = {
     remedy: { kind: "recover-space" },
   },
   corrupt: { what: "etcd has found that its members' data differs, and the alarm CORRUPT refuses requests" },
+  "other-cluster": {
+    what: "the etcd inside this program is of another cluster than its peers: it has bootstrapped its own instead of joining, or has old data",
+    remedy: byHand`stop it, move its data directory aside, and start it so that it joins the others (for PD: with --join, and without --initial-cluster)`,
+  },
   "too-large": {
     what: "a request or an answer is larger than the limit of etcd or of the client",
     remedy: byHand`store less in one request, or raise max-request-bytes (max-txn-ops) and the client's own limit`,
@@ -106,6 +110,7 @@ function logOfEtcd(program: string | undefined): Remedy {
   if (program === "k3s") return journal("k3s");
   if (program === "Talos")
     return byHand`save etcd's own log with ${command("talosctl", "logs", "etcd")}, and give that to doctor`;
+  if (program === "PD") return byHand`give doctor the whole log of PD, which has the lines of its etcd`;
   if (program === "Patroni") return journal("etcd");
   if (["kube-apiserver", "kubeadm", "kubelet", "RKE2"].includes(program ?? ""))
     return byHand`on a control plane node, find etcd's container with ${command("crictl", "ps", "-a", "--name", "etcd")}, and give doctor its log from crictl logs`;

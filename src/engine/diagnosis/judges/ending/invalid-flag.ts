@@ -1,5 +1,6 @@
 import type { Remedy } from "../../../../base/errors/remedy.js";
 import type { Ending } from "./ending.js";
+import { aboutUnknownFlag } from "./unknown-flag.js";
 
 export const invalidFlag: Ending = {
   id: "invalid-flag",
@@ -23,6 +24,7 @@ export const invalidFlag: Ending = {
     return {
       clause: `its etcd ${fault}`,
       what: `the etcd of ${member.name} ${fault}`,
+      signs: unknown === undefined ? [] : aboutUnknownFlag(unknown),
       remedies: [correction, start],
       restoreIsUseless: true,
     };

@@ -1,5 +1,7 @@
 /** A new member does not find its cluster, or k3s or Bitnami's scripts do not let it in. */
 import { byHand } from "../../../../base/errors/advice.js";
+import { flagsOf } from "../../../../cluster-file/flags/lines.js";
+import type { LogEvent } from "../../evidence/log-evidence.js";
 import type { Reason } from "../../evidence/log/patterns/peer-failure.js";
 import type { Found, Judge } from "../../finding.js";
 import { platformOf } from "../../site-of.js";
@@ -88,12 +90,19 @@ export const joinFailed: Ending = {
   },
 };
 
+/** 3.6 has the service's old flag and its new ones, and 3.7 only the new. */
+function discoveryFlagsOf(version: string | undefined): string[] {
+  const known = version === undefined ? [] : flagsOf(version);
+  const flags = ["discovery", "discovery-token", "discovery-endpoints"].filter((flag) => known.includes(flag));
+  return flags.length > 0 ? flags : ["discovery"];
+}
+
 export const discoveryFailed: Ending = {
   id: "discovery-failed",
   texts: ["has previously registered with discovery service", "discovery: cluster is full", "error querying DNS SRV"],
   cause: "the discovery token was used before, or its service or the SRV records do not answer",
   remedy: "use a new token for a new cluster; add a member to an existing one without discovery",
-  explain: ({ member: { name }, event, start }) => {
+  explain: ({ member: { name, version }, event, start }) => {
     const isDns = event?.fields["srv"] !== undefined;
     const fault = isDns ? "the SRV records do not name it" : "its token was used before, or the service fails";
     return {
@@ -104,7 +113,7 @@ export const discoveryFailed: Ending = {
         ? [byHand`correct the records _etcd-server._tcp or _etcd-server-ssl._tcp of the domain`, start]
         : [
             { ...byHand`give all members a new discovery token`, if: "the cluster has never run" },
-            { kind: "remove-flags", members: [name], flags: ["discovery"], otherwise: true },
+            { kind: "remove-flags", members: [name], flags: discoveryFlagsOf(version), otherwise: true },
             { kind: "add-member", member: name },
           ],
     };
@@ -134,13 +143,28 @@ const refusals: Readonly<Record<string, readonly [fault: string, remedy: string]
   ],
 };
 
+/** --cluster-reset on one of several servers would split the cluster. */
+function movedNode(event: LogEvent | undefined): readonly [fault: string, remedy: string] | undefined {
+  const { listed, own, servers } = event?.fields ?? {};
+  if (listed === undefined || own === undefined) return undefined;
+  const instead =
+    servers === "1"
+      ? "or run it once with --cluster-reset"
+      : "or, while the others have a quorum, delete the node with kubectl, move its directory server/db aside, and let it join again";
+  return [
+    `now has the address ${own}, and etcd's member list has ${listed} for it`,
+    `give the node the address ${listed} back (node-ip), ${instead}`,
+  ];
+}
+
 export const k3sRefuses: Ending = {
   id: "k3s-refuses",
   texts: ["this server is a not a member of the etcd cluster", "encrypted with different token", "duplicate node name"],
   cause: "k3s or RKE2 does not go on: the node's address, name or token is not the one that the cluster knows",
   remedy: "give the node its old address, name or token",
   explain: ({ member, event, start }) => {
-    const [fault, remedy] = refusals[event?.fields["why"] ?? ""] ?? ["is refused", "correct what the line names"];
+    const [fault, remedy] = movedNode(event) ??
+      refusals[event?.fields["why"] ?? ""] ?? ["is refused", "correct what the line names"];
     return {
       clause: `it ${fault}`,
       what: `${member.name} ${fault}`,

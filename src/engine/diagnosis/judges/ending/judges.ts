@@ -1,6 +1,7 @@
 import type { Judge } from "../../finding.js";
 import { tooManyFiles } from "../peers/warned.js";
 import { addressNotLocal } from "./address-not-local.js";
+import { aheadOfPeers } from "./ahead-of-peers.js";
 import { allDataLost } from "./all-data-lost.js";
 import { binaryTooOld } from "./binary-too-old.js";
 import { clusterIdMismatch } from "./cluster-id-mismatch.js";
@@ -111,6 +112,7 @@ export const endingJudges: readonly Judge[] = [
   unitBroken,
   variableUnset,
   dataInconsistent,
+  aheadOfPeers,
   clusterIdMismatch,
   outOfMemory,
   databaseLocked,

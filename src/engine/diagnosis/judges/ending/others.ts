@@ -6,6 +6,8 @@ import { quorumOf } from "../../../observe/quorum.js";
 import { copyOf } from "../../copies-in.js";
 import { areAllKnown, votersIn } from "../../members/list-in-evidence.js";
 import { statesIn } from "../../members/wreck-in-evidence.js";
+import { eventsOf, isFollowedBy, lastEvent } from "../log-events.js";
+import { newBeginning } from "./beginnings.js";
 import { rosterOf } from "../peers/roster.js";
 import { initialMembers } from "../../../../cluster-file/flags/initial-cluster.js";
 
@@ -29,7 +31,7 @@ export function survivorIn(evidence: ClusterEvidence, lost?: MemberEvidence): st
 
 export function othersOf(evidence: ClusterEvidence, member: MemberEvidence): Others {
   const voters = votersIn(evidence);
-  if (voters === 1) return "none";
+  if (voters === 1 || (voters === undefined && hasRunAlone(evidence, member))) return "none";
   if (ledMembers(evidence, member).length > 0) return "quorum";
   const members = statesIn(evidence);
   if (areAllKnown(evidence) && members.length > 1 && members.every(hasLostCopy)) return "none";
@@ -39,6 +41,21 @@ export function othersOf(evidence: ClusterEvidence, member: MemberEvidence): Oth
     api?.state === "serving" || (api?.state === "silent" && api.kind !== "tls");
   const asked = evidence.members.filter((other) => other !== member && isAsked(other));
   return voters - 1 - asked.length < quorumOf(voters) ? "no-quorum" : "unknown";
+}
+
+const signsOfPeers = ["vote-request", "peer-added", "peer-active", "dial-failed", "cluster-id-mismatch"];
+
+/**
+ * Its log, which is all that was read, has a start as the only member, a lead of its own, and no peer since. Only the
+ * lead shows that it had read all changes of the member list. One that has lost its data may have founded itself anew.
+ */
+function hasRunAlone({ members, verdict }: ClusterEvidence, member: MemberEvidence): boolean {
+  const start = lastEvent(member, "single-node");
+  if (start === undefined || members.length > 1 || verdict !== undefined || member.log?.isLive !== false) return false;
+  const hasPeers = eventsOf(member, ...signsOfPeers).some(
+    ({ run, fields }) => run >= start.run && (member.id === undefined || fields["peer"] !== member.id),
+  );
+  return !hasPeers && newBeginning(member) === undefined && isFollowedBy(member, start, "became-leader", "ready");
 }
 
 /** Whether too few of the voters have sound data for a quorum, whichever of them are brought back. */

@@ -108,8 +108,10 @@ const reportMs = 5_000;
 function atLimit(evidence: ClusterEvidence, member: MemberEvidence): Found[] {
   const limit = eventsOfLastRun(member, "memory-limit").at(-1);
   if (limit === undefined || isServing(member) || lastingEnd(member) !== undefined) return [];
-  if (isFollowedBy(member, limit, "process-killed", "ready") || (ageMs(evidence, member, limit) ?? 0) > reportMs)
-    return [];
+  if (isFollowedBy(member, limit, "process-killed", "ready")) return [];
+  // It stands below lines that are later, so it is from another log, or by another clock.
+  const isPasted = (limit.last ?? Infinity) < (member.log?.from ?? 0);
+  if (!isPasted && (ageMs(evidence, member, limit) ?? 0) > reportMs) return [];
   const { clause: _, ...reason } = reasonOf(member, startOf(member));
   return [
     {
@@ -118,6 +120,11 @@ function atLimit(evidence: ClusterEvidence, member: MemberEvidence): Found[] {
       ...spanOf([limit]),
       certainty: "likely",
       evidence: [`log of ${member.name}: ${shortened(limit.text)}`, "the log ends there"],
+      ...(isPasted && {
+        certainty: "possible",
+        what: `${member.name} was OOM-killed at the memory limit of its container`,
+        test: "the kernel's line has an earlier time than etcd's; see whether docker inspect, or its pod, has OOMKilled",
+      }),
     },
   ];
 }

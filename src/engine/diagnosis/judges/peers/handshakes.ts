@@ -14,6 +14,7 @@ import {
   secondsIn,
   spanOf,
 } from "../log-events.js";
+import { closerFault } from "../tls/closer-fault.js";
 import { mayBeOfQuorate } from "../tls/own-handshakes.js";
 import { isLinked, lastingLinks, linkLine } from "./failed-links.js";
 import { listenersOf, unheardPart } from "./listeners.js";
@@ -202,9 +203,10 @@ export const handshakesRejected: Judge = {
     const first = all.find(({ rejected }) => !mayBeOfExpiry(rejected)) ?? all[0];
     const isNamed = rejections(evidence, "unnamed").length > 0 && lastingLinks(evidence, "closed").length > 0;
     if (isNamed || first === undefined) return [];
-    const { rejected, fault, remedy } = first;
+    const { rejected } = first;
+    const { fault, remedy, test } = closerFault(rejected.member, rejected.last) ?? { ...first, test: undefined };
     const what = `the other side, at ${rejected.last.fields["source"]}, cannot connect: ${fault}`;
-    return [{ ...findingOf(evidence, rejected), what, remedies: [byHand`${remedy}`] }];
+    return [{ ...findingOf(evidence, rejected), what, test, remedies: [byHand`${remedy}`] }];
   },
 };
 

@@ -1,5 +1,6 @@
 import type { Judge } from "../../finding.js";
 import { peerBacklog, snapshotRefused } from "../peers/warned.js";
+import { briefDelays } from "./brief-delays.js";
 import { clockDrift } from "./clock-drift.js";
 import { defragmenting } from "./defragmenting.js";
 import { largeReads } from "./large-reads.js";
@@ -31,6 +32,7 @@ export const slowJudges: readonly Judge[] = [
   snapshotRefused,
   writesTimeOut,
   handshakesStall,
+  briefDelays,
   longCompaction,
   leakedConnections,
   leakedWatches,

@@ -26,7 +26,8 @@ const isComplaint = (member: MemberEvidence, events: readonly LogEvent[]): boole
 /** What the findings of all these causes share. A finding that has measured the cause takes their place. */
 export function lateLeader(evidence: ClusterEvidence, member: MemberEvidence): Suspicion | undefined {
   const events = eventsOf(member, "late-heartbeat");
-  const episode = latestEpisode(events, ({ seconds }) => seconds >= 10 || isComplaint(member, events));
+  // etcd logs one only after twice the interval, so even a small excess is a long pause.
+  const episode = latestEpisode(events, ({ seconds }) => seconds >= 10 || isExcerptOf(member, events));
   if (episode === undefined) return undefined;
   const { name } = member;
   return {
@@ -34,7 +35,9 @@ export function lateLeader(evidence: ClusterEvidence, member: MemberEvidence): S
     symptom: `requests are slow: the leader, ${name}, sends its heartbeats late`,
     impact: "slow",
     certainty: "possible",
-    evidence: [`${name} logged ${episode.count} late heartbeats, up to ${msText(episode.longestMs)} late`],
+    evidence: [
+      `${name} logged ${episode.count} late ${episode.count === 1 ? "heartbeat" : "heartbeats"}, up to ${msText(episode.longestMs)} late`,
+    ],
     test,
     restoreIsUseless: true,
     ...timesOf(evidence, member, episode, isQuickNow(member)),

@@ -55,6 +55,25 @@ export const writesTimeOut: Judge = {
 
 const stalled = /TLS handshake timeout|^read tcp \S+:2380->\S+: i\/o timeout/;
 
+const isStall = ({ fields }: LogEvent): boolean => stalled.test(fields["error"] ?? "");
+const stallsIn = (member: MemberEvidence, kind: string): LogEvent[] => eventsOfLastRun(member, kind).filter(isStall);
+const peersIn = (events: readonly LogEvent[]): string[] => [
+  ...new Set(events.map(({ fields }) => fields["peer"] ?? fields["source"] ?? "")),
+];
+
+/**
+ * A caller that gives up first leaves only EOF. So does every probe of the port, and therefore EOF counts only where
+ * some caller has both kinds of line.
+ */
+function withAbandoned(member: MemberEvidence): LogEvent[] {
+  const isAbandoned = ({ fields }: LogEvent): boolean =>
+    fields["reason"] === "closed" && fields["port"] !== "client" && !/^127\.|^::1$/.test(fields["source"] ?? "");
+  const rejections = eventsOfLastRun(member, "rejected");
+  const stalling = peersIn(rejections.filter(isStall));
+  const hasBoth = peersIn(rejections.filter(isAbandoned)).some((peer) => stalling.includes(peer));
+  return hasBoth ? rejections.filter((event) => isStall(event) || isAbandoned(event)) : [];
+}
+
 export const handshakesStall: Judge = {
   id: "handshakes-stall",
   texts: ["TLS handshake timeout", "rejected connection", "i/o timeout"],
@@ -63,15 +82,13 @@ export const handshakesStall: Judge = {
   judge(evidence) {
     const member = onlyLog(evidence);
     if (member === undefined) return [];
-    const stalls = (kind: string): LogEvent[] =>
-      eventsOfLastRun(member, kind).filter(({ fields }) => stalled.test(fields["error"] ?? ""));
-    const peersIn = (events: readonly LogEvent[]): string[] => [
-      ...new Set(events.map(({ fields }) => fields["peer"] ?? fields["source"] ?? "")),
-    ];
     // A dial names its peer by the ID, and a rejection by the address, so only one kind can be counted.
-    const events = [stalls("dial-failed"), stalls("rejected")].find((some) => peersIn(some).length > 1);
+    const events = [stallsIn(member, "dial-failed"), stallsIn(member, "rejected"), withAbandoned(member)].find(
+      (some) => peersIn(some).length > 1,
+    );
     if (events === undefined || !isComplaint(evidence, member, events)) return [];
     const { name } = member;
+    const stalls = events.filter(isStall);
     return [
       {
         ...spanOf(events),
@@ -81,7 +98,7 @@ export const handshakesStall: Judge = {
         certainty: "possible",
         what: `the host of ${name} lacks memory or CPU, or its network drops large packets`,
         test: "see its host's memory and load; if `ping -M do -s 1472 PEER` gets no answer, large packets are dropped",
-        evidence: [`log of ${name} (${linesIn(events)}×): ${events.at(-1)?.fields["error"]}`],
+        evidence: [`log of ${name} (${linesIn(stalls)}×): ${stalls.at(-1)?.fields["error"]}`],
         remedies: [byHand`free memory and CPU on the host of ${name}, or lift its limits; otherwise correct the MTU`],
         restoreIsUseless: true,
         explains: [{ id: "peer-hangs-up" }, { id: "waits-for-quorum" }],

@@ -26,7 +26,16 @@ export const lacksCpu = (evidence: ClusterEvidence, member: MemberEvidence): boo
 
 type Reason = Pick<Finding, "what" | "certainty" | "evidence" | "remedies" | "test">;
 
-const anyRemedy = (name: string): Remedy => byHand`lift the CPU limit of ${name}, or move other work off its host`;
+/** Only a host that was read tells whether there is a limit. */
+function anyRemedy(member: MemberEvidence): Remedy {
+  const { name } = member;
+  const limits = hostOf(member)?.limits;
+  if (limits === undefined)
+    return byHand`move other work off the host of ${name}, and lift its CPU limit if it has one`;
+  return limits.cpuCores === undefined
+    ? byHand`move other work off the host of ${name}, or give it more cores`
+    : byHand`lift the CPU limit of ${name}, or move other work off its host`;
+}
 
 function measured(evidence: ClusterEvidence, member: MemberEvidence): Found | undefined {
   const reads = readsOf(member);
@@ -116,8 +125,11 @@ function reasonInMetrics(member: MemberEvidence): Reason {
     what: `${name} may have too little CPU`,
     certainty: "possible",
     evidence: used === undefined ? [] : [`it gets ${percentText(used)} of a core`],
-    remedies: [anyRemedy(name)],
-    test: "run doctor with its host (--ssh): look for throttling and steal time; else the way to it loses packets",
+    remedies: [anyRemedy(member)],
+    test:
+      hostOf(member) === undefined
+        ? "run doctor with its host (--ssh): look for throttling and steal time; else the way to it loses packets"
+        : "watch the load of its host while it is slow; if that is low, the way to it loses packets",
   };
 }
 
@@ -125,5 +137,10 @@ function suspected(evidence: ClusterEvidence, member: MemberEvidence): Found | u
   const suspicion = lateLeader(evidence, member) ?? slowLog(evidence, member);
   if (suspicion === undefined || slowDisks(evidence).some((disk) => disk.member === member)) return undefined;
   const { name } = member;
-  return { ...suspicion, what: `${name} may have too little CPU`, remedies: [anyRemedy(name)], explains: someWaiting };
+  return {
+    ...suspicion,
+    what: `${name} may have too little CPU`,
+    remedies: [anyRemedy(member)],
+    explains: someWaiting,
+  };
 }

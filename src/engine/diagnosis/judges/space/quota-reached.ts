@@ -1,5 +1,8 @@
-import { byHand } from "../../../../base/errors/advice.js";
-import type { Judge } from "../../finding.js";
+import { byHand, namesText, onlyIf, otherwise } from "../../../../base/errors/advice.js";
+import { size } from "../../../../base/files/size-text.js";
+import type { MemberEvidence } from "../../evidence/cluster-evidence.js";
+import type { LogEvent } from "../../evidence/log-evidence.js";
+import type { Found, Judge } from "../../finding.js";
 import { eventsOf, isFollowedBy, spanOf } from "../log-events.js";
 import { databasesOf, raisersOf } from "./fullness.js";
 import { spaceExceeded } from "./wording.js";
@@ -34,7 +37,27 @@ export const quotaReached: Judge = {
         restoreIsUseless: true,
         isPast: isPast || undefined,
         ...spanOf(events),
+        ...(!isPast && raisedByOthers(member, last)),
       },
     ];
   },
 };
+
+/** A file below this is far from every quota that people set. */
+const smallBytes = 256 * 2 ** 20;
+
+/** Members have the same keys. So where this one's file is small, there is little for a compaction to free. */
+function raisedByOthers({ id, name }: MemberEvidence, { fields }: LogEvent): Partial<Found> | undefined {
+  const raisers: readonly string[] = fields["raisers"]?.match(/\w+/g) ?? [];
+  const bytes = Number(fields["bytes"]);
+  if (id === undefined || raisers.length === 0 || raisers.includes(id) || !(bytes < smallBytes)) return undefined;
+  const raiser = `the member ${namesText(raisers)}`;
+  return {
+    what: `the alarm is that of ${raiser}, and stays armed also while that is down or gone; the database of ${name} has only ${size(bytes)}`,
+    test: `see whether ${raiser} runs, and how large its database is`,
+    remedies: [
+      onlyIf(`${raiser} runs, and its database is full`, { kind: "recover-space" }),
+      otherwise({ kind: "disarm-alarms" }),
+    ],
+  };
+}

@@ -7,6 +7,7 @@ import { harmless } from "../lines/readable.js";
 const errors: Readonly<Record<ClientErrorKind, RegExp>> = {
   space: /(?:mvcc: )?database space exceeded|alarm:NOSPACE/,
   corrupt: /etcdserver: corrupt cluster|alarm:CORRUPT/,
+  "other-cluster": /[Ee]tcd cluster ID mismatch/,
   "too-large": /etcdserver: request is too large|message larger than max \(\d+ vs\. \d+\)|too many operations in txn/,
   expired: /certificate has expired(?: or is not yet valid)?|tls: expired certificate|certificate expired/,
   authority: /certificate signed by unknown authority|CERTIFICATE_VERIFY_FAILED|unknown certificate authority/,
@@ -43,7 +44,7 @@ const errors: Readonly<Record<ClientErrorKind, RegExp>> = {
   deadline:
     /context deadline exceeded|DeadlineExceeded|Read timed out|No more machines in the cluster|has no healthy etcd endpoint|cluster is unavailable or misconfigured|\[-\]etcd failed|Failed to get list of machines/,
   unknown:
-    /^(?:[EF]\d{4} |ERRO|FATA)|level=(?:error|fatal)|"level":"(?:error|fatal)"|\bERROR\b|service\[etcd\]\(Failed\)|Health check failed/,
+    /^(?:[EF]\d{4} |ERRO|FATA)|level=(?:error|fatal)|"level":"(?:error|fatal)"|\bERROR\b|\[FATAL\]|service\[etcd\]\(Failed\)|Health check failed/,
 };
 
 const kinds = Object.keys(errors) as ClientErrorKind[];
@@ -62,6 +63,7 @@ const programs: readonly (readonly [string, RegExp])[] = [
   ["kubeadm", /\bkubeadm (?:init|join|upgrade|reset)\b|\[check-etcd\]|error execution phase/],
   ["Patroni", /\b[Pp]atroni\b|Failed to get list of machines|Lock owner: |Request to server http/],
   ["Milvus", /\b[Mm]ilvus\b|rootcoord|datacoord|querycoord|session_util\.go/],
+  ["PD", /\bpd-server\b|Placement Driver|\["run server failed"\]/],
   ["APISIX", /\b(?:apisix|APISIX)\b(?!-etcd)|config_etcd\.lua/],
   ["Calico", /\b[Cc]alico|\bfelix\b/],
   ["Cilium", /\b[Cc]ilium\b|subsys=(?:kvstore|etcd)/],

@@ -162,7 +162,7 @@ export class Sorter {
     const own = this.strands.get(key);
     const isOwn = mayBeEtcds(line) || own?.current.isEtcd === true || embedding.test(line.program ?? "");
     if (!isOwn && line.program !== undefined && !supervising.test(line.program)) return undefined;
-    const known = isOwn ? own : (this.latest.get(origin) ?? own);
+    const known = isOwn ? own : (this.supervisedAt(origin, line) ?? own);
     if (known !== undefined) return known;
     const place = origin === "" ? this.file : shortened(origin);
     const { pod, container } = this.heading?.origin ?? {};
@@ -174,6 +174,14 @@ export class Sorter {
     if (this.strands.size >= mostStrands) this.closeStrand(this.idlest());
     this.strands.set(key, strand);
     return strand;
+  }
+
+  /** People paste lines of the kernel or of systemd, which name their host, below a log of etcd that names none. */
+  private supervisedAt(origin: string, { program }: ParsedLine): Strand | undefined {
+    const ofOrigin = this.latest.get(origin);
+    const bare = this.latest.get("");
+    const isBelow = (program === "kernel" || program === "systemd") && bare?.current.hasEtcdLine === true;
+    return isBelow && ofOrigin?.current.isEtcd !== true ? bare : ofOrigin;
   }
 
   private newPiece({ place, label }: Pick<Strand, "place" | "label">): Piece {

@@ -1,6 +1,7 @@
 /** The only parser of etcd's log lines: JSON, zap's console format, the plain text of 3.0 to 3.4, and Bitnami's. */
 import { jsonIn } from "../../../../../base/files/json.js";
 import type { LogLine } from "../pattern.js";
+import { fieldsInBrackets } from "./brackets.js";
 import { fieldsOfCutJson } from "./cut-json.js";
 import { unwrap, type Envelope } from "./envelope.js";
 import { epochStamp, stampOf, zoneOffsetMs, type Stamp } from "./times.js";
@@ -93,7 +94,12 @@ export function parseBody(whole: Envelope): ParsedLine {
   const inner = withoutK0s(body);
   if (inner !== undefined) return parseBody({ ...envelope, body: inner, program: "etcd" });
   if (envelope.isLost === true || binary.test(body)) return unformatted(envelope, "broken");
-  const line = foreignLine(envelope) ?? textLine(envelope) ?? consoleLine(envelope) ?? innerJson(envelope);
+  const line =
+    bracketedLine(envelope) ??
+    foreignLine(envelope) ??
+    textLine(envelope) ??
+    consoleLine(envelope) ??
+    innerJson(envelope);
   if (line !== undefined) return line.format === "text" ? markedIfCut(line) : line;
   if (indentedJson.test(body)) return unformatted(envelope, "broken");
   if (stackLine.test(body.slice(0, 500))) return unformatted(envelope, "stack");
@@ -168,6 +174,11 @@ function recordLine(envelope: Envelope, fields: LogLine["fields"]): ParsedLine {
     (level !== "info" && typeof caller === "string" && clientCaller.test(caller) && !caller.startsWith("v3rpc/"));
   const word = typeof level === "string" ? level.slice(0, 10) : "";
   return lineOf(envelope, isClients ? "foreign" : "json", stamp, word, msg, fields);
+}
+
+function bracketedLine(envelope: Envelope): ParsedLine | undefined {
+  const fields = fieldsInBrackets(envelope.body);
+  return fields && recordLine(envelope, fields);
 }
 
 function foreignLine(envelope: Envelope): ParsedLine | undefined {

@@ -66,5 +66,15 @@ export const endingPatterns: readonly LogPattern[] = [
     read: ({ level }) => (level === "error" ? {} : undefined),
   },
   { kind: "hash-differs", texts: ["same compact revision then hashes must match"], label: "found different hashes" },
+  {
+    kind: "peer-lacks-revision",
+    texts: ["failed hash kv request", "cannot check the hash of peer"],
+    read: (line) => {
+      const peer = fieldOf(line, "remote-peer-endpoint") || /peer\((.*?)\)/.exec(line.message)?.[1];
+      const isBehind = /future revision|peer is lagging behind/.test(textOf(line));
+      return isBehind && peer !== undefined ? { subject: peer, fields: { peer } } : undefined;
+    },
+  },
+  { kind: "hash-check-at-start", texts: ["initial corruption check"] },
   { kind: "corrupt-disarmed", texts: ["alarm disarmed"], label: "alarm CORRUPT disarmed", read: ifCorrupt },
 ];

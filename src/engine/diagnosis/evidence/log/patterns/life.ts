@@ -86,7 +86,11 @@ export const lifePatterns: readonly LogPattern[] = [
   {
     kind: "vote-request",
     texts: ["Vote request to ", "sent vote request to "],
-    read: groups(/[Vv]ote request to (?<peer>[\da-f]{1,16})/, "peer"),
+    read: (line) => {
+      const facts = groups(/[Vv]ote request to (?<peer>[\da-f]{1,16})/, "peer")(line);
+      const logTerm = /\[logterm: (\d+),/.exec(line.message)?.[1];
+      return facts === undefined || logTerm === undefined ? facts : { ...facts, fields: { ...facts.fields, logTerm } };
+    },
   },
   {
     kind: "campaign",

@@ -12,6 +12,14 @@ export const ifUnhealthyFor =
       ? {}
       : undefined;
 
+/** `raisers` are the IDs of the members whose alarms are armed, and `bytes` is the size of this member's own file. */
+function statusOfK3s({ message }: LogLine): LineFacts {
+  const alarms = [...message.matchAll(/memberID:(\d{1,20}) +alarm:NOSPACE/g)];
+  const raisers = alarms.map(([, id = "0"]) => BigInt(id).toString(16)).join(" ");
+  const bytes = /using \d+ of (\d+) bytes/.exec(message)?.[1];
+  return { fields: { raisers, ...(bytes !== undefined && { bytes }) } };
+}
+
 export const healthTexts: readonly string[] = ["/health ", "Health check error"];
 
 export const spacePatterns: readonly LogPattern[] = [
@@ -33,7 +41,7 @@ export const spacePatterns: readonly LogPattern[] = [
     isOfOthers: true,
   },
   // k3s quotes the errors of the member's status.
-  { kind: "space-alarm", texts: ["alarm:NOSPACE ]"], isOfOthers: true },
+  { kind: "space-alarm", texts: ["alarm:NOSPACE ]"], isOfOthers: true, read: statusOfK3s },
   { kind: "space-alarm", texts: healthTexts, read: ifUnhealthyFor("NOSPACE") },
   {
     kind: "space-disarmed",

@@ -23,6 +23,16 @@ function failedStepIn(message: string): string {
   return /Failed at step ([A-Z_]+)/.exec(message)?.[1] ?? "";
 }
 
+/** From "Found [NAME=URL …], expect: NAME=ADDRESS". A name that is not listed gives no `listed`. */
+function addressesOfK3s(message: string): Record<string, string> {
+  const [, list, name, own] = /Found \[([^\]]*)\], expect: ([^\s=]+)=(\S+)/.exec(message) ?? [];
+  if (list === undefined || own === undefined) return {};
+  const hostOf = (url: string): string => url.replace(/^https?:\/\/(.*):\d+$/, "$1");
+  const members = list.split(" ").map((member) => member.split("="));
+  const listed = members.find(([one]) => one === name)?.[1];
+  return { servers: String(members.length), own: hostOf(own), ...(listed !== undefined && { listed: hostOf(listed) }) };
+}
+
 /** With these, systemd's child ends before it has run the program (`systemd-analyze exit-status`). */
 const setUpStatuses = `200/CHDIR 201/NICE 202/FDS 203/EXEC 204/MEMORY 205/LIMITS 206/OOM_ADJUST 207/SIGNAL_MASK
   208/STDIN 209/STDOUT 210/CHROOT 211/IOPRIO 212/TIMERSLACK 213/SECUREBITS 214/SETSCHEDULER
@@ -106,7 +116,7 @@ export const supervisorEndings: readonly LogPattern[] = [
     read: ({ message }) => {
       const [why = ""] =
         /different token|duplicate node|newer than|cluster-reset flag|not a member/.exec(message) ?? [];
-      return { fields: { why } };
+      return { fields: { why, ...addressesOfK3s(message) } };
     },
   },
   {

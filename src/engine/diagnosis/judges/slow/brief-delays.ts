@@ -1,0 +1,46 @@
+import { byHand, onlyIf, otherwise } from "../../../../base/errors/advice.js";
+import type { Found, Judge } from "../../finding.js";
+import { showWriters } from "../host-commands.js";
+import { eventsOf, isExcerptOf, linesIn, spanOf } from "../log-events.js";
+import { msText } from "./figures.js";
+import { lateLeader, slowLog } from "./late-leader.js";
+
+/** Healthy members log the same, so it is no fault. But whoever has cut these lines out wants to know what they mean. */
+export const briefDelays: Judge = {
+  id: "brief-delays",
+  texts: ["apply request took too long"],
+  cause:
+    "an excerpt ends with a few requests that took a little too long, which proves no fault; a slow disk is likeliest",
+  remedy: "time the syncs of its disk",
+  judge: (evidence) =>
+    evidence.members.flatMap((member): Found[] => {
+      const events = eventsOf(member, "slow-request");
+      const isJudged = (lateLeader(evidence, member) ?? slowLog(evidence, member)) !== undefined;
+      const hasOtherSigns = eventsOf(member, "slow-sync", "large-read", "warning", "error", "fatal").length > 0;
+      if (!isExcerptOf(member, events) || isJudged || hasOtherSigns) return [];
+      const { name } = member;
+      const count = linesIn(events);
+      const longestMs = Math.max(...events.map((event) => event.longestMs ?? 0));
+      return [
+        {
+          ...spanOf(events),
+          members: [name],
+          symptom: `a few requests at ${name} were slow`,
+          impact: "note",
+          certainty: "possible",
+          what: `the disk of ${name} may be slow, as network storage often is; healthy members log such delays now and then`,
+          evidence: [
+            `${name} logged ${count} slow ${count === 1 ? "request" : "requests"}, of up to ${msText(longestMs)}`,
+          ],
+          test: "run doctor with --endpoints while it is slow: a disk shows in the time of syncs, a CPU in every request",
+          remedies: [
+            onlyIf(
+              "its syncs are slow",
+              byHand`move its data to a faster disk, or stop the other writers on this one, which ${showWriters} lists`,
+            ),
+            otherwise(byHand`see whether it gets enough CPU`),
+          ],
+        },
+      ];
+    }),
+};
