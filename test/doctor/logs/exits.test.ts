@@ -71,10 +71,10 @@ test.each([
   ["no space left on device", "disk-full"],
   ["input/output error", "disk-failing"],
   ["too many open files", "too-many-files"],
-])("every exit that passes on an error of the system has its cause: %s", async (error, id) => {
+])("every exit that passes on an error of the system has its cause: %s", async (words, id) => {
   const passing = quoted.filter(({ exit }) => "error" in exit.fields && ["fatal", "panic"].includes(exit.form));
   const causes = await Promise.all(
-    passing.map(async ({ exit }) => (await firstOf(logOf({ ...exit, fields: { error: `write /d/f: ${error}` } })))?.id),
+    passing.map(async ({ exit }) => (await firstOf(logOf({ ...exit, fields: { error: `write /d/f: ${words}` } })))?.id),
   );
   expect(new Set(causes)).toEqual(new Set([id]));
 });
