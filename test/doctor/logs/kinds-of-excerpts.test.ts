@@ -126,14 +126,10 @@ test.each([
   });
 });
 
-test("one late heartbeat is the complaint of an excerpt, and no fault in a whole log", async () => {
-  const late = line(9, "warn", "leader failed to send out heartbeat on time", { "exceeded-duration": "20ms" });
-  expect(await firstOf(late)).toMatchObject({ id: "slow-disk", certainty: "possible" });
-  expect(await firstOf(started + late)).toBeUndefined();
-});
-
-test("a brief delay in an excerpt is no fault, and has a note with a test", async () => {
-  const slow = line(9, "warn", "apply request took too long", { took: "130ms" });
+test.each([
+  line(9, "warn", "apply request took too long", { took: "130ms" }),
+  line(9, "warn", "leader failed to send out heartbeat on time", { "exceeded-duration": "20ms" }),
+])("a brief delay in an excerpt is no fault, and has a note with a test: %#", async (slow) => {
   expect(await answerTo(slow)).toMatchObject({
     findings: [],
     notes: [{ id: "brief-delays", test: expect.stringContaining("--endpoints") }],

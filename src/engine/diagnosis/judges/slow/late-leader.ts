@@ -26,8 +26,7 @@ const isComplaint = (member: MemberEvidence, events: readonly LogEvent[]): boole
 /** What the findings of all these causes share. A finding that has measured the cause takes their place. */
 export function lateLeader(evidence: ClusterEvidence, member: MemberEvidence): Suspicion | undefined {
   const events = eventsOf(member, "late-heartbeat");
-  // etcd logs one only after twice the interval, so even a small excess is a long pause.
-  const episode = latestEpisode(events, ({ seconds }) => seconds >= 10 || isExcerptOf(member, events));
+  const episode = latestEpisode(events, ({ seconds }) => seconds >= 10 || isComplaint(member, events));
   if (episode === undefined) return undefined;
   const { name } = member;
   return {
