@@ -11,6 +11,8 @@ export function whyUnshared({ obstacle }: WorkloadMember): string {
   switch (obstacle?.kind) {
     case "moved":
       return obstacle.what;
+    case "shared-service":
+      return `Swarm cannot stop one task of the service ${obstacle.service} alone`;
     case "unknown":
       return "neither its settings nor its log show the directory";
     case "no-volume":

@@ -44,6 +44,8 @@ export function specOfWorkload(connection: Connection, workload: Workload, recor
 
 function remediesFor({ obstacle }: WorkloadMember, { members }: Workload): Remedy[] {
   if (obstacle?.kind === "moved") return [byHand`${afterMove}`, { kind: "repeat" }];
+  if (obstacle?.kind === "shared-service")
+    return [onlyIf("a member has failed", printedSteps), onlyIf("you want to restore a backup", { kind: "restore" })];
   const unsafe = members.filter((member) => unsafeDataOf(member) !== undefined).map(({ name }) => name);
   if (obstacle?.kind === "no-volume")
     return [

@@ -3,6 +3,7 @@ import type { ComposeProject, ProjectPlace } from "./compose-project.js";
 import type { Password } from "./login.js";
 import type { HostSpec } from "./spec.js";
 import type { OwnersStart } from "./start-script.js";
+import type { SwarmTask } from "./swarm-task.js";
 import type { UnsafeData } from "./unsafe-data.js";
 
 export interface Workload {
@@ -78,6 +79,8 @@ export type DataObstacle =
   | { readonly kind: "no-volume"; readonly unsafeData: UnsafeData }
   /** It is on a volume that no helper can share. */
   | { readonly kind: "unshared" }
+  /** It is one of several tasks of a service, which Swarm stops only together. */
+  | { readonly kind: "shared-service"; readonly service: string }
   /** Its next start would use another directory. `what` is a clause that names both. */
   | { readonly kind: "moved"; readonly what: string };
 
@@ -124,7 +127,9 @@ export interface KubectlAccess {
 export interface EnginePlace {
   readonly kind: "engine";
   readonly engine: EngineAccess;
+  /** For a task of Swarm, the lasting name of its containers. */
   readonly container: string;
+  readonly task?: SwarmTask | undefined;
   /** Its service in a project of Compose. */
   readonly service?: string | undefined;
   /** Absent unless its labels name the files. */
@@ -143,7 +148,7 @@ export interface EngineAccess {
 export interface WorkloadRequest extends KubectlAccess {
   /** NAMESPACE or NAMESPACE/NAME. With "", the context's namespace is searched, and then all others. */
   readonly kube?: string | undefined;
-  /** Each is a container or a project of Compose: NAME, or HOST/NAME for one that is reached with ssh. */
+  /** Each is a container, a project of Compose, or a stack or service of Swarm: NAME, or HOST/NAME for one that is reached with ssh. */
   readonly container?: readonly string[] | undefined;
   /** Default: busybox:1.37. */
   readonly helperImage?: string | undefined;

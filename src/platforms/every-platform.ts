@@ -12,6 +12,7 @@ import type { Platform } from "./platform.js";
 import { k3s, rke2 } from "./rancher/platform.js";
 import type { Site } from "./site.js";
 import { statefulSet } from "./statefulset/platform.js";
+import { swarm } from "./swarm/platform.js";
 import { systemd } from "./systemd/platform.js";
 import { talos } from "./talos/platform.js";
 
@@ -27,6 +28,7 @@ export const everyPlatform: readonly Platform[] = [
   ofContainers(bitnamiChart),
   ofContainers(bitnamiContainer),
   ofContainers(statefulSet),
+  ofContainers(swarm),
   ofContainers(compose),
   ofContainers(docker),
   systemd,

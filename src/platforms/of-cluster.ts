@@ -53,9 +53,10 @@ const onMachine = ({ name, unit }: MachineMember): SiteMember => ({ name, etcdNa
 export function originAt(place: ContainerPlace): Origin {
   if (place.kind === "pod")
     return { isFromRuntime: true, pod: place.pod, namespace: place.namespace, wrappers: ["kubectl"] };
-  const { container, service, project, user, engine } = place;
+  const { service, project, task, user, engine } = place;
+  const container = task?.container ?? place.container;
   const wrappers = [service ? "compose" : "docker"];
-  return { isFromRuntime: true, container, service, project, user, engine: engine.program, wrappers };
+  return { isFromRuntime: true, container, service, project, task, user, engine: engine.program, wrappers };
 }
 
 export function issuerOf(cluster: Connection): Site["issuer"] {

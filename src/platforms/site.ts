@@ -1,6 +1,7 @@
 /** What a platform knows of a cluster when it advises: the real names, IDs and paths. */
 import type { Sudo } from "../base/errors/remedy.js";
 import type { ComposeProject } from "../cluster-file/compose-project.js";
+import type { SwarmTask } from "../cluster-file/swarm-task.js";
 import type { UnsafeData } from "../cluster-file/unsafe-data.js";
 
 export interface Site {
@@ -85,6 +86,7 @@ export interface Origin {
   readonly engine?: "docker" | "podman" | undefined;
   readonly service?: string | undefined;
   readonly project?: ComposeProject | undefined;
+  readonly task?: SwarmTask | undefined;
   /** The command that prints how it is started. */
   readonly showCommand?: string | undefined;
 }

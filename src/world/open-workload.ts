@@ -28,7 +28,7 @@ export interface OpenedWorkload {
 
 /** Milliseconds to wait for the ways to the client ports. Requests have shorter deadlines, which these would use up. */
 const openingMs = 15_000;
-/** A relay is a pod, whose image may have to be pulled. */
+/** A relay is a helper, whose image may have to be pulled. */
 const relayOpeningMs = 120_000;
 
 /** @throws QuorateError E_CONTAINER_DENIED when the ports may not be reached */
@@ -38,10 +38,10 @@ export async function openWorkload(workload: Workload, login: Login | undefined)
   const close = async (): Promise<void> => void (await Promise.all([...opened.values()].map((one) => one.close())));
   const containers = containersOf(workload, opened);
   const opening = workload.members.map(({ name, client }) => containers.of(name).routeTo(client.port, true));
-  const needsRelay = workload.members.some(
-    (one) => one.place.kind === "pod" && podRouteTo(one, one.client.port) === "relay",
+  const mayNeedRelay = workload.members.some(
+    (one) => one.place.kind === "engine" || podRouteTo(one, one.client.port) === "relay",
   );
-  const outcomes = await within(needsRelay ? relayOpeningMs : openingMs, Promise.allSettled(opening), []);
+  const outcomes = await within(mayNeedRelay ? relayOpeningMs : openingMs, Promise.allSettled(opening), []);
   const reasons = outcomes.flatMap((outcome): unknown[] => (outcome.status === "rejected" ? [outcome.reason] : []));
   const denial = reasons.find((reason) => (reason as { code?: string }).code === "E_CONTAINER_DENIED");
   if (denial !== undefined) {

@@ -6,7 +6,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { Kubectl } from "../../src/adapters/host/places/container/pod/kubectl.js";
-import { Relay } from "../../src/adapters/host/places/container/pod/relay.js";
+import { helperPod } from "../../src/adapters/host/places/container/pod/volume-pod.js";
+import { Relay, relayRequest } from "../../src/adapters/host/places/container/relay.js";
 import { HelperShell } from "../../src/adapters/host/places/container/volume-shell.js";
 
 test("each connection to a relay gets its own nc, and only the bytes of its two ends", async () => {
@@ -19,7 +20,9 @@ test("each connection to a relay gets its own nc, and only the bytes of its two 
     writeFileSync(join(directory, name), `#!/bin/sh\n${text}\n`, { mode: 0o755 });
   const ready = vi.spyOn(HelperShell.prototype, "ready").mockResolvedValue();
   const kubectl = new Kubectl({}, "shop", { PATH: directory });
-  const relay = new Relay(kubectl, "etcd-0", "busybox", () => Promise.reject(new Error("no pod is created")));
+  const relay = new Relay(
+    helperPod(kubectl, "etcd-0", () => Promise.reject(new Error("no pod is created")), relayRequest("busybox")),
+  );
   onTestFinished(async () => {
     await relay.close();
     ready.mockRestore();

@@ -6,6 +6,8 @@ import { create } from "tar";
 import { expect, onTestFinished, test } from "vitest";
 import { searchEngines } from "../../src/adapters/host/places/container/engine/find.js";
 import { machineAt } from "../../src/adapters/host/places/container/engine/machine.js";
+import type { Inspected } from "../../src/adapters/host/places/container/engine/inspected.js";
+import { wayTo } from "../../src/adapters/host/places/container/engine/way.js";
 import { openContainers } from "../../src/adapters/host/places/container/open-containers.js";
 import { findWorkload } from "../../src/jobs/connect/workload/find-workload.js";
 import { isOther } from "../../src/world/strangers.js";
@@ -45,7 +47,35 @@ test.each([
   { flags: listening("127.0.0.1") },
   { flags: listening("0.0.0.0"), published: {} },
 ])("this machine's loopback does not stand in for that of the engine's: %j", async (container) => {
-  await expect(routeTo(container, remote)).rejects.toThrow("is on another machine");
+  // The script starts no relay.
+  await expect(routeTo(container, remote)).rejects.toThrow("there is no route to the container kv");
+});
+
+const inNetworks = (SandboxKey: string, ...networks: [IPAddress: string, Gateway: string][]): Inspected => ({
+  Name: "/kv",
+  State: { Status: "running" },
+  Config: { Image: "etcd" },
+  NetworkSettings: {
+    SandboxKey,
+    Networks: Object.fromEntries(networks.map(([IPAddress, Gateway]) => [IPAddress, { IPAddress, Gateway }])),
+  },
+});
+const ofRoot = "/var/run/docker/netns/1";
+const bridge: [string, string] = ["172.17.0.2", "172.17.0.1"];
+const overlay: [string, string] = ["10.0.1.4", ""];
+
+test.each<[string, Inspected, string | undefined, string]>([
+  ["a bridge", inNetworks(ofRoot, bridge), undefined, "machine 172.17.0.2"],
+  ["an overlay", inNetworks(ofRoot, overlay), undefined, "relay 127.0.0.1"],
+  ["an overlay, on its own address", inNetworks(ofRoot, overlay), "10.0.1.4", "relay 10.0.1.4"],
+  ["an overlay and a bridge", inNetworks(ofRoot, overlay, bridge), undefined, "machine 172.17.0.2"],
+  ["both, on the overlay's address", inNetworks(ofRoot, overlay, bridge), "10.0.1.4", "relay 10.0.1.4"],
+  ["a bridge of a virtual machine", inNetworks(ofRoot, ["172.18.0.2", "172.18.0.1"]), undefined, "relay 127.0.0.1"],
+  ["a rootless engine's bridge", inNetworks("/run/user/1000/docker/netns/1", bridge), undefined, "relay 127.0.0.1"],
+  ["no network", inNetworks(ofRoot), undefined, "relay 127.0.0.1"],
+])("a container in %s is dialled by whoever has a route", (_, inspected, host, expected) => {
+  const way = wayTo(inspected, { port: 2379, host }, { reach: "here", addresses: ["192.0.2.7", "172.17.0.1"] });
+  expect(`${way.from} ${way.host}`).toBe(expected);
 });
 
 test.each([

@@ -10,7 +10,7 @@ import type { LabHost } from "./host.js";
 import { busyboxImage, etcdImage, imageLoader } from "./images.js";
 import { createLab, tutorialHosts, type Lab } from "./lab.js";
 import { installQuorate } from "./operator-machine.js";
-import { Place, quoted, tlsPath, volumePath, type PlaceOptions } from "./place.js";
+import { Place, quoted, slowlyUntil, tlsPath, volumePath, type PlaceOptions } from "./place.js";
 
 export interface DockerOptions extends PlaceOptions {
   /** quorate runs on the operator's machine. */
@@ -19,6 +19,8 @@ export interface DockerOptions extends PlaceOptions {
   readonly publish?: boolean;
   /** Under Compose: etcd runs as this user, who owns the volumes. */
   readonly user?: string;
+  /** Under Compose: the members are only in an overlay network, to which their host has no route. */
+  readonly overlay?: boolean;
 }
 
 export interface DockerLab {
@@ -28,6 +30,8 @@ export interface DockerLab {
   compose(name: string, options?: DockerOptions): Promise<DockerPlace>;
   /** The member etcd-0 alone, by `docker run --name NAME`. */
   run(name: string, options?: Omit<DockerOptions, "members">): Promise<DockerPlace>;
+  /** A stack of Swarm with the services NAME_etcd-0 and so on, in an overlay network. */
+  stack(name: string, options?: DockerOptions): Promise<DockerPlace>;
   destroy(): Promise<void>;
 }
 
@@ -44,6 +48,13 @@ const withBridges = `set -e
   mount -o remount,bind,rw /proc/sys/net
   echo '{ "storage-driver": "vfs" }' >/etc/docker/daemon.json
   systemctl restart docker`;
+
+/** The kernel may lack IPVS, which the routing mesh needs. */
+const withSwarm = ({ address }: LabHost): string => `set -e
+  docker node ls >/dev/null 2>&1 && exit
+  docker swarm init --advertise-addr ${address} --listen-addr ${address}
+  echo y | docker network rm ingress
+  docker network create --driver overlay --attachable overlay`;
 
 export async function createDockerLab(): Promise<DockerLab> {
   needClients();
@@ -63,6 +74,7 @@ export async function createDockerLab(): Promise<DockerLab> {
         recursive: true,
         dereference: true,
       });
+      if (place instanceof SwarmStack || place.options.overlay === true) await host.must(withSwarm(host));
       await place.create();
       return place;
     };
@@ -71,6 +83,7 @@ export async function createDockerLab(): Promise<DockerLab> {
       host,
       compose: (name, options = {}) => started(new ComposeProject(machine, name, options)),
       run: (name, options = {}) => started(new PlainContainer(machine, name, { ...options, members: 1 })),
+      stack: (name, options = {}) => started(new SwarmStack(machine, name, options)),
       destroy: () => lab.destroy(),
     };
   } catch (problem) {
@@ -199,6 +212,7 @@ class ComposeProject extends DockerPlace {
     const file = {
       services: Object.fromEntries(this.members.map((member) => [member, this.#serviceOf(member)])),
       volumes: Object.fromEntries(this.members.map((member) => [`${member}-data`, {}])),
+      networks: this.options.overlay === true ? { default: { name: "overlay", external: true } } : undefined,
     };
     await writeFile(join(this.host.root, this.directory, "compose.yaml"), stringify(file));
     const { user } = this.options;
@@ -251,5 +265,79 @@ class PlainContainer extends DockerPlace {
     if (memory !== undefined) flags.push(`--memory=${memory}`, `--memory-swap=${memory}`);
     const run = quoted(["docker", "run", ...flags, etcdImage(this.version).name, ...this.commandOf("etcd-0")]);
     await this.host.must(`docker stop ${this.name}; docker rm ${this.name}; ${run}`);
+  }
+}
+
+class SwarmStack extends DockerPlace {
+  /** By member. Swarm keeps only the last few containers of a service. */
+  readonly #ended = new Map<string, Set<string>>();
+
+  addressOf(member: string): string {
+    return member;
+  }
+
+  /** The name of its service: each task has another container. */
+  containerOf(member: string): string {
+    return `${this.name}_${member}`;
+  }
+
+  /** With the definitions of the services, and without their containers. */
+  override async objects(): Promise<readonly string[]> {
+    const services = quoted(this.members.map((member) => this.containerOf(member)));
+    const definitions = await this.host.must(`docker service inspect --format '{{json .Spec}}' ${services}`);
+    const others = (await super.objects()).filter((one) => !/^container\/(?!quorate-).+\.\d+\.\w+$/.test(one));
+    return [...others, ...definitions.trim().split("\n")];
+  }
+
+  override async remove(): Promise<void> {
+    await this.host.must(`docker stack rm ${this.name}`);
+    const left = `docker ps --all --quiet --filter label=com.docker.stack.namespace=${this.name}`;
+    await slowlyUntil("the tasks to be removed", async () => (await this.host.must(left)) === "");
+    await this.host.must(`docker volume rm ${quoted(this.members.map((member) => this.volumeNameOf(member)))}`);
+  }
+
+  protected override enter(member: string): readonly string[] {
+    return ["sh", "-c", `exec docker exec --interactive "$(${this.#list(member, "running")})" "$@"`, "sh"];
+  }
+
+  protected override async exitsOf(member: string): Promise<number> {
+    const now = (await this.host.must(this.#list(member, "exited"))).split("\n").filter(Boolean);
+    const all = new Set([...(this.#ended.get(member) ?? []), ...now]);
+    this.#ended.set(member, all);
+    return all.size;
+  }
+
+  protected volumeNameOf(member: string): string {
+    return `${this.name}_${member}-data`;
+  }
+
+  protected async up(isForced: boolean): Promise<void> {
+    const file = {
+      version: "3.8",
+      services: Object.fromEntries(this.members.map((member) => [member, this.#serviceOf(member)])),
+      volumes: Object.fromEntries(this.members.map((member) => [`${member}-data`, {}])),
+    };
+    await writeFile(join(this.host.root, this.directory, "stack.yaml"), stringify(file));
+    await this.host.must(
+      `cd ${this.directory} && docker stack deploy --resolve-image never -c stack.yaml ${this.name}`,
+    );
+    for (const member of isForced ? this.members : [])
+      await this.host.must(`docker service update --quiet --force ${this.containerOf(member)}`, { timeout: 300_000 });
+  }
+
+  #list(member: string, status: string): string {
+    const service = `label=com.docker.swarm.service.name=${this.containerOf(member)}`;
+    return `docker ps --all --quiet --filter status=${status} --filter ${service}`;
+  }
+
+  #serviceOf(member: string): object {
+    const { tls, password } = this.options;
+    return {
+      image: etcdImage(this.version).name,
+      command: this.commandOf(member),
+      environment: password === undefined ? undefined : { ETCD_ROOT_PASSWORD: password.replaceAll("$", "$$$$") },
+      volumes: [`${member}-data:${volumePath}`, ...(tls === true ? [`./tls:${tlsPath}:ro`] : [])],
+      deploy: { endpoint_mode: "dnsrr", restart_policy: { delay: "3s" } },
+    };
   }
 }

@@ -55,6 +55,14 @@ export const sites = {
     ...withData("/etcd-data", plainText),
     origin: { wrappers: ["compose"], container: "c-1" },
   }),
+  swarm: siteWith(hosts, ofService, {
+    ...withData("/etcd-data", plainText),
+    origin: {
+      wrappers: ["docker"],
+      container: "kv_c.1.task",
+      task: { service: "kv_c", slot: 1, replicas: 1, container: "kv_c.1.task", volumes: ["kv_c-data:/etcd-data"] },
+    },
+  }),
   statefulset: siteWith(pods, ofPod, withData("/data/etcd", podTls)),
   controller: {
     ...siteWith(pods, ofPod, withData("/data/etcd", podTls)),

@@ -98,7 +98,7 @@ const hostOptions = (): Option[] => [
 
 const workloadOptions = (): Option[] => [
   inPlaces("--kube [namespace[/name]]", "find its pods with kubectl"),
-  inPlaces("--container <[host/]name>", "a container or Compose project; repeatable").argParser(collect),
+  inPlaces("--container <[host/]name>", "a container, project or stack; repeatable").argParser(collect),
   inPlaces("--helper-image <image>", "reaches the members' volumes (default: busybox:1.37)"),
   inPlaces("--context <name>", "with --kube: as for kubectl"),
   inPlaces("--kubeconfig <path>", "with --kube: as for kubectl"),

@@ -124,6 +124,13 @@ const origin = optional({
   engine: z.enum(["docker", "podman"]),
   service: text,
   project: object({ name: text, directory: text, files: texts, envFiles: texts }),
+  task: object({
+    service: word,
+    slot: number.optional(),
+    replicas: number.optional(),
+    container: word,
+    volumes: texts,
+  }),
 });
 
 const log = object({

@@ -13,6 +13,7 @@ import { hasBitnamisImage } from "../signs.js";
 import { memberAt, type Site, type SiteMember } from "../site.js";
 import { etcdctlIn, statefulSet } from "../statefulset/platform.js";
 import { contextOf, holdPods, kubectl, namespaceOf, onClaim, podName, setIn, setName } from "../statefulset/pods.js";
+import { swarm } from "../swarm/platform.js";
 import { joinedWord, known, line, say } from "../words.js";
 
 const hasImage = ({ members }: Site): boolean => members.some(hasBitnamisImage);
@@ -36,7 +37,7 @@ export const bitnamiChart: Platform = {
   translate: (remedy, site) => inChart(remedy, site) ?? statefulSet.translate(remedy, site),
 };
 
-const runnerOf = (site: Site): Platform => (compose.recognizes(site) ? compose : docker);
+const runnerOf = (site: Site): Platform => [swarm, compose].find((one) => one.recognizes(site)) ?? docker;
 
 export const bitnamiContainer: Platform = {
   id: "bitnami-container",

@@ -1,10 +1,12 @@
 /** A Linux host with systemd, over the operator's own OpenSSH client, which uses its own configuration. */
-import { spawn } from "node:child_process";
+import { spawn, type ChildProcessWithoutNullStreams } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import type { Host } from "../host.js";
 import { Link } from "../link.js";
+import { quote } from "../quote.js";
 import { ShellHost, type ShellHostOptions } from "../shell-host.js";
 import { remoteCommand } from "../shell-loop.js";
+import { scriptLine } from "../shell-script.js";
 import { Shell } from "../shell.js";
 import { hasRecentLogin, noteLogin } from "./recent-logins.js";
 import { sharedLogin, type Session } from "./shared-login.js";
@@ -41,6 +43,22 @@ export function openSshShell(name: string, target: SshTarget, options: SshOption
     explain: async (ending) =>
       (await import("./ssh-failure.js")).explainSsh(name, target, running, completeEnding?.(ending) ?? ending),
   });
+}
+
+/**
+ * Runs a program on the host, whose input and output are the child's. Returns at once. Login shells differ in their
+ * quoting, so the words go through the input, ahead of what the caller writes. sudo must need no password.
+ */
+export function openSshProgram(
+  target: SshTarget,
+  options: SshOptions,
+  argv: readonly string[],
+): ChildProcessWithoutNullStreams {
+  const { child } = openSshSession(target, options, `exec /bin/sh -c '${scriptLine("host/ssh/run-line.sh")}'`);
+  const become = target.become === "none" ? "" : 'if [ "$(id -u)" != 0 ]; then set -- sudo -n -- "$@"; fi; ';
+  const words = argv.map((word) => quote(word).replaceAll("\n", `'"$newline"'`));
+  child.stdin.on("error", () => undefined).write(`set -- ${words.join(" ")}; ${become}exec "$@"\n`);
+  return child;
 }
 
 const inPlainLocale = (options: SshOptions): SshOptions => ({

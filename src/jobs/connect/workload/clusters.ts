@@ -1,15 +1,19 @@
 /** Which of the containers that were found are the members of one cluster. Pure. */
 import type { ContainerStart } from "./read-start.js";
+import type { SwarmTask } from "../../../cluster-file/swarm-task.js";
 import { initialMembers } from "../../../cluster-file/flags/initial-cluster.js";
 
 export interface ContainerCluster {
-  /** That of its StatefulSet, its project or its first container. */
+  /** That of its StatefulSet, its project, its stack or its first container. */
   readonly name: string;
   readonly starts: readonly [ContainerStart, ...ContainerStart[]];
 }
 
 export const containerName = ({ found: { place } }: ContainerStart): string =>
   place.kind === "pod" ? place.pod : place.container;
+
+export const taskAt = ({ found: { place } }: ContainerStart): SwarmTask | undefined =>
+  place.kind === "engine" ? place.task : undefined;
 
 export function clustersOf(starts: readonly ContainerStart[]): ContainerCluster[] {
   let groups: ContainerStart[][] = [];

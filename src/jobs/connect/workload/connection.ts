@@ -9,7 +9,7 @@ import { isRepairable } from "../../../cluster-file/workload-spec.js";
 import type { FoundTrust, Workload, WorkloadRequest } from "../../../cluster-file/workload.js";
 import { readTrustBy } from "../discovery/read-trust.js";
 import { withOtherNames } from "../machines/other-names.js";
-import { containerName, type ContainerCluster } from "./clusters.js";
+import { containerName, taskAt, type ContainerCluster } from "./clusters.js";
 import { membersOf } from "./members.js";
 import type { ContainerStart } from "./read-start.js";
 import { projectOf, recordsKeyOf } from "./records-key.js";
@@ -65,13 +65,16 @@ function platformOf({ found: { place, owner, group }, isBitnami }: ContainerStar
   if (owner !== undefined) return "controller";
   if (place.kind === "pod") return isBitnami ? "bitnami-chart" : "statefulset";
   if (isBitnami) return "bitnami-container";
+  if (place.task !== undefined) return "swarm";
   return group === undefined ? "docker" : "compose";
 }
 
 export function titleOf({ name, starts }: ContainerCluster): string {
   const { place, group, owner } = starts[0].found;
   if (place.kind === "pod") return `${owner === undefined ? "StatefulSet" : "the pods of"} ${place.namespace}/${name}`;
-  if (group === name) return `Compose project ${name}`;
+  if (group === name) return `${place.task === undefined ? "Compose project" : "Swarm stack"} ${name}`;
+  const services = [...new Set(starts.flatMap((start) => taskAt(start)?.service ?? []))];
+  if (place.task !== undefined) return `Swarm ${services.length === 1 ? "service" : "services"} ${services.join(", ")}`;
   return `${starts.length === 1 ? "container" : "containers"} ${starts.map(containerName).join(", ")}`;
 }
 

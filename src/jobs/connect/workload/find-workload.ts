@@ -3,6 +3,7 @@ import type { FoundContainer, PassedOver } from "../../../adapters/host/host.js"
 import { adviceWord } from "../../../base/errors/advice.js";
 import { QuorateError } from "../../../base/errors/errors.js";
 import type { Connection } from "../../../cluster-file/connection.js";
+import { lastingNameOf } from "../../../cluster-file/swarm-task.js";
 import type { EngineAccess, WorkloadRequest } from "../../../cluster-file/workload.js";
 import { targetOf } from "../discovery/target.js";
 import { clustersOf, containerName, undecidedProjects, type ContainerCluster } from "./clusters.js";
@@ -108,8 +109,9 @@ const unread = (found: FoundContainer): ContainerStart => ({
   environment: {},
 });
 
+/** The name of a task's container stands for its service, also after Swarm has replaced it. */
 const isCalled = ({ starts }: ContainerCluster, name: string): boolean =>
-  starts.some((start) => start.found.group === name || containerName(start) === name);
+  starts.some((start) => start.found.group === name || [name, lastingNameOf(name)].includes(containerName(start)));
 
 interface Choice {
   readonly host: string | undefined;

@@ -10,7 +10,7 @@ import { listenersOf } from "../../../engine/observe/settings/container-listener
 import { movedText, pathsOf, unsafeDataIn } from "../../../engine/observe/settings/directories.js";
 import { mountWith } from "../../../engine/observe/settings/mounts.js";
 import { repeatedFlagsOf } from "../../../engine/observe/settings/values.js";
-import { containerName } from "./clusters.js";
+import { containerName, taskAt } from "./clusters.js";
 import type { ContainerStart } from "./read-start.js";
 
 /** @throws QuorateError E_CONTAINER when two members cannot be told apart */
@@ -38,7 +38,7 @@ export function membersOf(starts: readonly ContainerStart[]): WorkloadMember[] {
       readFile: (path) => found.readFile(path),
       clientFiles: start.clientFiles,
       ...listeners,
-      ...dataOf(start),
+      ...dataOf(start, starts),
     };
   });
   const twin = members.find((member) => members.some((other) => other !== member && other.name === member.name));
@@ -61,7 +61,8 @@ const sourcesOf = (flags: Flags): WorkloadMember["settingSources"] =>
     ),
   );
 
-function dataOf({ found, description }: ContainerStart): Pick<WorkloadMember, "storage" | "obstacle"> {
+function dataOf(start: ContainerStart, all: readonly ContainerStart[]): Pick<WorkloadMember, "storage" | "obstacle"> {
+  const { found, description } = start;
   const { directories, nextDirectories } = description ?? {};
   if (directories === undefined) return { storage: undefined, obstacle: { kind: "unknown" } };
   const shared = found.volumes.map((inside) => ({ inside: tidy(inside), isLostAt: undefined }));
@@ -73,7 +74,15 @@ function dataOf({ found, description }: ContainerStart): Pick<WorkloadMember, "s
   if (ofData === undefined || others.includes(undefined)) return { storage: undefined, obstacle: { kind: "unshared" } };
   const volumes = [ofData, ...others.filter((one) => one !== undefined)] as const;
   const storage = { data: directories.data, walDir: directories.wal, volumes };
-  return { storage, obstacle: nextDirectories && { kind: "moved", what: movedText(directories, nextDirectories) } };
+  if (nextDirectories === undefined) return { storage, obstacle: sharedService(start, all) };
+  return { storage, obstacle: { kind: "moved", what: movedText(directories, nextDirectories) } };
+}
+
+function sharedService(start: ContainerStart, all: readonly ContainerStart[]): WorkloadMember["obstacle"] {
+  const task = taskAt(start);
+  if (task === undefined) return undefined;
+  const { replicas = all.filter((one) => taskAt(one)?.service === task.service).length } = task;
+  return task.slot !== undefined && replicas <= 1 ? undefined : { kind: "shared-service", service: task.service };
 }
 
 /**

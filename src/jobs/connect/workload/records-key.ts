@@ -1,11 +1,14 @@
 /** The name of a workload's records and backups. Two clusters with the same names have the same ID too. */
+import { readdir } from "node:fs/promises";
 import { recordedProjects } from "../../../adapters/records/project-records.js";
 import { digestOf } from "../../../base/files/digest.js";
 import { clusterFolder, clustersFolder } from "../../../base/files/user-state-folder.js";
 import type { ProjectPlace } from "../../../cluster-file/compose-project.js";
+import { lastingNameOf, taskNamed } from "../../../cluster-file/swarm-task.js";
 import { readLastTaken } from "../../../data/backup/last-taken.js";
 import { namePattern } from "../../../data/backup/manifest.js";
-import type { ContainerCluster } from "./clusters.js";
+import { nameInKey } from "../../../data/backup/namesakes.js";
+import { containerName, taskAt, type ContainerCluster } from "./clusters.js";
 
 /** @returns undefined unless Compose has made the containers on the first one's machine */
 export function projectOf({ starts }: ContainerCluster): ProjectPlace | undefined {
@@ -29,11 +32,14 @@ const distinct = (texts: readonly string[]): string[] => [...new Set(texts)].sor
 
 const overlap = (one: readonly string[], other: readonly string[]): boolean => one.some((text) => other.includes(text));
 
+const keyAt = (scope: string, name: string, ...more: string[]): string =>
+  `${name}-${digestOf([scope, name, ...more].join(" ")).slice(0, 8)}`;
+
 /** The key of its name and machine, unless a project in another directory has been backed up under that. */
 export async function recordsKeyOf(cluster: ContainerCluster, env: NodeJS.ProcessEnv): Promise<string> {
   const { name, starts } = cluster;
-  const keyOf = (...more: string[]): string =>
-    `${name}-${digestOf([starts[0].found.scope, name, ...more].join(" ")).slice(0, 8)}`;
+  const keyOf = (...more: string[]): string => keyAt(starts[0].found.scope, name, ...more);
+  if (taskAt(starts[0]) !== undefined) return keyOfService(cluster, keyOf(), env);
   const project = projectOf(cluster);
   if (project === undefined) return keyOf();
   const recorded = await recordedProjects(clustersFolder(env));
@@ -52,6 +58,19 @@ export async function recordsKeyOf(cluster: ContainerCluster, env: NodeJS.Proces
         : overlap(holder.directories, project.directories);
     if (isOwn) return keyOf(...more);
   }
+}
+
+/** Records that are named after a task's container have backups and their signing key, so the newest stay in use. */
+async function keyOfService({ starts }: ContainerCluster, lasting: string, env: NodeJS.ProcessEnv): Promise<string> {
+  const [first] = starts;
+  const ofTasks = (await readdir(clustersFolder(env)).catch((): string[] => [])).filter((key) => {
+    const container = nameInKey(key);
+    const isOfTask = taskNamed(container) !== undefined && lastingNameOf(container) === containerName(first);
+    return isOfTask && key === keyAt(first.found.scope, container);
+  });
+  if (ofTasks.length === 0) return lasting;
+  const last = await readLastTaken([lasting, ...ofTasks].map((key) => clusterFolder(env, key)));
+  return ofTasks.find((key) => key === last?.manifest.cluster) ?? lasting;
 }
 
 /** Releases up to 0.4.0 recorded no project. Their last backup can still show a cluster of one that is none of these. */

@@ -101,10 +101,11 @@ export class FaultShell {
   #onMachine(action: HostAction, verb: "start-container" | "try-container"): HostAction[] {
     if (action.do !== "start" && action.do !== "revive") return [action];
     const place = this.#place;
-    if (place.kind === "engine") return [{ do: verb, program: place.engine.program, container: place.container }];
+    if (place.kind === "engine" && place.task === undefined)
+      return [{ do: verb, program: place.engine.program, container: place.container }];
     // kubelet starts a container that was killed.
-    if (action.do === "revive") return [];
-    const message = `nothing on its node could start the pod of ${this.#name} again if quorate were cut off`;
+    if (action.do === "revive" && place.kind === "pod") return [];
+    const message = `nothing on its node could start the ${place.kind === "pod" ? "pod" : "task"} of ${this.#name} again if quorate were cut off`;
     throw new QuorateError("E_DRILL_PLACE", message, {
       where: this.#name,
       remedies: [byHand`run ${quorate("rebuild", this.#name, "--rehearse")}, which stops no member`],

@@ -3,7 +3,7 @@ import { isLoopback } from "../../../../cluster-file/address.js";
 import { addressIn, isAnyAddress } from "../../../../cluster-file/any-address.js";
 import { metricsListenersOf } from "../../../../cluster-file/metrics-urls.js";
 import type { WorkloadMember } from "../../../../cluster-file/workload.js";
-import type { Listener } from "./engine/inspected.js";
+import type { Listener } from "./engine/way.js";
 
 export type PodRoute = "forward" | "relay" | "none";
 

@@ -3,7 +3,7 @@ import type { EnginePlace, Workload } from "../../../../cluster-file/workload.js
 import { openEngineContainers } from "./engine/open.js";
 import { openPods } from "./pod/open.js";
 import type { OpenedContainer } from "./runtime.js";
-import type { Listener } from "./engine/inspected.js";
+import type { Listener } from "./engine/way.js";
 import { listenersOf } from "./listeners.js";
 
 /** @returns by the member's name */
@@ -18,7 +18,7 @@ export function openContainers(
     members.filter((member) => member.place === place).flatMap(listenersOf);
   const opened = new Map([
     ...openPods(pods, env, { members, helperImage }),
-    ...openEngineContainers(others, env, listenersAt),
+    ...openEngineContainers(others, env, { listenersAt, helperImage }),
   ]);
   return new Map(
     members.flatMap(({ name, place }) => {

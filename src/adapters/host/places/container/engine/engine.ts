@@ -1,11 +1,12 @@
 /** docker or podman, on this machine or through ssh. Both have the same commands. */
+import { spawn, type ChildProcessWithoutNullStreams } from "node:child_process";
 import { QuorateError } from "../../../../../base/errors/errors.js";
 import { repeating } from "../../../../../base/errors/advice.js";
 import type { EngineAccess } from "../../../../../cluster-file/workload.js";
 import { quote } from "../../../quote.js";
 import { shellScript } from "../../../shell-script.js";
 import type { Shell } from "../../../shell.js";
-import { openSshShell } from "../../../ssh/ssh-host.js";
+import { openSshProgram, openSshShell } from "../../../ssh/ssh-host.js";
 import { missing, openShellBy, programTimeoutMs, runProgram, type Ended } from "../program.js";
 
 export class Engine {
@@ -58,6 +59,14 @@ export class Engine {
     const enter = [program, "exec", "-i", ...(user === undefined ? [] : [`--user=${user}`]), container];
     if (ssh !== undefined) return openSshShell(ssh.host, ssh, { environment: this.#env }, enter);
     return openShellBy(container, enter, this.#env, (stderr) => this.failure("exec", stderr));
+  }
+
+  /** Runs a program in a container, whose input and output are the child's. Returns at once. */
+  spawnIn(container: string, argv: readonly string[]): ChildProcessWithoutNullStreams {
+    const { program, ssh } = this.access;
+    const args = ["exec", "-i", container, ...argv];
+    if (ssh === undefined) return spawn(program, args, { env: this.#env, detached: true });
+    return openSshProgram(ssh, { environment: this.#env }, [program, ...args]);
   }
 
   failure(verb: string, stderr: string): QuorateError {

@@ -2,6 +2,8 @@
 import { hostname } from "node:os";
 import { QuorateError } from "../../../../../base/errors/errors.js";
 import type { ComposeProject } from "../../../../../cluster-file/compose-project.js";
+import { tidy } from "../../../../../cluster-file/spec.js";
+import type { SwarmTask } from "../../../../../cluster-file/swarm-task.js";
 import type { EngineAccess } from "../../../../../cluster-file/workload.js";
 import { fieldsOf } from "../../../observe/observe-sections.js";
 import type { FoundContainer, PassedOver } from "../container.js";
@@ -10,6 +12,9 @@ import { linesIn } from "../runtime.js";
 import { Engine } from "./engine.js";
 import { commandOf, inspectedIn, isHelper, isRunning, nameOf, type Inspected } from "./inspected.js";
 import { chooseMembers, showsEtcd } from "./choose-members.js";
+import { readServices, readTasks } from "./read-swarm.js";
+import { movedTo } from "./swarm-objects.js";
+import { groupOf, lastingMounts, lastingNameIn, taskOf } from "./tasks.js";
 import { partWithStart } from "../start-log.js";
 
 export interface EngineSearch {
@@ -47,7 +52,12 @@ export async function searchEngines(
     if (listed.status === 0) {
       const chosen = chooseMembers(await inspectAll(engine, linesIn(listed.stdout.toString("utf8"))), names);
       passedOver.push(...chosen.passedOver);
-      return chosen.members.map((inspected) => foundOf(engine, inspected));
+      const found: FoundContainer[] = [];
+      for (const { inspected, task, movedTo } of await withTasks(engine, chosen.members)) {
+        if (movedTo === undefined) found.push(foundOf(engine, inspected, task));
+        else passedOver.push({ name: lastingNameIn(inspected), reason: `Swarm has moved it to the node ${movedTo}` });
+      }
+      return found;
     }
     if (listed.status === missing) return [];
     const failure = engine.failure("ps", listed.stderr);
@@ -74,20 +84,46 @@ async function inspectAll(engine: Engine, ids: readonly string[]): Promise<Inspe
   return inspectedIn(stdout).filter((one) => !isHelper(one) && /^\w[\w.-]*$/.test(nameOf(one)));
 }
 
-function foundOf(engine: Engine, inspected: Inspected): FoundContainer {
+interface WithTask {
+  readonly inspected: Inspected;
+  readonly task?: SwarmTask | undefined;
+  /** The container that is left here says nothing about a member that runs on this other node. */
+  readonly movedTo?: string | undefined;
+}
+
+async function withTasks(engine: Engine, members: readonly Inspected[]): Promise<WithTask[]> {
+  const services = await readServices(engine, [...new Set(members.flatMap((one) => taskOf(one)?.service ?? []))]);
+  async function complete(inspected: Inspected): Promise<WithTask> {
+    const own = taskOf(inspected);
+    const service = services.find(({ Spec }) => Spec.Name === own?.service);
+    if (own?.slot === undefined || service === undefined) return { inspected, task: own };
+    const task = { ...own, replicas: service.Spec.Mode?.Replicated?.Replicas };
+    const tasks = isRunning(inspected) ? [] : ((await readTasks(engine, own.service)) ?? []);
+    return {
+      inspected,
+      task,
+      movedTo: movedTo(tasks, own.slot, inspected.Config.Labels?.["com.docker.swarm.node.id"]),
+    };
+  }
+  return Promise.all(members.map(complete));
+}
+
+function foundOf(engine: Engine, inspected: Inspected, task: SwarmTask | undefined): FoundContainer {
   const { Config, Mounts = [], State } = inspected;
   const container = nameOf(inspected);
   const shared = Mounts.filter(({ Type, RW }) => RW !== false && (Type === "volume" || Type === "bind"));
+  const isLost = (path: string): boolean => lostWithTask(inspected).includes(path);
   return {
     place: {
       kind: "engine",
       engine: engine.access,
-      container,
+      container: lastingNameIn(inspected),
+      ...(task && { task }),
       service: Config.Labels?.["com.docker.compose.service"],
       project: projectOf(inspected),
       user: Config.User || undefined,
     },
-    group: Config.Labels?.["com.docker.compose.project"],
+    group: groupOf(inspected),
     scope: engine.access.ssh?.host ?? hostname(),
     isOnlyNamed: !showsEtcd(inspected),
     isRunning: isRunning(inspected),
@@ -95,7 +131,7 @@ function foundOf(engine: Engine, inspected: Inspected): FoundContainer {
     image: Config.Image,
     command: commandOf(inspected),
     workingDirectory: Config.WorkingDir || "/",
-    volumes: shared.map(({ Destination }) => Destination),
+    volumes: shared.map(({ Destination }) => Destination).filter((path) => !isLost(path)),
     otherMounts: otherMountsOf(inspected),
     readEnvironment: async () => fieldsOf(Config.Env ?? [], "="),
     readFile: (path) => copyOut(engine, container, path),
@@ -104,10 +140,19 @@ function foundOf(engine: Engine, inspected: Inspected): FoundContainer {
   };
 }
 
+/** The mount points whose content the next task of its service would not have. */
+function lostWithTask(inspected: Inspected): string[] {
+  if (taskOf(inspected) === undefined) return [];
+  const lasting = lastingMounts(inspected).map(({ Target }) => tidy(Target));
+  const all = ["/", ...(inspected.Mounts ?? []).map(({ Destination }) => Destination)];
+  return all.filter((path) => !lasting.includes(tidy(path)));
+}
+
 /** Compose and `docker run` list a tmpfs in different places. */
-function otherMountsOf({ Mounts = [], HostConfig }: Inspected): NonNullable<FoundContainer["otherMounts"]> {
+function otherMountsOf(inspected: Inspected): NonNullable<FoundContainer["otherMounts"]> {
+  const { Mounts = [], HostConfig } = inspected;
   const inMemory = Mounts.filter(({ Type }) => Type === "tmpfs").map(({ Destination }) => Destination);
-  const paths = [...inMemory, ...Object.keys(HostConfig?.Tmpfs ?? {})];
+  const paths = [...inMemory, ...Object.keys(HostConfig?.Tmpfs ?? {}), ...lostWithTask(inspected)];
   return [
     ...paths.map((inside) => ({ inside, isLostAt: "stop" as const })),
     ...Mounts.map(({ Destination }) => ({ inside: Destination })),

@@ -4,10 +4,10 @@ import type { ContainerState } from "../container.js";
 import type { PublishedPorts, StopEffect } from "../../../host.js";
 import { lastingMs } from "../runtime.js";
 import { labelIn, unconfinedType } from "../selinux.js";
-import { isLoopback } from "../../../../../cluster-file/address.js";
 
 export interface Inspected {
   readonly Name: string;
+  readonly Created?: string;
   readonly Path?: string;
   readonly Args?: readonly string[] | null;
   /** The SELinux label of its processes is empty where the engine sets none. */
@@ -39,12 +39,16 @@ export interface Inspected {
     readonly SecurityOpt?: readonly string[] | null;
     readonly Privileged?: boolean;
     readonly NetworkMode?: string;
+    /** Those that its definition names, without the volumes that its image asks for. */
+    readonly Mounts?: readonly { readonly Type: string; readonly Source?: string; readonly Target: string }[] | null;
     readonly PortBindings?: Ports;
   };
   readonly Mounts?: readonly { readonly Type: string; readonly Destination: string; readonly RW?: boolean }[];
   readonly NetworkSettings?: {
     readonly Ports?: Ports;
-    readonly Networks?: Readonly<Record<string, { readonly IPAddress?: string }>> | null;
+    /** The file of its network namespace. */
+    readonly SandboxKey?: string;
+    readonly Networks?: Readonly<Record<string, { readonly IPAddress?: string; readonly Gateway?: string }>> | null;
   };
 }
 
@@ -147,28 +151,3 @@ export const hasHostNetwork = ({ HostConfig }: Inspected): boolean => HostConfig
 /** In a network of the engine. */
 export const ownAddressOf = ({ NetworkSettings }: Inspected): string | undefined =>
   Object.values(NetworkSettings?.Networks ?? {}).find(({ IPAddress }) => IPAddress)?.IPAddress;
-
-/** A port inside of a container. */
-export interface Listener {
-  readonly port: number;
-  /** Where etcd listens on it; undefined: on every address. */
-  readonly host?: string | undefined;
-}
-
-/** Where the engine's machine reaches a port. A published one comes first, since only that works without root. */
-export function addressOf(inspected: Inspected, { port, host }: Listener): { host: string; port: number } {
-  const ofMachine = host === undefined || host === "localhost" ? "127.0.0.1" : host;
-  return publishedPorts(inspected)[port] ?? { host: ownAddressOf(inspected) ?? ofMachine, port };
-}
-
-/** Where other machines reach it. @returns undefined when only the engine's own machine does */
-export function outerAddressOf(
-  inspected: Inspected,
-  { port, host }: Listener,
-  machine: string,
-): { host: string; port: number } | undefined {
-  const address = hasHostNetwork(inspected)
-    ? { host: host ?? machine, port }
-    : publishedPorts(inspected, machine)[port];
-  return address === undefined || isLoopback(address.host) ? undefined : address;
-}

@@ -1,18 +1,36 @@
 /** The machine of an engine, which a variable or a context may name. Its loopback and its networks are not ours. */
 import { hostname, networkInterfaces } from "node:os";
 import { isLoopback } from "../../../../../cluster-file/address.js";
+import { openSshShell } from "../../../ssh/ssh-host.js";
 import type { SshTarget } from "../../../ssh/ssh-target.js";
 import type { Engine } from "./engine.js";
 
-export type EngineMachine =
+export type EngineLocation =
   | { readonly reach: "here" }
   | { readonly reach: "ssh"; readonly target: SshTarget }
   /** Only its ports can be dialled. */
   | { readonly reach: "tcp"; readonly host: string };
 
+/** It has no `addresses` where they cannot be read. */
+export type EngineMachine = EngineLocation & { readonly addresses: readonly string[] };
+
 export async function machineOf(engine: Engine, env: NodeJS.ProcessEnv): Promise<EngineMachine> {
   const { ssh } = engine.access;
-  return ssh === undefined ? machineAt(await urlOf(engine, env)) : { reach: "ssh", target: ssh };
+  const location: EngineLocation =
+    ssh === undefined ? machineAt(await urlOf(engine, env)) : { reach: "ssh", target: ssh };
+  if (location.reach === "ssh") return { ...location, addresses: await addressesAt(location.target, env) };
+  return { ...location, addresses: location.reach === "here" ? addressesHere() : [] };
+}
+
+const addressesHere = (): string[] =>
+  Object.values(networkInterfaces()).flatMap((all = []) => all.map(({ address }) => address));
+
+/** The kernel lists them on every Linux, and `ip` may be missing. */
+async function addressesAt(target: SshTarget, env: NodeJS.ProcessEnv): Promise<string[]> {
+  const shell = openSshShell(target.host, target, { environment: env });
+  const listing = shell.run({ script: "cat /proc/net/fib_trie" }).finally(() => shell.close());
+  const text = (await listing.catch(() => undefined))?.stdout.toString("utf8") ?? "";
+  return [...text.matchAll(/-- ([\d.]+)\n\s*\/32 host LOCAL/g)].map(([, address = ""]) => address);
 }
 
 async function urlOf(engine: Engine, env: NodeJS.ProcessEnv): Promise<string> {
@@ -26,7 +44,7 @@ async function urlOf(engine: Engine, env: NodeJS.ProcessEnv): Promise<string> {
 }
 
 /** @param text as in DOCKER_HOST, where a bare address means TCP */
-export function machineAt(text: string): EngineMachine {
+export function machineAt(text: string): EngineLocation {
   const written = text.includes("://") ? text : `tcp://${text}`;
   const url = URL.canParse(written) ? new URL(written) : undefined;
   const host = url?.hostname.replace(/^\[|\]$/g, "") ?? "";
@@ -47,6 +65,4 @@ export function machineAt(text: string): EngineMachine {
 }
 
 const isThisMachine = (host: string): boolean =>
-  isLoopback(host) ||
-  host === hostname() ||
-  Object.values(networkInterfaces()).some((addresses) => addresses?.some(({ address }) => address === host));
+  isLoopback(host) || host === hostname() || addressesHere().includes(host);

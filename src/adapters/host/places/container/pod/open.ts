@@ -15,7 +15,7 @@ import { effectsOfHook, stateOf, statusOf } from "./pod-state.js";
 import { PodSwitch } from "./pod-switch.js";
 import { hasRollout, waitingPod } from "./stateful-set.js";
 import { podRouteTo } from "../listeners.js";
-import { Relay } from "./relay.js";
+import { Relay, relayRequest } from "../relay.js";
 
 interface Readings {
   readonly pods: SharedReading<readonly Pod[]>;
@@ -48,7 +48,9 @@ export function openPods(
     service: serviceReader(kubectl),
     places: [first, ...others],
     members: workload?.members ?? [],
-    relay: workload && new Relay(kubectl, first.pod, workload.helperImage, () => runningMember(readings)),
+    relay:
+      workload &&
+      new Relay(helperPod(kubectl, first.pod, () => runningMember(readings), relayRequest(workload.helperImage))),
   };
   return new Map(places.map((place) => [place, new PodContainer(place, kubectl, readings)]));
 }

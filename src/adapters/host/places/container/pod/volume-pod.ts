@@ -1,11 +1,13 @@
 /** A pod on the node and the volumes of a member, with no more rights than that member, except for a drill. */
+import { spawn } from "node:child_process";
 import { setTimeout as pause } from "node:timers/promises";
 import { QuorateError } from "../../../../../base/errors/errors.js";
 import { qualifiedHelperImage, usualHelperImage } from "../../../../../cluster-file/busybox-image.js";
 import { currentAccess, demandNotClosing } from "../../../access.js";
 import { helperCommand, helperName } from "../volume-shell.js";
 import { openShellBy, programTimeoutMs } from "../program.js";
-import type { HelperContainer, HelperRequest } from "../runtime.js";
+import type { RelayHelper } from "../relay.js";
+import type { HelperRequest } from "../runtime.js";
 import { createFitting, isNodeFull, sizes, withoutRequests } from "./admission.js";
 import { kubectlFailure, type Kubectl } from "./kubectl.js";
 import type { Pod, PodContainer, PodSpec, SecurityContext, VolumeMount } from "./objects.js";
@@ -49,7 +51,7 @@ export function helperPod(
   pod: string,
   read: () => Promise<MemberPod>,
   request: HelperRequest,
-): HelperContainer {
+): RelayHelper {
   const name = helperName(pod, request);
   const remove = async (): Promise<void> =>
     void (await kubectl.run(["delete", `pod/${name}`, "--ignore-not-found", "--now"]));
@@ -81,6 +83,11 @@ export function helperPod(
   }
   return {
     id: JSON.stringify([kubectl.argv, name]),
+    spawn(argv) {
+      const [program = "", ...flags] = kubectl.argv;
+      const args = [...flags, "exec", "--stdin", name, "--container=helper", "--", ...argv];
+      return spawn(program, args, { env: kubectl.env, detached: true });
+    },
     start: (user) =>
       start(user).catch(async (error: unknown) => {
         // Ctrl-C also ends the kubectl that creates the pod or waits for it.

@@ -1,55 +1,55 @@
 /**
- * A port-forward reaches only a pod's loopback address. Where etcd listens on the pod's own address alone, each
- * connection instead goes through `nc` in a helper pod. That pod has no volume, and opens no port.
+ * Passes each connection to a member through `nc` in a helper, where neither a route nor a port-forward leads to the
+ * member. The helper has no volume, and opens no port.
  */
-import { spawn, type ChildProcessByStdio } from "node:child_process";
+import type { ChildProcessWithoutNullStreams } from "node:child_process";
 import { once } from "node:events";
 import { createServer, type AddressInfo, type Server, type Socket } from "node:net";
-import type { Readable, Writable } from "node:stream";
-import { within } from "../../../../../base/time/within.js";
-import { notRunning, type HelperRequest } from "../runtime.js";
-import { helperName, HelperShell } from "../volume-shell.js";
-import type { Kubectl } from "./kubectl.js";
-import { helperPod, type MemberPod } from "./volume-pod.js";
+import { within } from "../../../../base/time/within.js";
+import { quote } from "../../quote.js";
+import { shellScript } from "../../shell-script.js";
+import type { HelperContainer, HelperRequest } from "./runtime.js";
+import { HelperShell } from "./volume-shell.js";
+
+export interface RelayHelper extends HelperContainer {
+  /** Runs a program in it, whose input and output are the child's. Returns at once. */
+  spawn(argv: readonly string[]): ChildProcessWithoutNullStreams;
+}
+
+export const relayRequest = (image: string): HelperRequest => ({ image, volumes: [], isRelay: true });
 
 /** `nc` has so many milliseconds to end after its input has ended. */
 const endingMs = 5_000;
 
 const enteringMs = 30_000;
 
-/** It prints one byte when it runs, and dials when it has read a line. */
-const dialOnRequest = 'echo; read -r _ && exec nc "$0" "$1"';
-
-/** A channel is one `kubectl exec`, which carries one connection. */
+/** A channel is one `exec` of kubectl or an engine, which carries one connection. */
 interface Channel {
-  readonly child: ChildProcessByStdio<Writable, Readable, null>;
+  readonly child: ChildProcessWithoutNullStreams;
   readonly entered: Promise<unknown>;
   readonly ended: Promise<unknown>;
 }
 
 export class Relay {
-  readonly #kubectl: Kubectl;
-  readonly #name: string;
+  readonly #helper: RelayHelper;
   readonly #shell: HelperShell;
   readonly #servers = new Map<string, Promise<Server>>();
-  /** kubectl may take longer to start than a request may last, so a route is given out with its channel ready. */
+  /** `exec` may take longer to start than a request may last, so a route is given out with its channel ready. */
   readonly #waiting = new Map<string, Channel>();
   #isClosed = false;
-  /** Each open connection has the end of its kubectl. */
+  /** Each open connection has the end of its channel. */
   readonly #connections = new Map<Socket, Promise<void>>();
 
-  /** @param readNeighbour gives a running member, whose node and rights the helper gets */
-  constructor(kubectl: Kubectl, firstPod: string, image: string, readNeighbour: () => Promise<MemberPod>) {
-    this.#kubectl = kubectl;
-    const request: HelperRequest = { image, volumes: [], isRelay: true };
-    this.#name = helperName(firstPod, request);
-    this.#shell = new HelperShell(helperPod(kubectl, firstPod, readNeighbour, request), "/nonexistent");
+  /** @param helper one for `relayRequest` */
+  constructor(helper: RelayHelper) {
+    this.#helper = helper;
+    this.#shell = new HelperShell(helper, "/nonexistent");
   }
 
   /** @returns 127.0.0.1:PORT @throws QuorateError E_CONTAINER, E_CONTAINER_DENIED */
   async routeTo(address: string, port: number): Promise<string> {
     await this.#shell.ready();
-    if (this.#isClosed) throw notRunning(`the pod ${this.#name}`);
+    if (this.#isClosed) throw new Error("the relay was closed");
     const key = `${address} ${port}`;
     const channel = this.#takeChannel(address, port);
     this.#waiting.set(key, channel);
@@ -83,10 +83,9 @@ export class Relay {
     const waiting = this.#waiting.get(key);
     this.#waiting.delete(key);
     if (waiting?.child.exitCode === null) return waiting;
-    const [program = "", ...flags] = this.#kubectl.argv;
-    const command = ["/bin/sh", "-c", dialOnRequest, address, String(port)];
-    const args = [...flags, "exec", "--stdin", this.#name, "--container=helper", "--", ...command];
-    const child = spawn(program, args, { env: this.#kubectl.env, detached: true, stdio: ["pipe", "pipe", "ignore"] });
+    const script = shellScript("host/places/container/relay.sh", [quote(address), port]);
+    const child = this.#helper.spawn(["/bin/sh", "-c", script]);
+    child.stderr.resume();
     child.stdin.on("error", () => undefined);
     const ended = new Promise((resolve) => child.once("close", resolve).once("error", resolve));
     const greeted = new Promise((resolve) => child.stdout.once("data", resolve));

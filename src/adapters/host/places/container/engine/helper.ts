@@ -1,0 +1,63 @@
+/** A helper container beside a member: on its volumes, or as a relay in its network. */
+import type { RelayHelper } from "../relay.js";
+import type { HelperRequest } from "../runtime.js";
+import { helperCommand, helperName } from "../volume-shell.js";
+import type { Engine } from "./engine.js";
+import { inspect } from "./inspect.js";
+import { isHelper, isRunning, labelOptions, nameOf, type Inspected } from "./inspected.js";
+import { helperWays } from "./tool-images.js";
+
+/** To signal another user's process, and to enter its namespaces. `--privileged` fails where the engine lacks any right. */
+const privileges = [
+  "--pid=host",
+  ...["SYS_ADMIN", "SYS_PTRACE", "NET_ADMIN"].map((capability) => `--cap-add=${capability}`),
+  "--security-opt=apparmor=unconfined",
+];
+
+/** @param member what the helper is named after @param read gives the member's container */
+export function helperContainer(
+  engine: Engine,
+  member: string,
+  read: () => Promise<Inspected>,
+  request: HelperRequest,
+): RelayHelper {
+  const name = helperName(member, request);
+  return {
+    id: JSON.stringify([engine.access, name]),
+    start: async (user) => startHelper(engine, name, await read(), request, user),
+    openShell: () => engine.openShellIn(name),
+    openRootShell: () => engine.openShellIn(name, "0:0"),
+    spawn: (argv) => engine.spawnIn(name, argv),
+    remove: async () => void (await engine.run("rm", "--force", name)),
+  };
+}
+
+async function startHelper(
+  engine: Engine,
+  name: string,
+  member: Inspected,
+  request: HelperRequest,
+  given: string | undefined,
+): Promise<void> {
+  const { image, privileged, isRelay } = request;
+  const { User: ofMember = "", Image: ownImage } = member.Config;
+  // The helper's image does not know the names of the member's users.
+  const user = given ?? (/^\d+(?::\d+)?$/.test(ofMember) ? ofMember : "0");
+  const [entrypoint = "", ...args] = helperCommand(request);
+  const options = ["--detach", "--rm", "--label=quorate=helper", `--name=${name}`];
+  if (isRelay === true) options.push(`--network=container:${nameOf(member)}`, "--cap-drop=ALL");
+  else options.push("--network=none", `--volumes-from=${nameOf(member)}`);
+  if (privileged !== undefined) options.push(...privileges);
+  options.push(...labelOptions(member, privileged !== undefined), `--user=${user}`, `--entrypoint=${entrypoint}`);
+  const complaints: string[] = [];
+  for (const way of helperWays(image, ownImage)) {
+    const { status, stderr } = await engine.attempt("run", ...options, ...way.options, "--", way.image, ...args);
+    if (status === 0) return;
+    const [existing] = await inspect(engine, [name]);
+    if (existing !== undefined && isHelper(existing) && isRunning(existing)) return;
+    complaints.push(stderr);
+  }
+  throw engine.failure("run", complaints[0] ?? "").changed(`the helper for ${nameOf(member)} could not be started`, {
+    next: `if ${image} cannot be pulled there, name an image with BusyBox with --helper-image`,
+  });
+}

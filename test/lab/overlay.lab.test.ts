@@ -1,0 +1,61 @@
+/** Containers in an overlay network, to which their host has no route. etcdctl judges. */
+import { afterAll, describe, expect, test } from "vitest";
+import { needClients } from "../recovery/real-clients.js";
+import { password, said, Scene } from "./anywhere.js";
+import { createDockerLab } from "./by-docker.js";
+import { journeyOf } from "./journey.js";
+
+needClients();
+const site = await createDockerLab();
+afterAll(() => site.destroy());
+
+describe("with TLS and a password, and quorate on their host", () => {
+  const scene = new Scene(
+    () => site.compose("etcd", { overlay: true, tls: true, password }),
+    ({ name }) => name,
+  );
+
+  test("the host does not reach a member at its address", async () => {
+    const format = "{{.NetworkSettings.Networks.overlay.IPAddress}}";
+    const address = (await site.host.must(`docker inspect --format '${format}' etcd-etcd-0-1`)).trim();
+    expect(address).toMatch(/^10\./);
+    expect((await site.host.exec(`timeout 2 bash -c ': </dev/tcp/${address}/2379'`)).code).not.toBe(0);
+  });
+
+  journeyOf(scene);
+
+  test("another machine backs them up through ssh", async () => {
+    const ended = await scene.place.asOperator(["backup", ...scene.place.operatorWords]);
+    expect(ended.code, said(ended)).toBe(0);
+    expect(ended.stdout).toContain(`${Object.keys(scene.keys).length} keys`);
+  });
+
+  test("where no relay starts, the members are unknown and the route is named", async () => {
+    const flags = ["--helper-image", "sha256:0000000000000000000000000000000000000000000000000000000000000000"];
+    for (const verb of ["status", "backup", "doctor"]) {
+      const text = said(await scene.run(verb, ...flags)).replaceAll(/\s+/g, " ");
+      expect(text).toContain("no route to the container etcd-etcd-0-1");
+      expect(text).not.toMatch(/no quorum|is down/);
+    }
+  });
+
+  test("without BusyBox, the host's own tools pass the connections on", async () => {
+    await site.host.must("docker tag busybox:1.37 kept && docker rmi busybox:1.37");
+    const ended = await scene.run("backup").finally(() => site.host.must("docker tag kept busybox:1.37"));
+    expect(ended.code, said(ended)).toBe(0);
+    expect(await scene.place.objects()).toEqual(scene.objects);
+  });
+});
+
+test("a member that listens only on its own address is backed up", async () => {
+  const flags = "--listen-client-urls http://10.9.0.9:2379 --advertise-client-urls http://10.9.0.9:2379";
+  await site.host.must(`set -e
+    docker network create --driver overlay --attachable --subnet 10.9.0.0/24 narrow
+    docker run --detach --name narrow --network narrow --ip 10.9.0.9 etcd:3.5.30 etcd --data-dir /data ${flags}
+    docker exec narrow etcdctl --endpoints 10.9.0.9:2379 --command-timeout 60s --dial-timeout 60s put one 1`);
+  const quorate = "/opt/quorate/node /opt/quorate/dist/cli/main.js";
+  const printed = await site.host.must(
+    `HOME=/root PATH=/opt/quorate/3.5.30:$PATH ${quorate} backup --container narrow`,
+  );
+  expect(printed).toContain("1 key");
+});
