@@ -2,8 +2,10 @@
 import type { Through } from "../adapters/etcd/cluster.js";
 import type { ClusterOptions } from "../adapters/etcd/grpc-cluster.js";
 import { readWalIdentity } from "../adapters/etcd/wal-identity.js";
+import type { Container } from "../adapters/host/places/container/container.js";
 import { ContainerHost } from "../adapters/host/places/container/container-host.js";
 import { openContainers } from "../adapters/host/places/container/open-containers.js";
+import type { Port } from "../adapters/host/ssh/tunnel.js";
 import { invariant } from "../base/errors/errors.js";
 import { within } from "../base/time/within.js";
 import { addressIn, isAnyAddress } from "../cluster-file/any-address.js";
@@ -82,13 +84,31 @@ function throughContainers({ members }: Workload, containers: Containers): Throu
     [client, peer].flatMap(({ urls, port }) => urls.map((url) => ({ name, port, address: addressIn(url) }))),
   );
   const areAllPods = members.every(({ place }) => place.kind === "pod");
+  const tasks = members.flatMap(({ name, place }) =>
+    place.kind === "engine" && place.task ? [containers.of(name)] : [],
+  );
   return async ({ host, port }, isLasting) => {
     const listener = listeners.find(({ address }) => address.host === host && address.port === port);
     if (listener !== undefined) return containers.of(listener.name).routeTo(listener.port, isLasting);
     const isOfThisMachine = isAnyAddress(host) || /^(?:localhost|127\..+|::1)$/.test(host);
     if (areAllPods || isOfThisMachine) throw new Error("it is the address of none of the containers that were found");
-    return undefined;
+    return fromTasks(tasks, { host, port });
   };
+}
+
+/** A member of Swarm on another node has a name and an address only in the members' network. */
+async function fromTasks(tasks: readonly Container[], address: Port): Promise<string | undefined> {
+  for (const task of tasks) {
+    try {
+      return await task.routeFromInside?.(address);
+    } catch (error) {
+      // That this task does not run says nothing about the other member.
+      if ((error as NodeJS.ErrnoException).code !== "ECONNREFUSED") throw error;
+    }
+  }
+  if (tasks.length === 0) return undefined;
+  const message = "there is no route into the network of Swarm, since none of the tasks that were found runs";
+  throw Object.assign(new Error(message), { code: "ENETUNREACH" });
 }
 
 function metricsInContainers({ members }: Workload, containers: Containers): ClusterOptions["metricsRoutesOf"] {

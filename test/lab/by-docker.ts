@@ -30,7 +30,7 @@ export interface DockerLab {
   compose(name: string, options?: DockerOptions): Promise<DockerPlace>;
   /** The member etcd-0 alone, by `docker run --name NAME`. */
   run(name: string, options?: Omit<DockerOptions, "members">): Promise<DockerPlace>;
-  /** A stack of Swarm with the services NAME_etcd-0 and so on, in an overlay network. */
+  /** A stack of Swarm with the services NAME_etcd-0 and so on, in an overlay network. Certificates are its secrets. */
   stack(name: string, options?: DockerOptions): Promise<DockerPlace>;
   destroy(): Promise<void>;
 }
@@ -268,6 +268,11 @@ class PlainContainer extends DockerPlace {
   }
 }
 
+/** Swarm tries a pull before each task. At this address, that is refused at once. */
+export const swarmImage = (version: string): string => `localhost:1/${etcdImage(version).name}`;
+
+const secrets = ["ca.crt", "tls.crt", "tls.key"];
+
 class SwarmStack extends DockerPlace {
   /** By member. Swarm keeps only the last few containers of a service. */
   readonly #ended = new Map<string, Set<string>>();
@@ -286,7 +291,14 @@ class SwarmStack extends DockerPlace {
     const services = quoted(this.members.map((member) => this.containerOf(member)));
     const definitions = await this.host.must(`docker service inspect --format '{{json .Spec}}' ${services}`);
     const others = (await super.objects()).filter((one) => !/^container\/(?!quorate-).+\.\d+\.\w+$/.test(one));
-    return [...others, ...definitions.trim().split("\n")];
+    // Swarm counts the restarts that were asked for in the definition.
+    return [
+      ...others,
+      ...definitions
+        .replaceAll(/"ForceUpdate":\d+/g, "")
+        .trim()
+        .split("\n"),
+    ];
   }
 
   override async remove(): Promise<void> {
@@ -314,9 +326,11 @@ class SwarmStack extends DockerPlace {
   protected async up(isForced: boolean): Promise<void> {
     const file = {
       version: "3.8",
+      secrets: this.options.tls === true ? Object.fromEntries(secrets.map((one) => [one, { file: `tls/${one}` }])) : {},
       services: Object.fromEntries(this.members.map((member) => [member, this.#serviceOf(member)])),
       volumes: Object.fromEntries(this.members.map((member) => [`${member}-data`, {}])),
     };
+    await this.host.must(`docker tag ${etcdImage(this.version).name} ${swarmImage(this.version)}`);
     await writeFile(join(this.host.root, this.directory, "stack.yaml"), stringify(file));
     await this.host.must(
       `cd ${this.directory} && docker stack deploy --resolve-image never -c stack.yaml ${this.name}`,
@@ -333,10 +347,11 @@ class SwarmStack extends DockerPlace {
   #serviceOf(member: string): object {
     const { tls, password } = this.options;
     return {
-      image: etcdImage(this.version).name,
+      image: swarmImage(this.version),
       command: this.commandOf(member),
       environment: password === undefined ? undefined : { ETCD_ROOT_PASSWORD: password.replaceAll("$", "$$$$") },
-      volumes: [`${member}-data:${volumePath}`, ...(tls === true ? [`./tls:${tlsPath}:ro`] : [])],
+      volumes: [`${member}-data:${volumePath}`],
+      secrets: tls === true ? secrets.map((source) => ({ source, target: `${tlsPath}/${source}` })) : undefined,
       deploy: { endpoint_mode: "dnsrr", restart_policy: { delay: "3s" } },
     };
   }

@@ -2,13 +2,15 @@
 import { afterAll, describe, expect, test } from "vitest";
 import { needClients } from "../recovery/real-clients.js";
 import { said, Scene } from "./anywhere.js";
-import { createDockerLab } from "./by-docker.js";
+import { createDockerLab, swarmImage } from "./by-docker.js";
 import { slowlyUntil } from "./place.js";
 
 needClients();
 const site = await createDockerLab();
 afterAll(() => site.destroy());
 const { host } = site;
+
+const quorate = "env HOME=/root PATH=/opt/quorate/3.5.30:/usr/bin /opt/quorate/node /opt/quorate/dist/cli/main.js";
 
 const running = async (): Promise<string[]> =>
   (await host.must("docker ps --filter label=com.docker.swarm.task.id --format '{{.Names}}'"))
@@ -57,17 +59,30 @@ describe("one service for each member", () => {
 
   test("a recovery that is killed while a service is stopped is finished by the next one", async () => {
     await scene.place.loseQuorum();
-    const held = "docker service inspect --format '{{json .Spec}}' $(docker service ls --quiet)";
-    const recover = ["--yes", "--name", "etcd"];
-    for (let boundary = 1; !(await host.must(held)).includes("stopped-by-quorate"); boundary++) {
-      const killed = await scene.killed(boundary, "recover", ...recover);
-      expect(killed.code, said(killed)).toBe(255);
-    }
-    const ended = await scene.place.asOperator(["recover", ...scene.place.operatorWords, ...recover]);
-    expect(ended.code, said(ended)).toBe(0);
+    const held =
+      "docker service inspect --format '{{json .Spec}}' $(docker service ls -q) | grep -q stopped-by-quorate";
+    const run = `${quorate} recover --container etcd --yes --name etcd`;
+    await host.must(
+      `${run} >/root/killed.txt 2>&1 & until ${held}; do kill -0 $! || exit; sleep 0.2; done; kill -KILL $!`,
+    );
+    expect((await host.exec(held)).code).toBe(0);
+    const ended = await scene.must("recover", "--yes", "--name", "etcd");
     const helpers = "docker ps --all --quiet --filter label=quorate=helper";
     await slowlyUntil("the helpers of the killed runs to end", async () => (await host.must(helpers)) === "");
     await scene.expectWhole(ended);
+  });
+
+  test("a member whose containers are not found is asked through another, and a restore needs its host", async () => {
+    // Its containers pass for those of kubelet, so that it is as unknown here as a task on another node.
+    await host.must("docker service update --quiet --container-label-add io.kubernetes.pod.name=x etcd_etcd-2");
+    await scene.place.untilServing();
+    expect((await scene.must("status")).stdout).toContain("3 of 3 voters serve");
+    await scene.must("backup");
+    const before = await running();
+    expect(said(await scene.run("restore", "--yes"))).toContain("E_NEEDS_HOSTS");
+    expect(await running()).toEqual(before);
+    await host.must("docker service update --quiet --container-label-rm io.kubernetes.pod.name etcd_etcd-2");
+    await scene.place.untilServing();
   });
 
   test("a stop that would not work is refused before any change, and the advised step lets it work", async () => {
@@ -80,4 +95,47 @@ describe("one service for each member", () => {
     await host.must(/`(docker [^`]+)`/.exec(error.next)![1]!);
     await scene.expectWhole(await scene.must("rebuild", "etcd-1", "--yes"));
   });
+});
+
+describe("certificates in the secrets of Swarm", () => {
+  const scene = new Scene(
+    () => site.stack("secure", { tls: true }),
+    ({ name }) => name,
+  );
+
+  test("they are read from a task that runs, also for the repair of the first member", async () => {
+    await scene.must("backup");
+    await scene.place.damageDatabase("etcd-0");
+    await scene.expectWhole(await scene.must("recover", "--yes"));
+  });
+});
+
+test("a service with three replicas is not restored, and the printed steps restore it", async () => {
+  const slot = "kv-{{.Task.Slot}}";
+  const cluster = [1, 2, 3].map((index) => `kv-${index}=http://kv-${index}:2380`).join(",");
+  await host.must(`docker service create --quiet --no-resolve-image --name kv --replicas 3 --endpoint-mode dnsrr \\
+    --network overlay --hostname '${slot}' --mount 'type=volume,src=${slot},dst=/data' --env 'ETCD_NAME=${slot}' \\
+    --env 'ETCD_ADVERTISE_CLIENT_URLS=http://${slot}:2379' --env 'ETCD_INITIAL_ADVERTISE_PEER_URLS=http://${slot}:2380' \\
+    ${swarmImage("3.5.30")} etcd --data-dir /data --initial-cluster ${cluster} \\
+    --listen-client-urls http://0.0.0.0:2379 --listen-peer-urls http://0.0.0.0:2380`);
+  await host.must("docker tag busybox:1.37 busybox");
+  const shell = (line: string): string => line.replace(/^quorate /, `${quorate} `);
+  async function etcdctl(index: number, args: string): Promise<string> {
+    const line = `docker exec $(docker ps --quiet --filter name=kv.${index}.) etcdctl ${args}`;
+    await slowlyUntil(`kv-${index} to serve`, async () => (await host.exec(line)).code === 0);
+    return host.must(line);
+  }
+  await etcdctl(1, "put kept 1");
+  await host.must(shell("quorate backup --container kv"));
+  await etcdctl(1, "put later 2");
+  const before = await running();
+  const { error } = JSON.parse((await host.exec(shell("quorate restore --container kv --yes --json"))).stdout);
+  expect(error.code).toBe("E_DATA_ELSEWHERE");
+  expect(await running()).toEqual(before);
+  const steps: string = error.next.split("if you want to restore a backup")[1];
+  for (const [, command = ""] of steps.matchAll(/`([^`]+)`/g)) {
+    const hasEnded = async (): Promise<boolean> => !(await host.must(command)).includes("Running");
+    await (command.startsWith("docker service ps") ? slowlyUntil("the stop", hasEnded) : host.must(shell(command)));
+  }
+  for (const index of [1, 2, 3]) expect(await etcdctl(index, "get --prefix ''")).toBe("kept\n1\n");
 });

@@ -172,6 +172,7 @@ export const catalogue = define({
   // applying
   E_NOT_SERVING: { title: "a member does not serve", ...step(byHand`see ${quorate("status")} and the member's log`) },
   E_NO_LEADER: { title: "the cluster has no leader", ...step(seeStatus, joined("; ", byHand`bring enough members back for a quorum`), withFile(joined(", or ", byHand`run ${quorate("recover")}`))) },
+  E_UNREACHABLE: { title: "quorate does not reach the members", ...step(byHand`see ${quorate("status")}, and check the routes and firewalls on the way from this machine`) },
   E_NO_QUORUM: { title: "the cluster has no quorum", ...step(withFile(byHand`bring enough members back`), withoutFile(byHand`see ${quorate("status")}, bring enough members back`), again, withFile(onlyIf("they are lost", byHand`run ${quorate("recover")}`))) },
   E_QUORUM_ALIVE: { title: "the quorum is not lost", ...step(byHand`run ${quorate("status")}, which names the cause where errors and logs show it`) },
   E_NOT_GONE: { title: "a member that was called gone still runs", ...step(byHand`check the name or the ID of the member that you declared gone; if it is the right member, stop it permanently`, again) },

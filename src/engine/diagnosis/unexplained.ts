@@ -1,7 +1,7 @@
 /** The signs of trouble that no finding accounts for, and how to learn more. Pure. */
 import { byHand, namesText, quorate } from "../../base/errors/advice.js";
 import type { Remedy } from "../../base/errors/remedy.js";
-import type { ClusterEvidence, MemberEvidence } from "./evidence/cluster-evidence.js";
+import type { ClusterEvidence, MemberEvidence, SourceReport } from "./evidence/cluster-evidence.js";
 import type { ClusterVerdict } from "../observe/verdict.js";
 import type { Finding } from "./finding.js";
 import { hasRecovered } from "./judges/ending/runs.js";
@@ -100,6 +100,8 @@ export function stepToKnowMore({ access, members, verdict, sources }: ClusterEvi
   const isUnasked = verdict?.state === "unknown" && verdict.unreachable !== true;
   if (isUnasked && verdict.causes.length === 0 && verdict.next !== undefined) return [byHand`${verdict.next}`];
   const isGiven = (kind: string): boolean => sources.some((one) => one.kind === kind && one.state !== "skipped");
+  if (members.length === 0 && isGiven("host") && !isGiven("log") && sources.some(isFailedHost))
+    return [byHand`check that the hosts are on, and that this machine reaches them with ssh`];
   if (members.length === 0)
     return isGiven("log")
       ? [byHand`give doctor the log of etcd itself, or name the cluster with --endpoints`]
@@ -116,6 +118,8 @@ export function stepToKnowMore({ access, members, verdict, sources }: ClusterEvi
   const more = unread.length === 0 ? readLogs : again;
   return check === undefined ? [more] : [byHand`${check}`, more];
 }
+
+const isFailedHost = ({ kind, state }: SourceReport): boolean => kind === "host" && state === "failed";
 
 function withoutApi(members: readonly MemberEvidence[], isApiGiven: boolean): Remedy {
   const logs = members.filter(({ log }) => log !== undefined);

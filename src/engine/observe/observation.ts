@@ -98,6 +98,14 @@ export const isTimeout = (failure: {
   readonly code?: string | undefined;
 }): boolean => failure.kind === "deadline" || (failure.kind === "unreachable" && failure.code === undefined);
 
+/** This machine or a router on the way has said so. A firewall may answer alike, and so may the router of a host that is off. */
+export const isNoRoute = ({ code = "" }: { readonly code?: string | undefined }): boolean =>
+  ["ENETUNREACH", "EHOSTUNREACH", "ENETDOWN", "EHOSTDOWN"].includes(code);
+
+/** Nothing came back from the member's address, so it may serve others. */
+export const isUnreached = (failure: Parameters<typeof isTimeout>[0]): boolean =>
+  isTimeout(failure) || isNoRoute(failure);
+
 export type ServingEndpoint = Extract<EndpointObservation, { state: "serving" }>;
 
 /** What one member's client API answered. */

@@ -1,12 +1,15 @@
 /** Members that cannot be asked look like a cluster without a quorum. This replaces E_NO_QUORUM with the real cause. */
+import { byHand, quorate } from "../../base/errors/advice.js";
+import { adviceOf } from "../../base/errors/advised.js";
 import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
 import { specBehind, type Connection } from "../../cluster-file/connection.js";
-import type { Observed } from "../../engine/diagnosis/evidence/of-observation.js";
+import type { Answers, Observed } from "../../engine/diagnosis/evidence/of-observation.js";
 import { explainCauses } from "../../engine/diagnosis/explain.js";
 import { tlsRefusalOf } from "../../engine/observe/failed-request.js";
-import type { Observation } from "../../engine/observe/observation.js";
+import { isUnreached, servingIn, type Observation } from "../../engine/observe/observation.js";
 import { observeEndpoint, perMember } from "../../engine/observe/observe.js";
-import { observeAnswers } from "../../engine/diagnosis/verdict/observe-answers.js";
+import { observeAnswers, verdictOn } from "../../engine/diagnosis/verdict/observe-answers.js";
+import { adviceFor } from "../../platforms/of-cluster.js";
 import type { ConnectionWorld } from "../../world/world.js";
 import { readServedCertificates } from "./served-certificates.js";
 import { certificatesInPem } from "../../base/tls/parse.js";
@@ -14,21 +17,41 @@ import { certificatesInPem } from "../../base/tls/parse.js";
 /** Milliseconds per request: the members have had their time, and a refusal comes at once. */
 const timeoutMs = 2_000;
 
+const ofReach: readonly string[] = ["no-route", "no-answer"];
+
 const ownRefusal = "client-certificate";
 
 type Api = Pick<ConnectionWorld, "cluster" | "authority" | "clock">;
 
 /**
  * For a command that has only asked the members' API: any cause explains more than its failure does.
- * @returns the error to report; the same one unless it is E_NO_QUORUM and a cause is found, or too few members could be
- *   read because most refuse this machine
+ * @returns the error to report; the same one unless it is E_NO_QUORUM with a cause or without evidence, or too few
+ *   members could be read because most refuse this machine
  */
 export async function explainSilence(failure: unknown, connection: Connection, api: Api): Promise<unknown> {
   if (failure instanceof QuorateError && failure.code === "E_SNAPSHOT")
     return (await askForRefusal(failure, connection, api)) ?? failure;
   if (!isNoQuorum(failure)) return failure;
-  return (await askForCause(failure, connection, api)) ?? failure;
+  const answers = await observeAnswers(connection, api, await askAgain(connection, api), timeoutMs);
+  return (await withCause(failure, answers)) ?? (await withoutEvidence(failure, answers)) ?? failure;
 }
+
+/** "No quorum" needs the same evidence as in `status`. @returns undefined where there is that evidence */
+async function withoutEvidence(failure: QuorateError, answers: Answers): Promise<QuorateError | undefined> {
+  const { spec: connection, observation } = answers;
+  const unreached = unreachedIn(observation);
+  const { state, summary } = await verdictOn(answers);
+  if (unreached.length === 0 || state !== "unknown") return undefined;
+  const isAnswered = servingIn(observation.etcd).length > 0;
+  // What its own advice has for a member that answers, such as a stale copy, still works.
+  const advice = isAnswered ? adviceOf(failure) : adviceFor(connection, byHand`see ${quorate("status")}`);
+  const message = `it is unknown whether ${connection.name} has a quorum: ${summary}`;
+  return new QuorateError("E_UNREACHABLE", message, { found: unreached.join("\n"), ...advice, cause: failure });
+}
+
+/** @returns the failure of each member from whose address nothing came back */
+const unreachedIn = ({ etcd }: Pick<Observation, "etcd">): string[] =>
+  Object.values(etcd).flatMap((one) => (one.state === "silent" && isUnreached(one) ? [one.why] : []));
 
 /** Asks the members again. @returns an error that names the cause of the failure; undefined when none is found */
 export const askForCause = async (
@@ -101,9 +124,9 @@ async function withCause(failure: Error, evidence: Observed, needed?: string): P
   const ids = causes.map(({ id }) => id);
   const { spec: connection } = evidence;
   // The failure may speak of a quorum, about which nothing is known while quorate cannot ask.
-  const isUnasked = causes.every(({ id, onlyQuorate }) => onlyQuorate === true || id === "no-answer");
+  const isUnasked = causes.every(({ id, onlyQuorate }) => onlyQuorate === true || ofReach.includes(id));
   const code = codeFor(ids, evidence);
-  const saysNothing = (isByHand(connection) && isUnasked) || ids.includes(ownRefusal);
+  const saysNothing = (isByHand(connection) && isUnasked) || code === "E_UNREACHABLE" || ids.includes(ownRefusal);
   const symptom = saysNothing ? `quorate cannot ask ${connection.name}` : failure.message;
   return new QuorateError(code, `${symptom}. ${text}`, { ...instructions, cause: failure });
 }
@@ -116,5 +139,6 @@ function codeFor(ids: readonly string[], { spec: connection, observation, own }:
   );
   if (ids.includes(ownRefusal) && (isClosed || own?.person !== undefined)) return "E_CERT_REFUSED";
   if (isByHand(connection) && ids.includes("login-refused")) return "E_AUTH_REFUSED";
+  if (ids.every((id) => ofReach.includes(id)) && unreachedIn(observation).length > 0) return "E_UNREACHABLE";
   return ids.includes("login-needs-quorum") ? "E_NO_QUORUM" : "E_NOT_SERVING";
 }

@@ -3,12 +3,12 @@ import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { resolve } from "node:path";
 import { checkSupplied } from "../../adapters/pki/supplied.js";
-import { QuorateErrors } from "../../base/errors/errors.js";
+import { QuorateError, QuorateErrors } from "../../base/errors/errors.js";
 import { specBehind, type Connection } from "../../cluster-file/connection.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { platformKeeps } from "../../platforms/of-cluster.js";
 import { explainAccess } from "./explain-access.js";
-import { explainExpiry } from "./explain-no-quorum.js";
+import { explainExpiry, explainSilence } from "./explain-no-quorum.js";
 import { openBackups } from "../../world/open-backups.js";
 import { openClusterApi, openConnection, openWorld, type ConnectionApi } from "../../world/open.js";
 import { clusterSource, type Access } from "./cluster-source.js";
@@ -26,7 +26,7 @@ export function fileContext(file: string, options: ContextOptions): Context {
     const connection = await readConnection();
     const { sudoPassword, warn } = options;
     const world = await openConnection(connection, { backup, env, sudoPassword, warn });
-    return closeAfter(connection, world, () => work(connection, world));
+    return closeAfter(connection, world, () => work(connection, world), explainUnread);
   };
   /** Named vaults need no cluster. So variables that name one, but cannot be used, must not keep them closed. */
   async function isBare(): Promise<boolean> {
@@ -56,7 +56,12 @@ export function fileContext(file: string, options: ContextOptions): Context {
       const spec = await readSpec();
       const api = await openClusterApi(spec);
       const vaults = openBackups(backup, spec, api.cluster);
-      return closeAfter(spec, api, () => work(spec, { ...vaults, ...api }).finally(() => vaults.close()));
+      return closeAfter(
+        spec,
+        api,
+        () => work(spec, { ...vaults, ...api }).finally(() => vaults.close()),
+        explainUnread,
+      );
     },
     async inVaults(work) {
       const connection = (await isBare()) ? undefined : await readConnection();
@@ -68,11 +73,23 @@ export function fileContext(file: string, options: ContextOptions): Context {
   };
 }
 
-async function closeAfter<T>(connection: Connection, opened: ConnectionApi, work: () => Promise<T>): Promise<T> {
+/** Such a command has only asked the members' API. A failure with a cause has been explained already. */
+const explainUnread: typeof explainSilence = async (failure, connection, api) =>
+  failure instanceof QuorateError && failure.code === "E_NO_QUORUM" && !(failure.cause instanceof QuorateError)
+    ? explainSilence(failure, connection, api).catch(() => failure)
+    : failure;
+
+async function closeAfter<T>(
+  connection: Connection,
+  opened: ConnectionApi,
+  work: () => Promise<T>,
+  explainRest?: typeof explainSilence,
+): Promise<T> {
   try {
     return await work();
   } catch (error) {
-    throw await explainAccess(await explainExpiry(error, connection, opened), connection, opened);
+    const explained = await explainAccess(await explainExpiry(error, connection, opened), connection, opened);
+    throw explainRest === undefined ? explained : await explainRest(explained, connection, opened);
   } finally {
     await opened.close();
   }

@@ -37,12 +37,16 @@ export const engineOf = ({ members }: Site): string =>
     ? "podman"
     : "docker";
 
-/** etcd's image has no shell, so another container works on its volumes. Swarm may delete that of a task. */
-export function onVolumes(member: SiteMember, site: Site, ...args: readonly Word[]): Command {
-  const ofTask = member.origin?.task?.volumes.flatMap((volume) => ["--volume", known(volume, "VOLUME:PATH")]);
-  const volumes = ofTask ?? ["--volumes-from", containerOf(member)];
-  return line(engineOf(site), "run", "--rm", ...volumes, "busybox", ...args);
-}
+/** The options of `run` for a member's volumes. Swarm may delete the container of a task. */
+export const volumesOf = (member: SiteMember): Word[] =>
+  member.origin?.task?.volumes.flatMap((volume) => ["--volume", known(volume, "VOLUME:PATH")]) ?? [
+    "--volumes-from",
+    containerOf(member),
+  ];
+
+/** etcd's image has no shell, so another container works on its volumes. */
+export const onVolumes = (member: SiteMember, site: Site, ...args: readonly Word[]): Command =>
+  line(engineOf(site), "run", "--rm", ...volumesOf(member), "busybox", ...args);
 
 function translate(remedy: Remedy, site: Site): readonly Remedy[] | undefined {
   const on = (member: SiteMember, ...args: readonly string[]): Command =>

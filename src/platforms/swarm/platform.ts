@@ -1,14 +1,15 @@
 /** Services of Docker Swarm. It replaces a container that ends, so a member is stopped and changed through its service. */
-import { namesText } from "../../base/errors/advice.js";
+import { namesText, quorate } from "../../base/errors/advice.js";
 import type { Command, Remedy } from "../../base/errors/remedy.js";
 import { stoppingConstraint } from "../../cluster-file/swarm-task.js";
-import { docker } from "../docker/platform.js";
+import { docker, volumesOf } from "../docker/platform.js";
 import { raisedCores } from "../plain/cpu-limit.js";
-import { doubledMebibytes } from "../plain/data.js";
+import { doubledMebibytes, stampOf } from "../plain/data.js";
+import { userIdOf } from "../plain/owner.js";
 import { volumeFirst } from "../plain/volume.js";
 import type { Platform } from "../platform.js";
 import { memberAt, type Site, type SiteMember } from "../site.js";
-import { everyOf, inTurn, known, line, membersText, say, type Word } from "../words.js";
+import { everyOf, inTurn, joinedWord, known, line, membersText, say, type Word } from "../words.js";
 
 export const swarm: Platform = {
   id: "swarm",
@@ -20,7 +21,9 @@ export const swarm: Platform = {
 
 /** A member that does not serve now will have another container by the time that it is asked. */
 const withLastingContainer = (member: SiteMember): SiteMember =>
-  member.servingUrl === undefined ? { ...member, origin: { ...member.origin, container: undefined, controlGroup: undefined } } : member;
+  member.servingUrl === undefined
+    ? { ...member, origin: { ...member.origin, container: undefined, controlGroup: undefined } }
+    : member;
 
 const serviceOf = ({ origin }: SiteMember): Word => known(origin?.task?.service, "SERVICE");
 
@@ -58,9 +61,38 @@ function stop(member: SiteMember, site: Site): Remedy {
 function start(member: SiteMember, site: Site): Remedy {
   const names = ofSameService(member, site);
   const count = member.origin?.task?.replicas;
-  const replicas = isGlobal(member) ? [] : ["--replicas", known((count === 0 ? names.length : count)?.toString(), "REPLICAS")];
+  const replicas = isGlobal(member)
+    ? []
+    : ["--replicas", known((count === 0 ? names.length : count)?.toString(), "REPLICAS")];
   const command = update(member, "--force", ...replicas, "--constraint-rm", stoppingConstraint);
   return say`for ${namesText(names)}, run ${command}`;
+}
+
+const isOnVolume = ({ origin, dataDir, settings }: SiteMember): boolean =>
+  origin?.task !== undefined && dataDir !== undefined && settings?.["wal-dir"] === undefined;
+
+/** The data is written before anything stops. */
+function restoreBackup(site: Site): Remedy[] {
+  const members = site.members.map(({ name }) => name);
+  const restored = `/var/tmp/restored-${stampOf(site)}`;
+  const putInPlace = (member: SiteMember): Remedy[] => {
+    const data = joinedWord(known(member.dataDir, "DATA_DIR"), "/member");
+    const source = joinedWord(restored, "/", known(member.etcdName, "NAME"), ":/restored:ro");
+    const volumes = [...volumesOf(member), "--volume", source];
+    const copy = line("docker", "run", "--rm", ...volumes, "busybox", "cp", "-R", "/restored/member", data);
+    const directory = member.dataDir ?? "";
+    return [
+      { kind: "set-data-aside", member: member.name },
+      say`give it the restored data with ${copy}`,
+      ...(userIdOf(member) === undefined ? [] : [{ kind: "own-data", member: member.name, directory } as const]),
+    ];
+  };
+  return [
+    say`run ${quorate("restore", "--to-dir", restored)}, and copy that directory to any other node with a member`,
+    { kind: "stop", members },
+    ...site.members.flatMap(putInPlace),
+    { kind: "start", members },
+  ];
 }
 
 function translate(remedy: Remedy, site: Site): readonly Remedy[] | undefined {
@@ -98,8 +130,11 @@ function translate(remedy: Remedy, site: Site): readonly Remedy[] | undefined {
     case "set-data-aside":
     case "copy-data":
     case "own-data":
-    case "restore":
       return docker.translate(remedy, site);
+    case "restore":
+      return remedy.snapshot === undefined && site.members.every(isOnVolume)
+        ? restoreBackup(site)
+        : docker.translate(remedy, site);
     default:
       return undefined;
   }

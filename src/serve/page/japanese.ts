@@ -219,6 +219,7 @@ export const japanese = {
 
   // Kinds of alerts
   "cluster-down": "クラスター停止",
+  "cluster-unreachable": "クラスターに到達できません",
   "member-down": "メンバー障害",
   "member-behind": "メンバーの遅延",
   "learner-stuck": "ラーナーが昇格しません",

@@ -24,7 +24,15 @@ export interface Trouble {
 const impacts = { down: "critical", member: "warning", slow: "slow", risk: "at risk", note: "note" } as const;
 
 /** Alerts that say again what the verdict and its causes say. */
-const symptoms = new Set(["cluster-down", "member-down", "alarm", "data-differs", "node-fault", "healing"]);
+const symptoms = new Set([
+  "cluster-down",
+  "cluster-unreachable",
+  "member-down",
+  "alarm",
+  "data-differs",
+  "node-fault",
+  "healing",
+]);
 /** An alert may begin a little before its incident does. */
 const leadMs = 60_000;
 

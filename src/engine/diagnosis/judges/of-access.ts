@@ -14,6 +14,7 @@ import type { Judge } from "../finding.js";
 import { platformOf } from "../site-of.js";
 import { firstWhy, givenMembers, judgeBySight, namesIn, silentMembers, type Sighting } from "./of-observed.js";
 import { clientCertificate, hasCopiedLogin, importRecords } from "./own-certificate.js";
+import { hasAnyAnswer, noRoute, timedOut } from "./out-of-reach.js";
 
 const noClientCertificate = judgeBySight({
   id: "no-client-certificate",
@@ -187,11 +188,8 @@ export const noAnswer = judgeBySight({
   isOnlySign: true,
   sight(evidence) {
     // One member that is down is no mistake in the endpoints.
-    const hasAnswer = evidence.members.some(
-      ({ api }) => api?.state === "serving" || api?.state === "denied" || api?.code === failureCodes.loginStalled,
-    );
-    if (hasAnswer) return [];
-    return atEndpoints(evidence, {
+    if (hasAnyAnswer(evidence)) return [];
+    const atPorts = atEndpoints(evidence, {
       silent: [
         "connections are accepted, but get no answer, at",
         "check the port; if it is etcd's, read its log: it may hang, or wait for a quorum since its start",
@@ -202,10 +200,12 @@ export const noAnswer = judgeBySight({
       ],
       nothing: ["connections are refused at", "check the address and the port, and that etcd runs"],
     });
+    return [...atPorts, ...timedOut(evidence)];
   },
 });
 
 export const accessJudges: readonly Judge[] = [
+  noRoute,
   wrongPort,
   wrongScheme,
   clientCertificate,

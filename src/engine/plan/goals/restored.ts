@@ -6,6 +6,7 @@ import { closedHazards, keyOwnerHazards, unitHazards } from "../hazards/places.j
 import { oldClusterHazards, otherDataHazards } from "../hazards/restore-old.js";
 import { continuationHazards, everyHostHazards, missingWritesHazards } from "../hazards/restore.js";
 import { sharedFileHazards } from "../hazards/shared-files.js";
+import { unroutedHazards } from "../hazards/unseen.js";
 import { restorationOf, unlessChecked } from "../restoration.js";
 import {
   beginRestore,
@@ -67,6 +68,7 @@ export const restored: GoalKind<"restored"> = {
   hazards: [
     unitHazards,
     everyHostHazards,
+    unroutedHazards,
     continuationHazards,
     otherDataHazards,
     oldClusterHazards,

@@ -4,7 +4,7 @@ import { generally } from "../../../base/errors/instructions.js";
 import type { Connection } from "../../../cluster-file/connection.js";
 import { adviceFor } from "../../../platforms/of-cluster.js";
 import { tlsRefusalOf } from "../../observe/failed-request.js";
-import { servingIn } from "../../observe/observation.js";
+import { isNoRoute, servingIn } from "../../observe/observation.js";
 import { isVoter } from "../../observe/quorum.js";
 import type { Step } from "../../steps/kinds.js";
 import type { HazardCheck, HazardContext } from "../hazards.js";
@@ -37,11 +37,26 @@ function stopsServingVoter(step: Step, { goal, before }: Plan): boolean {
 }
 
 /** This check comes before any refusal for a lack of quorum, since members whose TLS has failed may form one. */
-export const unaskedHazards: HazardCheck<Connection> = ({ spec, observation }) => {
+export const unaskedHazards: HazardCheck<Connection> = (context) => {
+  const { spec, observation } = context;
   const unasked = Object.entries(observation.etcd).filter(([, endpoint]) => tlsRefusalOf(endpoint) !== undefined);
-  if (unasked.length === 0) return [];
+  if (unasked.length === 0) return unroutedHazards(context);
   const message = `it is unknown whether there is a quorum: TLS with ${namesText(unasked.map(([name]) => name))} fails`;
   const advice = adviceFor(spec, byHand`run ${quorate("doctor")}, which checks the certificates`);
   const found = unasked.map(([, endpoint]) => tlsRefusalOf(endpoint)).join("\n");
   return [{ ...refuse("E_MAY_SERVE", undefined, message, advice), found }];
+};
+
+/** Members that run, while none answers and there is no route to them. They may serve, and no step could be checked. */
+export const unroutedHazards: HazardCheck<Connection> = ({ spec, observation, facts }) => {
+  const unrouted = Object.entries(observation.etcd).flatMap(([name, endpoint]) =>
+    endpoint.state === "silent" && isNoRoute(endpoint) && facts.members[name]?.process === "up"
+      ? [{ name, why: endpoint.why }]
+      : [],
+  );
+  if (unrouted.length === 0 || servingIn(observation.etcd).length > 0) return [];
+  const names = namesText(unrouted.map(({ name }) => name));
+  const message = `it is unknown whether there is a quorum: this machine has no route to etcd on ${names}`;
+  const advice = adviceFor(spec, byHand`correct the route, for which ${quorate("doctor")} has the steps`, again);
+  return [{ ...refuse("E_UNREACHABLE", undefined, message, advice), found: unrouted[0]?.why }];
 };

@@ -16,7 +16,7 @@ import {
   without,
 } from "../../observe/quorum.js";
 import { hazardsOf } from "../../../base/versions/hazards.js";
-import { servingIn, type ListedObservation } from "../../observe/observation.js";
+import { isUnreached, servingIn, type ListedObservation } from "../../observe/observation.js";
 import { memberNamed } from "../../../cluster-file/spec.js";
 import type { HazardCheck, HazardContext } from "../hazards.js";
 import { type Problem, refuse } from "../plan.js";
@@ -33,6 +33,7 @@ import { tlsOffHazards } from "./trust.js";
 import { unaskedHazards } from "./unseen.js";
 
 const nobodyFit = "no voter in the cluster file serves and is known to have caught up with the others";
+const nobodyAnswers = "enough voters run for a quorum, and requests to all of them time out";
 const nobodyReads = "no voter that was seen answers a linearizable read and has caught up with the others";
 
 /** What keeps quorate from the hosts, or from the members' API. */
@@ -56,7 +57,12 @@ export const soundHazards: HazardCheck<Connection> = (context) => {
   const { live, voters, needed } = runningQuorum(facts);
   if (!canAgree(facts))
     return [refuse("E_NO_QUORUM", undefined, `${live} of ${voters} voters run and ${needed} are needed to agree`)];
-  if (fitMembers(spec, facts).length === 0) return [refuse("E_NO_QUORUM", undefined, nobodyFit)];
+  // Enough voters run, so their silence alone does not show that they have no quorum.
+  const isSilence = Object.values(observation.etcd).every((one) => one.state === "silent" && isUnreached(one));
+  if (fitMembers(spec, facts).length === 0)
+    return [
+      isSilence ? refuse("E_UNREACHABLE", undefined, nobodyAnswers) : refuse("E_NO_QUORUM", undefined, nobodyFit),
+    ];
   if (facts.alarms.includes("UNKNOWN")) {
     const unlisted = "a member reports an alarm, and no member lists the alarms; one of them may be CORRUPT";
     return [{ ...refuse("E_CORRUPT", undefined, unlisted, generally(again)), passing: true }];

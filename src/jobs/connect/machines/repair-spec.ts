@@ -22,7 +22,7 @@ export async function repairSpecOf(connection: Connection, env: NodeJS.ProcessEn
     await (await import("./unit-owner.js")).demandNoUnit(target.workload);
     return spec;
   } catch (error) {
-    throw withAdviceFor(connection, error);
+    throw withAdviceFor(connection, error, Date.now());
   }
 }
 

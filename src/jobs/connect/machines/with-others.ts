@@ -23,7 +23,9 @@ export async function withOthers(connection: Connection): Promise<Connection> {
   const placed = [addressesOf(first), ...rest.map(addressesOf)] as const;
   const initialClusters = workload.members.map(({ settings }) => settings["initial-cluster"]);
   const earlier = [...(await savedLists(connection, workload)), ...(await earlierLists(records, initialClusters))];
-  const isElsewhere = (entry: MemberEntry): boolean => first.place.kind === "engine" && isOutsideOfEngine(entry);
+  // The network of a Swarm spans its nodes, so any name may be that of a task elsewhere.
+  const isElsewhere = (entry: MemberEntry): boolean =>
+    first.place.kind === "engine" && (first.place.task !== undefined || isOutsideOfEngine(entry));
   const missingIn = ({ members }: MemberList): MemberAddresses[] => othersIn(members.filter(isElsewhere), placed);
   if (workload.members.every(hasWrittenPeerUrl) && earlier.flatMap(missingIn).length === 0)
     return { ...connection, memberList: chooseMemberList(earlier) };

@@ -23,10 +23,12 @@ export async function connectionOf(
   const { name, starts } = cluster;
   const [first] = starts;
   const members = membersOf(starts);
+  // Only a task that runs has its secrets.
+  const readable = starts.find((start) => taskAt(start) !== undefined && start.found.isRunning) ?? first;
   const [clientTrust, peerTrust, user] = await Promise.all([
-    readTrust(first, "client"),
-    readTrust(first, "peer"),
-    readUser(first),
+    readTrust(readable, "client"),
+    readTrust(readable, "peer"),
+    readUser(readable),
   ]);
   const key = await recordsKeyOf(cluster, env);
   const usualImage = first.found.place.kind === "pod" ? qualifiedHelperImage : usualHelperImage;

@@ -140,7 +140,10 @@ async function findContainers(
   const targets = [...new Set(choices.map(({ host }) => host))].map((host) => ({ host, ssh: sshTo(host) }));
   const namesOn = (host: string | undefined): string[] =>
     choices.filter((one) => one.host === host).map(({ name }) => name);
-  const searching = targets.map(async ({ host, ssh }) => ({ host, ...(await searchEngines(ssh, env, namesOn(host))) }));
+  const searching = targets.map(async ({ host, ssh }) => ({
+    host,
+    ...(await searchEngines(ssh, env, namesOn(host), request.helperImage)),
+  }));
   try {
     const searches = await Promise.all(searching);
     const all = await clustersInEngines(

@@ -16,6 +16,7 @@ const isAboutData = ({ id }: Finding): boolean => id === "data-inconsistent";
 /** By the kind of an alert. The other kinds say their cause themselves. */
 const explains: Readonly<Record<string, Explains>> = {
   "cluster-down": isOutage,
+  "cluster-unreachable": isOutage,
   "member-down": (finding, member) => isOutage(finding) && finding.members.includes(member),
   "member-behind": (finding, member) => finding.impact !== "risk" && finding.members.includes(member),
   alarm: (finding, kind) => (kind === "NOSPACE" ? isAboutSpace(finding) : isAboutData(finding)),

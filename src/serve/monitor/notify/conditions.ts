@@ -62,7 +62,8 @@ const ownRefusal = (verdict: ClusterState["verdict"]): Cause | undefined =>
 
 /** The IDs of the causes that the message of an alert names. */
 export function namedCauses(kind: string, subject: string, { verdict }: ClusterState): Pick<Alert, "named"> {
-  const causes = kind === "cluster-down" ? causesIn(verdict) : kind === "member-down" ? causesIn(verdict, subject) : [];
+  const isOfAll = kind === "cluster-down" || kind === "cluster-unreachable";
+  const causes = isOfAll ? causesIn(verdict) : kind === "member-down" ? causesIn(verdict, subject) : [];
   return { named: causes.length === 0 ? undefined : causes.map(({ id }) => id) };
 }
 
@@ -87,9 +88,13 @@ export const commandOf = ({ next }: Condition, { withoutHosts, flags = "" }: Clu
 
 export const conditions: Readonly<Record<string, Condition>> = {
   "cluster-down": critical("quorate status", (state) => {
-    if (isOutage(state)) return withCauses(state.verdict?.summary ?? "no member serves", state.verdict);
+    if (state.health === "down") return withCauses(state.verdict?.summary ?? "no member serves", state.verdict);
     // Members that refuse a certificate are up, so the alert of an earlier outage must not stay for that.
     return state.health === "unknown" && ownRefusal(state.verdict) === undefined ? undefined : false;
+  }),
+  "cluster-unreachable": critical("quorate status", ({ health, verdict }) => {
+    if (verdict?.unreachable === true) return withCauses(`${verdict.summary}; the cluster may serve others`, verdict);
+    return health === "unknown" && ownRefusal(verdict) === undefined ? undefined : false;
   }),
   "own-certificate-refused": critical("quorate doctor", (state) => {
     const refusal = ownRefusal(state.verdict);

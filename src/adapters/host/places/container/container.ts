@@ -100,4 +100,6 @@ export interface Container {
    * @throws also an Error with the code ECONNREFUSED while it does not run
    */
   routeTo(port: number, isLasting?: boolean): Promise<string>;
+  /** The same for an address as this container sees it. @returns undefined where it is in its machine's network */
+  routeFromInside?(address: { readonly host: string; readonly port: number }): Promise<string | undefined>;
 }

@@ -48,6 +48,8 @@ export class Relay {
 
   /** @returns 127.0.0.1:PORT @throws QuorateError E_CONTAINER, E_CONTAINER_DENIED */
   async routeTo(address: string, port: number): Promise<string> {
+    // It may be from etcd's member list.
+    if (address.startsWith("-")) throw new Error("that is no name of a host");
     await this.#shell.ready();
     if (this.#isClosed) throw new Error("the relay was closed");
     const key = `${address} ${port}`;

@@ -2,6 +2,7 @@
 import type { TriagedMember } from "../../../triage/wreck.js";
 import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
 import { judgeCopies } from "../../../copies/judge-copies.js";
+import { isUnreached } from "../../../observe/observation.js";
 import { quorumOf } from "../../../observe/quorum.js";
 import { copyOf } from "../../copies-in.js";
 import { areAllKnown, votersIn } from "../../members/list-in-evidence.js";
@@ -36,11 +37,15 @@ export function othersOf(evidence: ClusterEvidence, member: MemberEvidence): Oth
   const members = statesIn(evidence);
   if (areAllKnown(evidence) && members.length > 1 && members.every(hasLostCopy)) return "none";
   if (voters === undefined) return "unknown";
-  // A member with which only TLS fails may serve all other clients.
-  const isAsked = ({ api }: MemberEvidence): boolean =>
-    api?.state === "serving" || (api?.state === "silent" && api.kind !== "tls");
-  const asked = evidence.members.filter((other) => other !== member && isAsked(other));
+  const asked = evidence.members.filter((other) => other !== member && isKnownOut(other));
   return voters - 1 - asked.length < quorumOf(voters) ? "no-quorum" : "unknown";
+}
+
+/** Of members without a leader. One that is not reached, or with which only TLS fails, may serve all other clients. */
+function isKnownOut({ api, host }: MemberEvidence): boolean {
+  if (api?.state !== "silent") return api?.state === "serving";
+  const hasNoProcess = host?.state === "reached" && ["absent", "paused"].includes(host.process.state);
+  return api.kind !== "tls" && (!isUnreached(api) || api.listener !== undefined || hasNoProcess);
 }
 
 const signsOfPeers = ["vote-request", "peer-added", "peer-active", "dial-failed", "cluster-id-mismatch"];

@@ -1,6 +1,7 @@
 /** Finds the containers of Docker and Podman that run etcd, also those that are stopped. */
 import { hostname } from "node:os";
 import { QuorateError } from "../../../../../base/errors/errors.js";
+import { usualHelperImage } from "../../../../../cluster-file/busybox-image.js";
 import type { ComposeProject } from "../../../../../cluster-file/compose-project.js";
 import { tidy } from "../../../../../cluster-file/spec.js";
 import type { SwarmTask } from "../../../../../cluster-file/swarm-task.js";
@@ -14,6 +15,7 @@ import { commandOf, inspectedIn, isHelper, isRunning, nameOf, type Inspected } f
 import { chooseMembers, showsEtcd } from "./choose-members.js";
 import { readServices, readTasks } from "./read-swarm.js";
 import { movedTo } from "./swarm-objects.js";
+import { readInside } from "./helper.js";
 import { groupOf, lastingMounts, lastingNameIn, taskOf } from "./tasks.js";
 import { partWithStart } from "../start-log.js";
 
@@ -40,6 +42,7 @@ export async function searchEngines(
   ssh: EngineAccess["ssh"],
   env: NodeJS.ProcessEnv,
   names: readonly string[] = [],
+  helperImage: string = env["QUORATE_HELPER_IMAGE"] || usualHelperImage,
 ): Promise<EngineSearch> {
   const passedOver: PassedOver[] = [];
   const opened: Engine[] = [];
@@ -54,7 +57,7 @@ export async function searchEngines(
       passedOver.push(...chosen.passedOver);
       const found: FoundContainer[] = [];
       for (const { inspected, task, movedTo } of await withTasks(engine, chosen.members)) {
-        if (movedTo === undefined) found.push(foundOf(engine, inspected, task));
+        if (movedTo === undefined) found.push(foundOf(engine, inspected, task, helperImage));
         else passedOver.push({ name: lastingNameIn(inspected), reason: `Swarm has moved it to the node ${movedTo}` });
       }
       return found;
@@ -108,7 +111,12 @@ async function withTasks(engine: Engine, members: readonly Inspected[]): Promise
   return Promise.all(members.map(complete));
 }
 
-function foundOf(engine: Engine, inspected: Inspected, task: SwarmTask | undefined): FoundContainer {
+function foundOf(
+  engine: Engine,
+  inspected: Inspected,
+  task: SwarmTask | undefined,
+  helperImage: string,
+): FoundContainer {
   const { Config, Mounts = [], State } = inspected;
   const container = nameOf(inspected);
   const shared = Mounts.filter(({ Type, RW }) => RW !== false && (Type === "volume" || Type === "bind"));
@@ -134,7 +142,11 @@ function foundOf(engine: Engine, inspected: Inspected, task: SwarmTask | undefin
     volumes: shared.map(({ Destination }) => Destination).filter((path) => !isLost(path)),
     otherMounts: otherMountsOf(inspected),
     readEnvironment: async () => fieldsOf(Config.Env ?? [], "="),
-    readFile: (path) => copyOut(engine, container, path),
+    readFile: async (path) => {
+      const text = await copyOut(engine, container, path);
+      // `cp` gives only the empty file on which Swarm mounts a secret or a config.
+      return task !== undefined && text === "" ? readInside(engine, inspected, path, helperImage) : text;
+    },
     hasFileOnMachine: (path) => engine.hasFile(path),
     readLogStart: () => readLogStart(engine, container, Date.parse(State.StartedAt ?? "")),
   };

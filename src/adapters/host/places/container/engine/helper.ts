@@ -1,4 +1,5 @@
 /** A helper container beside a member: on its volumes, or as a relay in its network. */
+import { posix } from "node:path";
 import type { RelayHelper } from "../relay.js";
 import type { HelperRequest } from "../runtime.js";
 import { helperCommand, helperName } from "../volume-shell.js";
@@ -60,4 +61,25 @@ async function startHelper(
   throw engine.failure("run", complaints[0] ?? "").changed(`the helper for ${nameOf(member)} could not be started`, {
     next: `if ${image} cannot be pulled there, name an image with BusyBox with --helper-image`,
   });
+}
+
+/** From this exit status on, `run` itself has failed, and not its program. */
+const notStarted = 125;
+
+/** Reads a file as the member's process sees it, with a helper that ends at once. @returns undefined unless that runs */
+export async function readInside(
+  engine: Engine,
+  member: Inspected,
+  path: string,
+  image: string,
+): Promise<string | undefined> {
+  if (!isRunning(member)) return undefined;
+  const options = ["--rm", "--label=quorate=helper", "--network=none", "--log-driver=none", "--user=0"];
+  options.push(`--pid=container:${nameOf(member)}`, "--cap-add=SYS_PTRACE", ...labelOptions(member, false));
+  for (const way of helperWays(image, member.Config.Image)) {
+    const words = [...options, "--entrypoint=cat", ...way.options, "--", way.image, posix.join("/proc/1/root", path)];
+    const { status = notStarted, stdout } = await engine.attempt("run", ...words);
+    if (status < notStarted) return status === 0 ? stdout.toString("utf8") : undefined;
+  }
+  return undefined;
 }

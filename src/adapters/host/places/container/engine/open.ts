@@ -3,7 +3,7 @@ import { QuorateError } from "../../../../../base/errors/errors.js";
 import { again, byHand } from "../../../../../base/errors/advice.js";
 import type { ContainerPlace, EngineAccess, EnginePlace } from "../../../../../cluster-file/workload.js";
 import type { HostLine } from "../../../host.js";
-import { openTunnel, type Tunnel } from "../../../ssh/tunnel.js";
+import { openTunnel, type Port, type Tunnel } from "../../../ssh/tunnel.js";
 import type { ContainerState } from "../container.js";
 import type { Ended } from "../program.js";
 import { linesIn, maxAge, notRunning, SharedReading } from "../runtime.js";
@@ -11,7 +11,7 @@ import type { HelperContainer, HelperRequest, OpenedContainer } from "../runtime
 import { Engine } from "./engine.js";
 import { helperContainer } from "./helper.js";
 import { inspectPlaces } from "./inspect.js";
-import { isRunning, nameOf, type Inspected } from "./inspected.js";
+import { hasHostNetwork, isRunning, nameOf, type Inspected } from "./inspected.js";
 import { machineOf, type EngineMachine } from "./machine.js";
 import { NetworkRelay } from "./network-relay.js";
 import { plainRunner } from "./plain-runner.js";
@@ -138,6 +138,13 @@ class EngineContainer implements OpenedContainer {
     const tunnel = this.#tunnels.get(route) ?? openTunnel(ssh.host, ssh, [way], { environment: this.#env });
     this.#tunnels.set(route, tunnel);
     return tunnel.pathTo(way);
+  }
+
+  async routeFromInside({ host, port }: Port): Promise<string | undefined> {
+    const inspected = await this.#inspect(maxAge.route);
+    if (hasHostNetwork(inspected)) return undefined;
+    if (!isRunning(inspected)) throw notRunning(`the container ${this.#name}`);
+    return this.#routeByRelay(inspected, { from: "relay", host, port });
   }
 
   helper(request: HelperRequest): HelperContainer {

@@ -1,0 +1,67 @@
+/** Members from whose address nothing comes back. That says nothing about etcd, which may serve its other clients. */
+import { byHand, namesText } from "../../../base/errors/advice.js";
+import { failureCodes } from "../../../adapters/etcd/cluster.js";
+import { isNoRoute, isTimeout } from "../../observe/observation.js";
+import type { ClusterEvidence, MemberEvidence } from "../evidence/cluster-evidence.js";
+import { firstWhy, judgeBySight, namesIn, silentMembers, type Sighting } from "./of-observed.js";
+
+export const hasAnyAnswer = ({ members }: ClusterEvidence): boolean =>
+  members.some(
+    ({ api }) => api?.state === "serving" || api?.state === "denied" || api?.code === failureCodes.loginStalled,
+  );
+
+/** A host that does not answer either, or that runs no etcd, has a finding of its own. */
+function isUnexplained({ host, installation }: MemberEvidence): boolean {
+  if (installation?.state === "unseen") return false;
+  return host === undefined || (host.state === "reached" && !["absent", "paused"].includes(host.process.state));
+}
+
+const isConnected = ({ id = "" }: MemberEvidence, { members }: ClusterEvidence): boolean =>
+  members.some(({ api }) => api?.state === "serving" && api.connectedTo?.includes(id) === true);
+
+export const noRoute = judgeBySight({
+  id: "no-route",
+  texts: ["EHOSTUNREACH", "ENETUNREACH"],
+  cause: "this machine has no route to the members, or a firewall rejects it; they may serve other clients",
+  remedy: "correct the route or the firewall, or run quorate on a machine that reaches them",
+  restoreIsUseless: true,
+  sight(evidence) {
+    // Beside members that answer, only their connections tell a missing route from a host that is off.
+    const isBeside = hasAnyAnswer(evidence);
+    const affected = silentMembers(evidence).filter(
+      (member) => isNoRoute(member.api) && (isBeside ? isConnected(member, evidence) : isUnexplained(member)),
+    );
+    if (affected.length === 0) return [];
+    const members = namesIn(affected);
+    const isHostSeen = isBeside || affected.every(({ host }) => host !== undefined);
+    const remedy = affected.some(({ origin }) => origin?.engine !== undefined)
+      ? byHand`name an image with BusyBox that the engine has or can pull with --helper-image, or publish the client port`
+      : byHand`check the routes and firewalls on the way from this machine${isHostSeen ? "" : ", and that the hosts are on"}`;
+    return [
+      {
+        members,
+        what: `this machine has no route to ${namesText(members)}`,
+        evidence: firstWhy(affected),
+        remedies: [remedy],
+        ...(isBeside && { onlyQuorate: true }),
+      },
+    ];
+  },
+});
+
+/** Timeouts at ports about which a probe has found nothing out. */
+export function timedOut(evidence: ClusterEvidence): Sighting[] {
+  const affected = silentMembers(evidence).filter(
+    (member) => isTimeout(member.api) && member.api.listener === undefined && isUnexplained(member),
+  );
+  if (affected.length === 0) return [];
+  const members = namesIn(affected);
+  return [
+    {
+      members,
+      what: `requests time out at ${namesText(members)}, so packets may be dropped on the way`,
+      evidence: firstWhy(affected),
+      remedies: [byHand`check the addresses, and the firewalls on the way from this machine`],
+    },
+  ];
+}
