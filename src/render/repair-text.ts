@@ -89,6 +89,8 @@ export function noRepairLines({ reason }: NoRepair, evidence: ClusterEvidence, {
 function withoutHostsText(evidence: ClusterEvidence): string {
   if (evidence.access.sudo === "needs")
     return `quorate repairs a member only as root: take the steps above, or run ${fixText(evidence)}.`;
+  if (hasRepairs(evidence.access) && evidence.members.every(({ host }) => host !== undefined))
+    return "This repair needs a host that quorate does not reach: take the steps above.";
   if (hasRepairs(evidence.access))
     return "This repair needs a host that quorate does not reach: take the steps above, or name every host with --ssh.";
   return "quorate can stop and start only a unit, a container or a static pod whose host it reaches: take the steps above.";

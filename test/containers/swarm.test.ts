@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import type { Inspected } from "../../src/adapters/host/places/container/engine/inspected.js";
 import { hasComeToRest, movedTo, stopRefusal } from "../../src/adapters/host/places/container/engine/swarm-objects.js";
-import type { Service, SwarmNode } from "../../src/adapters/host/places/container/engine/swarm-objects.js";
+import type { ServiceObject, SwarmNode } from "../../src/adapters/host/places/container/engine/swarm-objects.js";
 import { containersOf, failuresIn } from "../../src/adapters/host/places/container/engine/tasks.js";
 import { lastingNameOf, stoppingConstraint } from "../../src/cluster-file/swarm-task.js";
 
@@ -72,7 +72,7 @@ const two = [node("a", { Labels: { etcd: "one" } }), node("b")];
 interface Case {
   readonly constraints?: readonly string[];
   readonly nodes?: readonly SwarmNode[];
-  readonly spec?: Partial<Service["Spec"]>;
+  readonly spec?: Partial<ServiceObject["Spec"]>;
   readonly history?: number;
 }
 

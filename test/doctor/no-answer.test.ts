@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { failureCodes } from "../../src/adapters/etcd/cluster.js";
 import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
 import type { Silence, StatusEvidence } from "../../src/engine/diagnosis/evidence/api-evidence.js";
-import type { ClusterEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
+import type { ClusterEvidence, MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
 import { withSilent } from "./sample-evidence.js";
 
 const hanging: Silence = { state: "silent", kind: "deadline", why: "no answer within 5000 ms" };
@@ -37,5 +37,68 @@ describe("an endpoint that hangs", () => {
 
   test("may be a paused member while one is missing", () => {
     expect(diagnose(withListed("a", "b", "c"))).toMatchObject({ findings: [{ id: "process-paused" }], notes: [] });
+  });
+});
+
+describe("members from whose address nothing comes back", () => {
+  const noRoute: Silence = { state: "silent", kind: "unreachable", code: "EHOSTUNREACH", why: "connect EHOSTUNREACH" };
+  const dropping: Silence = { ...hanging, listener: "dropping" };
+  const position = { raftTerm: 2, raftIndex: 9, revision: 5, databaseBytes: 20_480, alarms: [] };
+  const leaderless: StatusEvidence = { state: "serving", url: "", leaderId: undefined, isLearner: false, ...position };
+  const off = { state: "unreachable", why: "the host does not answer" } as const;
+  const listed = ["a", "b", "c"].map((id) => ({
+    id,
+    name: id,
+    isLearner: false,
+    peerUrls: [],
+    clientUrls: [`http://${id}`],
+  }));
+
+  function told(...members: readonly Omit<MemberEvidence, "name">[]): string[] {
+    const named = members.map((member, index) => ({ name: listed[index]!.name, id: listed[index]!.id, ...member }));
+    const { findings, obstacles } = diagnose({ ...withSilent(["a", "b", "c"]), login: {}, listed, members: named });
+    return [...findings, ...obstacles].map(({ id, members: names, symptom }) => `${id} ${names.join()}: ${symptom}`);
+  }
+
+  test.each([
+    [noRoute, "no-route"],
+    [dropping, "packets-dropped"],
+  ])("are named with the reason: %j", (api, id) => {
+    expect(told({ api }, { api }, { api })).toEqual([expect.stringContaining(`${id} a,b,c`)]);
+  });
+
+  test("are not said to drop packets when they may only hang", () => {
+    expect(told({ api: hanging }, { api: hanging }, { api: hanging })).toEqual([]);
+  });
+
+  test("are not called paused when their hosts do not answer either", () => {
+    expect(told({ api: leaderless }, { api: hanging }, { api: hanging }).join()).toContain("process-paused");
+    const gone = { api: hanging, host: off };
+    expect(told({ api: leaderless }, gone, gone).join()).not.toContain("process-paused");
+  });
+
+  const refused: Silence = { state: "silent", kind: "refused", why: "connect ECONNREFUSED" };
+  const killed: Omit<MemberEvidence, "name"> = {
+    api: refused,
+    host: {
+      state: "reached",
+      process: { state: "absent" },
+      supervisor: {
+        kind: "container",
+        state: "failed",
+        restarts: 3,
+        log: [{ at: undefined, text: "the container has ended with exit code 137: OOMKilled" }],
+      },
+    },
+  };
+
+  test.each([
+    [noRoute, false],
+    [dropping, false],
+    [refused, true],
+  ])("beside a member that has crashed, others with %j show that the cluster is down: %s", (api, isDown) => {
+    const findings = told(killed, { api }, { api }).join();
+    expect(findings).toContain("a does not serve");
+    expect(findings.includes("the cluster is down")).toBe(isDown);
   });
 });

@@ -15,8 +15,7 @@ let ownLogin: string[];
 beforeAll(async () => {
   lab = await createLab();
   operator = await Operator.of(lab);
-  await operator.json(["up", "--yes"]);
-  await operator.json(["backup"]);
+  for (const args of [["up", "--yes"], ["backup"]]) expect((await operator.quorate(args)).code).toBe(0);
   const { stdout } = await operator.quorate(["export", "etcdctl"]);
   const flag = (name: string): string[] => [
     `--${name}`,
@@ -59,7 +58,7 @@ describe.each([
     ["restore --yes", "recover --yes"],
   ],
   ["no route to the network", "reject with icmp type net-unreachable", noRoute, ["doctor"], []],
-  ["dropped packets", "drop", /time out/, [], []],
+  ["dropped packets", "drop", /time out/, ["doctor"], ["recover --yes"]],
 ])("%s", (_, verdict, named, more, repairs) => {
   withRule(`tcp dport 2379 ${verdict}`);
   const cases = [
@@ -105,5 +104,5 @@ describe("no host is reached", () => {
 });
 
 test("the cluster has served others all along", async () => {
-  await operator.json(["health"]);
+  expect((await operator.quorate(["health"])).code).toBe(0);
 });

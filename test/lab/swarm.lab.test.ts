@@ -10,7 +10,8 @@ const site = await createDockerLab();
 afterAll(() => site.destroy());
 const { host } = site;
 
-const quorate = "env HOME=/root PATH=/opt/quorate/3.5.30:/usr/bin /opt/quorate/node /opt/quorate/dist/cli/main.js";
+const quorate =
+  "env COLUMNS=10000 HOME=/root PATH=/opt/quorate/3.5.30:/usr/bin /opt/quorate/node /opt/quorate/dist/cli/main.js";
 
 const running = async (): Promise<string[]> =>
   (await host.must("docker ps --filter label=com.docker.swarm.task.id --format '{{.Names}}'"))
@@ -88,11 +89,10 @@ describe("one service for each member", () => {
   test("a stop that would not work is refused before any change, and the advised step lets it work", async () => {
     await host.must("docker service update --detach --update-order start-first etcd_etcd-1");
     const before = await running();
-    const refused = await scene.run("rebuild", "etcd-1", "--yes", "--json");
-    const { error } = JSON.parse(refused.stdout);
-    expect(error.code, said(refused)).toBe("E_STOP_EFFECT");
+    const refused = await scene.run("rebuild", "etcd-1", "--yes");
+    expect(said(refused)).toContain("E_STOP_EFFECT");
     expect(await running()).toEqual(before);
-    await host.must(/`(docker [^`]+)`/.exec(error.next)![1]!);
+    await host.must(/`(docker [^`]+)`/.exec(said(refused))![1]!);
     await scene.expectWhole(await scene.must("rebuild", "etcd-1", "--yes"));
   });
 });
@@ -129,10 +129,10 @@ test("a service with three replicas is not restored, and the printed steps resto
   await host.must(shell("quorate backup --container kv"));
   await etcdctl(1, "put later 2");
   const before = await running();
-  const { error } = JSON.parse((await host.exec(shell("quorate restore --container kv --yes --json"))).stdout);
-  expect(error.code).toBe("E_DATA_ELSEWHERE");
+  const refusal = said(await host.exec(shell("quorate restore --container kv --yes")));
+  expect(refusal).toContain("E_DATA_ELSEWHERE");
   expect(await running()).toEqual(before);
-  const steps: string = error.next.split("if you want to restore a backup")[1];
+  const [, steps = ""] = refusal.split("if you want to restore a backup");
   for (const [, command = ""] of steps.matchAll(/`([^`]+)`/g)) {
     const hasEnded = async (): Promise<boolean> => !(await host.must(command)).includes("Running");
     await (command.startsWith("docker service ps") ? slowlyUntil("the stop", hasEnded) : host.must(shell(command)));

@@ -31,8 +31,17 @@ export interface Cluster {
 /**
  * tls, plaintext: the port uses this, and the URL has the other scheme. foreign: it answers, but not as etcd does.
  * silent, closing: it accepts connections, and then sends nothing or closes them.
+ * dropping: an attempt to connect is neither accepted nor refused.
  */
-export type Listener = "peer-port" | "tls" | "plaintext" | "etcd-without-grpc" | "foreign" | "silent" | "closing";
+export type Listener =
+  | "peer-port"
+  | "tls"
+  | "plaintext"
+  | "etcd-without-grpc"
+  | "foreign"
+  | "silent"
+  | "closing"
+  | "dropping";
 
 /** What one member reports of its connection to one peer. IDs are lower-case hex without leading zeros. */
 export interface PeerLink {

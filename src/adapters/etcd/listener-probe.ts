@@ -22,13 +22,14 @@ export async function probeListener(url: string, options: Options, deadline: num
     const reply = httpGet(origin, path, options, deadline, undefined, longest).catch((error: Error) => error);
     return within(deadline, reply, Object.assign(new Error("no answer in time"), { code: "ETIMEDOUT" }));
   };
-  if (!(await accepts(`http://${place}`, options, deadline))) return undefined;
+  const isAccepted = await accepts(`http://${place}`, options, deadline);
+  if (isAccepted !== true) return isAccepted === undefined ? "dropping" : undefined;
   const [members, version] = await Promise.all([get(url, "/members"), get(url, "/version")]);
   if (typeof members === "string" && members.includes('"peerURLs"')) return "peer-port";
   if (typeof version === "string") return version.includes('"etcdserver"') ? "etcd-without-grpc" : "foreign";
   if (codeOf(version) === "ETIMEDOUT") return "silent";
   // Go's HTTPS server answers a request in plaintext with status 400.
-  if (!secure && (await accepts(`https://${place}`, options, deadline))) return "tls";
+  if (!secure && (await accepts(`https://${place}`, options, deadline)) === true) return "tls";
   if (version instanceof HttpStatusError) return (version.status ?? 0) < 500 ? "foreign" : undefined;
   const plain = secure ? await get(`http://${place}`, "/version") : version;
   if (typeof plain === "string") return plain.includes('"etcdserver"') ? "plaintext" : "foreign";
@@ -47,8 +48,11 @@ function codeOf(failure: Error): string {
   return code;
 }
 
-/** Whether a connection is accepted; for https://, whether the server takes part in a handshake. Nothing is sent. */
-async function accepts(url: string, { through }: Options, deadline: number): Promise<boolean> {
+/**
+ * Whether a connection is accepted; for https://, whether the server takes part in a handshake. Nothing is sent.
+ * @returns undefined when nothing comes back in time
+ */
+async function accepts(url: string, { through }: Options, deadline: number): Promise<boolean | undefined> {
   const address = parseAddress(url);
   const socket = dial(address, { insecureSkipTlsVerify: true }, "http/1.1", await through?.(address));
   const answer = new Promise<boolean>((resolve) => {
@@ -56,7 +60,7 @@ async function accepts(url: string, { through }: Options, deadline: number): Pro
     socket.on("error", (error) => resolve(codeOf(error).includes("_ALERT_")));
   });
   try {
-    return await within(deadline, answer, false);
+    return await within(deadline, answer, undefined);
   } finally {
     socket.destroy();
   }

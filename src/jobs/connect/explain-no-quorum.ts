@@ -6,7 +6,7 @@ import { specBehind, type Connection } from "../../cluster-file/connection.js";
 import type { Answers, Observed } from "../../engine/diagnosis/evidence/of-observation.js";
 import { explainCauses } from "../../engine/diagnosis/explain.js";
 import { tlsRefusalOf } from "../../engine/observe/failed-request.js";
-import { isUnreached, servingIn, type Observation } from "../../engine/observe/observation.js";
+import { servingIn, type Observation } from "../../engine/observe/observation.js";
 import { observeEndpoint, perMember } from "../../engine/observe/observe.js";
 import { observeAnswers, verdictOn } from "../../engine/diagnosis/verdict/observe-answers.js";
 import { adviceFor } from "../../platforms/of-cluster.js";
@@ -17,7 +17,7 @@ import { certificatesInPem } from "../../base/tls/parse.js";
 /** Milliseconds per request: the members have had their time, and a refusal comes at once. */
 const timeoutMs = 2_000;
 
-const ofReach: readonly string[] = ["no-route", "no-answer"];
+const ofReach: readonly string[] = ["no-route", "packets-dropped"];
 
 const ownRefusal = "client-certificate";
 
@@ -49,9 +49,11 @@ async function withoutEvidence(failure: QuorateError, answers: Answers): Promise
   return new QuorateError("E_UNREACHABLE", message, { found: unreached.join("\n"), ...advice, cause: failure });
 }
 
-/** @returns the failure of each member from whose address nothing came back */
+/** @returns the failure of each member that has neither answered nor refused, as behind a tunnel that has closed */
 const unreachedIn = ({ etcd }: Pick<Observation, "etcd">): string[] =>
-  Object.values(etcd).flatMap((one) => (one.state === "silent" && isUnreached(one) ? [one.why] : []));
+  Object.values(etcd).flatMap((one) =>
+    one.state === "silent" && ["deadline", "unreachable"].includes(one.kind) ? [one.why] : [],
+  );
 
 /** Asks the members again. @returns an error that names the cause of the failure; undefined when none is found */
 export const askForCause = async (
@@ -124,7 +126,7 @@ async function withCause(failure: Error, evidence: Observed, needed?: string): P
   const ids = causes.map(({ id }) => id);
   const { spec: connection } = evidence;
   // The failure may speak of a quorum, about which nothing is known while quorate cannot ask.
-  const isUnasked = causes.every(({ id, onlyQuorate }) => onlyQuorate === true || ofReach.includes(id));
+  const isUnasked = causes.every(({ id, onlyQuorate }) => onlyQuorate === true || id === "no-answer");
   const code = codeFor(ids, evidence);
   const saysNothing = (isByHand(connection) && isUnasked) || code === "E_UNREACHABLE" || ids.includes(ownRefusal);
   const symptom = saysNothing ? `quorate cannot ask ${connection.name}` : failure.message;
@@ -139,6 +141,6 @@ function codeFor(ids: readonly string[], { spec: connection, observation, own }:
   );
   if (ids.includes(ownRefusal) && (isClosed || own?.person !== undefined)) return "E_CERT_REFUSED";
   if (isByHand(connection) && ids.includes("login-refused")) return "E_AUTH_REFUSED";
-  if (ids.every((id) => ofReach.includes(id)) && unreachedIn(observation).length > 0) return "E_UNREACHABLE";
+  if (ids.some((id) => ofReach.includes(id))) return "E_UNREACHABLE";
   return ids.includes("login-needs-quorum") ? "E_NO_QUORUM" : "E_NOT_SERVING";
 }

@@ -36,12 +36,15 @@ export async function gatherLogin(
   });
   const client = identity && { ca: identity.ca, cert: identity.cert };
   const observed: Observed = { spec, observation, led, client, own: authority.ownCertificate?.() };
-  if (specBehind(spec) !== undefined) return observed;
+  const hasFile = specBehind(spec) !== undefined;
   const listeners = await perMember(spec.members, async ({ name, client }) => {
     const endpoint = observation.etcd[name];
     if (endpoint?.state !== "silent" || !deservesProbe(endpoint, observation.etcd)) return undefined;
     if (isFounder(endpoint) || endpoint.isAfterHandshake === true) return undefined;
-    return cluster.listenerAt?.(endpoint.url ?? client.url, probeMs);
+    // A cluster file has the right ports, so only a timeout beside a host that may be on leaves a question.
+    if (hasFile && (!isTimeout(endpoint) || observation.hosts[name]?.reach === "unreachable")) return undefined;
+    const listener = await cluster.listenerAt?.(endpoint.url ?? client.url, probeMs);
+    return hasFile && listener !== "dropping" ? undefined : listener;
   });
   return { ...observed, listeners };
 }

@@ -14,7 +14,7 @@ import type { Judge } from "../finding.js";
 import { platformOf } from "../site-of.js";
 import { firstWhy, givenMembers, judgeBySight, namesIn, silentMembers, type Sighting } from "./of-observed.js";
 import { clientCertificate, hasCopiedLogin, importRecords } from "./own-certificate.js";
-import { hasAnyAnswer, noRoute, timedOut } from "./out-of-reach.js";
+import { hasAnyAnswer, noRoute, packetsDropped } from "./out-of-reach.js";
 
 const noClientCertificate = judgeBySight({
   id: "no-client-certificate",
@@ -189,7 +189,7 @@ export const noAnswer = judgeBySight({
   sight(evidence) {
     // One member that is down is no mistake in the endpoints.
     if (hasAnyAnswer(evidence)) return [];
-    const atPorts = atEndpoints(evidence, {
+    return atEndpoints(evidence, {
       silent: [
         "connections are accepted, but get no answer, at",
         "check the port; if it is etcd's, read its log: it may hang, or wait for a quorum since its start",
@@ -200,12 +200,12 @@ export const noAnswer = judgeBySight({
       ],
       nothing: ["connections are refused at", "check the address and the port, and that etcd runs"],
     });
-    return [...atPorts, ...timedOut(evidence)];
   },
 });
 
 export const accessJudges: readonly Judge[] = [
   noRoute,
+  packetsDropped,
   wrongPort,
   wrongScheme,
   clientCertificate,

@@ -1,9 +1,10 @@
 /** Members from whose address nothing comes back. That says nothing about etcd, which may serve its other clients. */
 import { byHand, namesText } from "../../../base/errors/advice.js";
+import type { Remedy } from "../../../base/errors/remedy.js";
 import { failureCodes } from "../../../adapters/etcd/cluster.js";
-import { isNoRoute, isTimeout } from "../../observe/observation.js";
+import { isNoRoute } from "../../observe/observation.js";
 import type { ClusterEvidence, MemberEvidence } from "../evidence/cluster-evidence.js";
-import { firstWhy, judgeBySight, namesIn, silentMembers, type Sighting } from "./of-observed.js";
+import { firstWhy, judgeBySight, namesIn, silentMembers } from "./of-observed.js";
 
 export const hasAnyAnswer = ({ members }: ClusterEvidence): boolean =>
   members.some(
@@ -18,6 +19,9 @@ function isUnexplained({ host, installation }: MemberEvidence): boolean {
 
 const isConnected = ({ id = "" }: MemberEvidence, { members }: ClusterEvidence): boolean =>
   members.some(({ api }) => api?.state === "serving" && api.connectedTo?.includes(id) === true);
+
+const checkTheWay = (isHostSeen: boolean): Remedy =>
+  byHand`check the routes and firewalls on the way from this machine${isHostSeen ? "" : ", the addresses, and that the hosts are on"}`;
 
 export const noRoute = judgeBySight({
   id: "no-route",
@@ -36,7 +40,7 @@ export const noRoute = judgeBySight({
     const isHostSeen = isBeside || affected.every(({ host }) => host !== undefined);
     const remedy = affected.some(({ origin }) => origin?.engine !== undefined)
       ? byHand`name an image with BusyBox that the engine has or can pull with --helper-image, or publish the client port`
-      : byHand`check the routes and firewalls on the way from this machine${isHostSeen ? "" : ", and that the hosts are on"}`;
+      : checkTheWay(isHostSeen);
     return [
       {
         members,
@@ -49,19 +53,25 @@ export const noRoute = judgeBySight({
   },
 });
 
-/** Timeouts at ports about which a probe has found nothing out. */
-export function timedOut(evidence: ClusterEvidence): Sighting[] {
-  const affected = silentMembers(evidence).filter(
-    (member) => isTimeout(member.api) && member.api.listener === undefined && isUnexplained(member),
-  );
-  if (affected.length === 0) return [];
-  const members = namesIn(affected);
-  return [
-    {
-      members,
-      what: `requests time out at ${namesText(members)}, so packets may be dropped on the way`,
-      evidence: firstWhy(affected),
-      remedies: [byHand`check the addresses, and the firewalls on the way from this machine`],
-    },
-  ];
-}
+export const packetsDropped = judgeBySight({
+  id: "packets-dropped",
+  texts: ["i/o timeout"],
+  cause: "no connection to a member is accepted or refused; they may serve other clients",
+  remedy: "check the addresses and the firewalls, and that the hosts are on",
+  restoreIsUseless: true,
+  sight(evidence) {
+    const affected = silentMembers(evidence).filter((one) => one.api.listener === "dropping" && isUnexplained(one));
+    if (affected.length === 0 || hasAnyAnswer(evidence)) return [];
+    const members = namesIn(affected);
+    const isHostSeen = affected.every(({ host }) => host !== undefined);
+    const reason = isHostSeen ? "packets are dropped on the way" : "packets are dropped, or the hosts are off";
+    return [
+      {
+        members,
+        what: `connections to ${namesText(members)} time out: ${reason}`,
+        evidence: firstWhy(affected),
+        remedies: [checkTheWay(isHostSeen)],
+      },
+    ];
+  },
+});

@@ -76,7 +76,8 @@ function fromRemains(evidence: ClusterEvidence): Remedy[] {
 /** A peer URL without a dot names a container of the same engine, so no other host has these members. */
 function areInEngine(names: readonly string[], evidence: ClusterEvidence): boolean {
   const hosts = rosterOf(evidence).flatMap(({ name, url }) => (names.includes(name) ? (placeOf(url)?.host ?? []) : []));
-  return evidence.members.some(({ origin }) => origin?.isFromRuntime) && hosts.every((host) => !/[.:]/.test(host));
+  const isOfEngine = evidence.members.some(({ origin }) => origin?.isFromRuntime && origin.task === undefined);
+  return isOfEngine && hosts.every((host) => !/[.:]/.test(host));
 }
 
 /** Its etcd has answered, so its host is not gone. */
@@ -98,7 +99,13 @@ function askAboutHosts(names: readonly string[], evidence: ClusterEvidence): Rem
     evidence.access.kind !== "cluster-file" && evidence.statefulSet === undefined && !areInEngine(names, evidence);
   if (!couldBeNamed || (asked.length > 0 && asked.every(({ host }) => host !== undefined)))
     return [byHand`bring ${hostsOf(names)} back`, ...ifGone];
-  return [nameEveryHost(names), ...ifGone];
+  const isInSwarm = evidence.members.some(({ origin }) => origin?.task !== undefined);
+  return [isInSwarm ? nameEveryNode(names) : nameEveryHost(names), ...ifGone];
+}
+
+function nameEveryNode(unreached: readonly string[]): Remedy {
+  const everyNode = withBlank(command("quorate", "doctor", "--container", "HOST/NAME"));
+  return byHand`if Swarm has a task of ${namesText(unreached)}, run ${everyNode} with --container for every node; otherwise scale its service to 1`;
 }
 
 const hostsOf = (names: readonly string[]): string =>

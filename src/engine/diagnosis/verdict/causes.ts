@@ -24,6 +24,7 @@ const ofConnections = [
   "wrong-port",
   "wrong-scheme",
   "no-route",
+  "packets-dropped",
   "no-answer",
 ];
 
@@ -68,7 +69,7 @@ const inOrder = [
 export function causesIn(evidence: ClusterEvidence, judges: readonly Judge[] = everyJudge): Cause[] {
   const found = findingsIn(evidence, judges).filter(({ isPast, certainty }) => !isPast && certainty !== "possible");
   const named = found.filter(({ id }) => inOrder.includes(id));
-  const told = named.filter(({ id }) => !ofStops.includes(id) && id !== "no-answer").flatMap(({ members }) => members);
+  const told = named.filter(({ id }) => !ofStops.includes(id)).flatMap(({ members }) => members);
   const open = namesIn(evidence.members.filter(isSilent)).filter((name) => !told.includes(name));
   // Any other judge has a say where it is certain why members do not answer, and nothing above tells.
   const held = named.filter(({ id }) => id === "manifest-stopped").flatMap(({ members }) => members);

@@ -11,7 +11,7 @@ import { shellScript } from "../../shell-script.js";
 import type { HelperContainer, HelperRequest } from "./runtime.js";
 import { HelperShell } from "./volume-shell.js";
 
-export interface RelayHelper extends HelperContainer {
+export interface RelayContainer extends HelperContainer {
   /** Runs a program in it, whose input and output are the child's. Returns at once. */
   spawn(argv: readonly string[]): ChildProcessWithoutNullStreams;
 }
@@ -31,7 +31,7 @@ interface Channel {
 }
 
 export class Relay {
-  readonly #helper: RelayHelper;
+  readonly #helper: RelayContainer;
   readonly #shell: HelperShell;
   readonly #servers = new Map<string, Promise<Server>>();
   /** `exec` may take longer to start than a request may last, so a route is given out with its channel ready. */
@@ -41,7 +41,7 @@ export class Relay {
   readonly #connections = new Map<Socket, Promise<void>>();
 
   /** @param helper one for `relayRequest` */
-  constructor(helper: RelayHelper) {
+  constructor(helper: RelayContainer) {
     this.#helper = helper;
     this.#shell = new HelperShell(helper, "/nonexistent");
   }

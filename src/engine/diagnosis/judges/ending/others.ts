@@ -45,7 +45,7 @@ export function othersOf(evidence: ClusterEvidence, member: MemberEvidence): Oth
 function isKnownOut({ api, host }: MemberEvidence): boolean {
   if (api?.state !== "silent") return api?.state === "serving";
   const hasNoProcess = host?.state === "reached" && ["absent", "paused"].includes(host.process.state);
-  return api.kind !== "tls" && (!isUnreached(api) || api.listener !== undefined || hasNoProcess);
+  return api.kind !== "tls" && (!isUnreached(api) || api.listener === "silent" || hasNoProcess);
 }
 
 const signsOfPeers = ["vote-request", "peer-added", "peer-active", "dial-failed", "cluster-id-mismatch"];

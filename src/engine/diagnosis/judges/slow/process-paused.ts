@@ -72,7 +72,8 @@ function inLogs(evidence: ClusterEvidence, member: MemberEvidence): Signs | unde
   const silentUntil = Math.max(since, until - 5000);
   if (hasLogged(member, since - 1000, silentUntil)) return undefined;
   const isPast = log.to > silentUntil || statusOf(member) !== undefined;
-  if (!isPast && (hostOf(member)?.process.state ?? "unknown") !== "unknown") return undefined;
+  const isHostOff = member.host?.state === "unreachable";
+  if (!isPast && (isHostOff || (hostOf(member)?.process.state ?? "unknown") !== "unknown")) return undefined;
   return {
     what: `the process of ${name} ${isPast ? "was" : "is"} paused`,
     certainty: "likely",
@@ -123,8 +124,8 @@ function atEndpoint(evidence: ClusterEvidence, member: MemberEvidence): Signs | 
   const isMissed = serving.every(
     ({ leaderId, connectedTo }) => leaderId !== undefined && connectedTo?.includes(member.id ?? "") === false,
   );
-  // Neither its peers nor SSH get an answer, so the finding about its host says more.
-  if (isMissed && member.host !== undefined && hostOf(member) === undefined) return undefined;
+  // SSH gets no answer either, and its port is not seen to accept connections, so the finding about its host says more.
+  if (member.host?.state === "unreachable" && api.listener !== "silent") return undefined;
   const isRemovable = isMissed && member.id !== undefined && evidence.access.kind === "connection";
   const removal: Remedy = onlyIf("its host is gone for good", { kind: "remove-member", member: name });
   return {

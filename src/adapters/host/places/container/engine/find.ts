@@ -15,7 +15,7 @@ import { commandOf, inspectedIn, isHelper, isRunning, nameOf, type Inspected } f
 import { chooseMembers, showsEtcd } from "./choose-members.js";
 import { readServices, readTasks } from "./read-swarm.js";
 import { movedTo } from "./swarm-objects.js";
-import { readInside } from "./helper.js";
+import { readInside } from "./beside-member.js";
 import { groupOf, lastingMounts, lastingNameIn, taskOf } from "./tasks.js";
 import { partWithStart } from "../start-log.js";
 

@@ -5,7 +5,7 @@ import { Relay, relayRequest } from "../relay.js";
 import { linesIn } from "../runtime.js";
 import { helperName } from "../volume-shell.js";
 import type { Engine } from "./engine.js";
-import { helperContainer } from "./helper.js";
+import { helperContainer } from "./beside-member.js";
 import type { Inspected } from "./inspected.js";
 import type { Way } from "./way.js";
 

@@ -9,7 +9,7 @@ import type { Ended } from "../program.js";
 import { linesIn, maxAge, notRunning, SharedReading } from "../runtime.js";
 import type { HelperContainer, HelperRequest, OpenedContainer } from "../runtime.js";
 import { Engine } from "./engine.js";
-import { helperContainer } from "./helper.js";
+import { helperContainer } from "./beside-member.js";
 import { inspectPlaces } from "./inspect.js";
 import { hasHostNetwork, isRunning, nameOf, type Inspected } from "./inspected.js";
 import { machineOf, type EngineMachine } from "./machine.js";

@@ -2,7 +2,7 @@
 import { jsonIn } from "../../../../../base/files/json.js";
 import { linesIn } from "../runtime.js";
 import type { Engine } from "./engine.js";
-import type { Service, Task } from "./swarm-objects.js";
+import type { ServiceObject, Task } from "./swarm-objects.js";
 
 /** `inspect` fails when one of them is gone, and still prints the others. */
 async function inspectAll<T>(engine: Engine, type: string, names: readonly string[]): Promise<T[]> {
@@ -12,7 +12,7 @@ async function inspectAll<T>(engine: Engine, type: string, names: readonly strin
 }
 
 /** @returns those that could be read */
-export const readServices = (engine: Engine, names: readonly string[]): Promise<Service[]> =>
+export const readServices = (engine: Engine, names: readonly string[]): Promise<ServiceObject[]> =>
   inspectAll(engine, "service", names);
 
 /** @returns undefined unless all could be read */

@@ -7,7 +7,7 @@ interface Placed {
   readonly Placement?: { readonly Constraints?: readonly string[] | null } | null;
 }
 
-export interface Service {
+export interface ServiceObject {
   readonly Spec: {
     readonly Name: string;
     readonly TaskTemplate: Placed;
@@ -67,7 +67,11 @@ export const workerRefusal = (service: string, { NodeID }: SwarmInfo): QuorateEr
   );
 
 /** @returns why a stop would not last, or the start after it might not find the data; undefined when nothing is known */
-export function stopRefusal({ Spec }: Service, info: SwarmInfo, nodes: readonly SwarmNode[]): QuorateError | undefined {
+export function stopRefusal(
+  { Spec }: ServiceObject,
+  info: SwarmInfo,
+  nodes: readonly SwarmNode[],
+): QuorateError | undefined {
   const { Name: name, Mode, UpdateConfig, TaskTemplate } = Spec;
   const update = (flags: string): string => `run \`docker service update --detach ${flags} ${adviceWord(name)}\``;
   const own = adviceWord(info.NodeID);

@@ -11,7 +11,7 @@ import { isRunning, nameOf, stateOf } from "./inspected.js";
 import { readServices, readTasks } from "./read-swarm.js";
 import type { MemberContainers, Runner } from "./runner.js";
 import { hasComeToRest, isHeld, stopRefusal, workerRefusal } from "./swarm-objects.js";
-import type { Service, SwarmInfo, SwarmNode } from "./swarm-objects.js";
+import type { ServiceObject, SwarmInfo, SwarmNode } from "./swarm-objects.js";
 import { failuresIn, hasRun } from "./tasks.js";
 
 /** Milliseconds for which the reading of a service serves a member that does not run. */
@@ -92,7 +92,7 @@ export class SwarmRunner implements Runner {
     return tasks !== undefined && hasComeToRest(tasks) ? "stopped" : "stopping";
   }
 
-  #readService(): Promise<Service> {
+  #readService(): Promise<ServiceObject> {
     return this.#read("service", "inspect", "--format={{json .}}", this.#service);
   }
 

@@ -6,7 +6,7 @@ import { qualifiedHelperImage, usualHelperImage } from "../../../../../cluster-f
 import { currentAccess, demandNotClosing } from "../../../access.js";
 import { helperCommand, helperName } from "../volume-shell.js";
 import { openShellBy, programTimeoutMs } from "../program.js";
-import type { RelayHelper } from "../relay.js";
+import type { RelayContainer } from "../relay.js";
 import type { HelperRequest } from "../runtime.js";
 import { createFitting, isNodeFull, sizes, withoutRequests } from "./admission.js";
 import { kubectlFailure, type Kubectl } from "./kubectl.js";
@@ -51,7 +51,7 @@ export function helperPod(
   pod: string,
   read: () => Promise<MemberPod>,
   request: HelperRequest,
-): RelayHelper {
+): RelayContainer {
   const name = helperName(pod, request);
   const remove = async (): Promise<void> =>
     void (await kubectl.run(["delete", `pod/${name}`, "--ignore-not-found", "--now"]));

@@ -1,6 +1,6 @@
 /** A helper container beside a member: on its volumes, or as a relay in its network. */
 import { posix } from "node:path";
-import type { RelayHelper } from "../relay.js";
+import type { RelayContainer } from "../relay.js";
 import type { HelperRequest } from "../runtime.js";
 import { helperCommand, helperName } from "../volume-shell.js";
 import type { Engine } from "./engine.js";
@@ -21,7 +21,7 @@ export function helperContainer(
   member: string,
   read: () => Promise<Inspected>,
   request: HelperRequest,
-): RelayHelper {
+): RelayContainer {
   const name = helperName(member, request);
   return {
     id: JSON.stringify([engine.access, name]),
