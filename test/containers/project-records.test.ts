@@ -119,3 +119,30 @@ test.each([
     expect((await keyOf("blog")) === plainKey).toBe(isOwn);
   },
 );
+
+test("a service of Swarm keeps its key, or the newest of those that its tasks had in 0.4.0", async () => {
+  const env = { HOME: testFolder() };
+  const taskName = (service: string, letter: string): string => `${service}.1.${letter.repeat(25)}`;
+  const keyNamed = (name: string, host = "host"): string => `${name}-${digestOf(`${host} ${name}`).slice(0, 8)}`;
+  async function keyWith(letter: string): Promise<string> {
+    const task = { service: "kv_a", slot: 1, container: taskName("kv_a", letter), volumes: [] };
+    const place = { kind: "engine", engine: { program: "docker" }, container: "kv_a", task } as const;
+    const start = await readStart(container("kv_a", { place, group: "kv", command: memberFlags("a", ["a"]) }));
+    return (await connectionOf(clustersOf([start])[0]!, {}, env)).workload.key;
+  }
+  const { store } = await storeWith();
+  await putBackup(store, 1);
+  const backup = chooseBackup(await readCatalogue(store), "latest");
+  async function note(cluster: string, day: number): Promise<string> {
+    const records = join(clusterFolder(env, cluster), "backup-notes");
+    const manifest = { ...backup.manifest, cluster, takenAt: `2026-03-0${day}T00:00:00.000Z` };
+    await noteLastTaken({ ...store, records, keyWords: [] }, { ...backup, manifest });
+    return cluster;
+  }
+  await note(keyNamed(taskName("kv_b", "p")), 8);
+  await note(keyNamed(taskName("kv_a", "q"), "other"), 9);
+  expect([await keyWith("x"), await keyWith("y")]).toEqual([keyNamed("kv"), keyNamed("kv")]);
+  const newest = await note(keyNamed(taskName("kv_a", "r")), 2);
+  await note(keyNamed(taskName("kv_a", "s")), 1);
+  expect([await keyWith("x"), await keyWith("y")]).toEqual([newest, newest]);
+});

@@ -56,7 +56,9 @@ describe("members from whose address nothing comes back", () => {
 
   function told(...members: readonly Omit<MemberEvidence, "name">[]): string[] {
     const named = members.map((member, index) => ({ name: listed[index]!.name, id: listed[index]!.id, ...member }));
-    const { findings, obstacles } = diagnose({ ...withSilent(["a", "b", "c"]), login: {}, listed, members: named });
+    const silence = withSilent(["a", "b", "c"]);
+    const verdict = { ...silence.verdict!, state: "unknown" } as const;
+    const { findings, obstacles } = diagnose({ ...silence, verdict, login: {}, listed, members: named });
     return [...findings, ...obstacles].map(({ id, members: names, symptom }) => `${id} ${names.join()}: ${symptom}`);
   }
 
