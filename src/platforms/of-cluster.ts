@@ -86,14 +86,9 @@ export function usualAdvice(cluster: Connection, code: ErrorCode): Advice {
   return remedies === undefined ? { next } : adviceFor(cluster, ...remedies);
 }
 
-/**
- * Gives an error's remedies the words for this cluster. Other values are returned as they are.
- * @param at the time, in milliseconds, after which the steps name what they set aside
- */
-export const withAdviceFor = (cluster: Connection, error: unknown, at?: number): unknown =>
-  error instanceof QuorateError
-    ? error.putInWords((remedies) => instructionsFor(remedies, { ...siteOfCluster(cluster), at }))
-    : error;
+/** Gives an error's remedies the words for this cluster. Other values are returned as they are. */
+export const withAdviceFor = (cluster: Connection, error: unknown): unknown =>
+  error instanceof QuorateError ? error.putInWords((remedies) => adviceFor(cluster, ...remedies)) : error;
 
 export const keptText = (cluster: Connection, topic: Topic): string =>
   `${platformOfCluster(cluster).name} keeps the ${topic} of this cluster`;

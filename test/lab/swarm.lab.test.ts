@@ -89,11 +89,11 @@ describe("one service for each member", () => {
   test("a stop that would not work is refused before any change, and the advised step lets it work", async () => {
     await host.must("docker service update --detach --update-order start-first etcd_etcd-1");
     const before = await running();
-    const refused = await scene.run("rebuild", "etcd-1", "--yes");
+    const refused = await scene.run("rebuild", "etcd-1", "--force", "--yes");
     expect(said(refused)).toContain("E_STOP_EFFECT");
     expect(await running()).toEqual(before);
     await host.must(/`(docker [^`]+)`/.exec(said(refused))![1]!);
-    await scene.expectWhole(await scene.must("rebuild", "etcd-1", "--yes"));
+    await scene.expectWhole(await scene.must("rebuild", "etcd-1", "--force", "--yes"));
   });
 });
 

@@ -7,7 +7,6 @@ import { needsHosts } from "../../../cluster-file/needs-hosts.js";
 import type { Spec } from "../../../cluster-file/spec.js";
 import { clusterTargetOf } from "../../../cluster-file/target.js";
 import { specOfWorkload } from "../../../cluster-file/workload-spec.js";
-import { withAdviceFor } from "../../../platforms/of-cluster.js";
 
 /** @throws QuorateError E_NEEDS_HOSTS for endpoints; E_ADOPT_*, E_DATA_ELSEWHERE, E_NOT_ROOT */
 export async function repairSpecOf(connection: Connection, env: NodeJS.ProcessEnv): Promise<Spec> {
@@ -17,13 +16,9 @@ export async function repairSpecOf(connection: Connection, env: NodeJS.ProcessEn
   if (target.kind === "this-machine") return specOfThisMachine(connection, target.id, env);
   if (target.kind === "endpoints" || records === undefined) throw needsHosts(file);
   if (target.kind === "machines") return specOfMachines(connection, target.machines, records);
-  try {
-    const spec = specOfWorkload(connection, target.workload, records);
-    await (await import("./unit-owner.js")).demandNoUnit(target.workload);
-    return spec;
-  } catch (error) {
-    throw withAdviceFor(connection, error, Date.now());
-  }
+  const spec = specOfWorkload(connection, target.workload, records);
+  await (await import("./unit-owner.js")).demandNoUnit(target.workload);
+  return spec;
 }
 
 async function specOfThisMachine(connection: Connection, id: string, env: NodeJS.ProcessEnv): Promise<Spec> {

@@ -4,7 +4,9 @@ import { age, labelled, ofCluster, ofMember, ratio, seconds, whileFresh } from "
 export const memberMetrics = whileFresh("api", [
   ofCluster("voters", "Voters in the member list.", ({ quorum }) => quorum?.voters),
   ofCluster("live_voters", "Voters that answer a read and commit a proposal.", ({ quorum }) => quorum?.live),
-  ofCluster("quorum_margin", "Live voters minus the quorum; negative when it is lost.", ({ quorum }) => quorum?.spare),
+  ofCluster("quorum_margin", "Live voters minus the quorum; negative when it is lost.", ({ quorum, verdict }) =>
+    verdict?.unreachable === true ? undefined : quorum?.spare,
+  ),
   ofCluster("spare_members", "Voters that may still fail.", ({ quorum }) => quorum && Math.max(0, quorum.spare)),
   labelled("alarms", "Members with an alarm of this kind.", ({ alarms }) => {
     const kinds = new Set(["NOSPACE", "CORRUPT", ...(alarms ?? []).map(({ kind }) => kind)]);

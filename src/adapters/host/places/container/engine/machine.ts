@@ -19,7 +19,14 @@ export async function machineOf(engine: Engine, env: NodeJS.ProcessEnv): Promise
   const location: EngineLocation =
     ssh === undefined ? machineAt(await urlOf(engine, env)) : { reach: "ssh", target: ssh };
   if (location.reach === "ssh") return { ...location, addresses: await addressesAt(location.target, env) };
-  return { ...location, addresses: location.reach === "here" ? addressesHere() : [] };
+  if (location.reach === "tcp") return { ...location, addresses: [] };
+  return {
+    ...location,
+    // A bridge is listed only while one of its containers runs.
+    get addresses(): string[] {
+      return addressesHere();
+    },
+  };
 }
 
 const addressesHere = (): string[] =>

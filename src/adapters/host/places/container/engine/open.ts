@@ -121,8 +121,9 @@ class EngineContainer implements OpenedContainer {
   }
 
   async tryRoute(port: number): Promise<void> {
-    const { way, machine } = await this.#wayTo(port);
-    if (machine.reach !== "ssh" || way.from === "relay") return;
+    const { way, machine, inspected } = await this.#wayTo(port);
+    // A container that does not run has no address yet, and may get one that needs the tunnel.
+    if (machine.reach !== "ssh" || (way.from === "relay" && (isRunning(inspected) || this.#isTask))) return;
     const tunnel = openTunnel(machine.target.host, machine.target, [way], { environment: this.#env });
     if (await isProhibited(tunnel, way).finally(() => tunnel.close()))
       throw prohibitionError(machine.target.host, way, "run quorate on that host");
