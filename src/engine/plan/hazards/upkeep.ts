@@ -58,7 +58,8 @@ export const soundHazards: HazardCheck<Connection> = (context) => {
   if (!canAgree(facts))
     return [refuse("E_NO_QUORUM", undefined, `${live} of ${voters} voters run and ${needed} are needed to agree`)];
   // Enough voters run, so their silence alone does not show that they have no quorum.
-  const isSilence = Object.values(observation.etcd).every((one) => one.state === "silent" && isUnreached(one));
+  const endpoints = Object.values(observation.etcd);
+  const isSilence = endpoints.length > 0 && endpoints.every((one) => one.state === "silent" && isUnreached(one));
   if (fitMembers(spec, facts).length === 0)
     return [
       isSilence ? refuse("E_UNREACHABLE", undefined, nobodyAnswers) : refuse("E_NO_QUORUM", undefined, nobodyFit),
