@@ -6,6 +6,7 @@ import type { Reason } from "../../evidence/log/patterns/peer-failure.js";
 import type { Found, Judge } from "../../finding.js";
 import { platformOf } from "../../site-of.js";
 import { eventsOf, eventsOfLastRun, isFollowedBy, lastEvent } from "../log-events.js";
+import { correctDomain } from "../peers/cluster-domain.js";
 import { findingsOf, judgeOf, outageOf, startOf, type Ending } from "./ending.js";
 import { replaceData } from "./replace-data.js";
 import { lastingEnd } from "./runs.js";
@@ -35,6 +36,7 @@ export const nameUnresolved: Ending = {
       clause: `${which} does not resolve`,
       what: `${member.name} cannot start, since ${which} does not resolve`,
       remedies: [
+        ...correctDomain(host),
         byHand`make it resolve there; for a pod, give its headless Service publishNotReadyAddresses: true`,
         start,
       ],

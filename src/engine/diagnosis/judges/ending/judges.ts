@@ -58,6 +58,7 @@ import { unitBroken } from "./unit-broken.js";
 import { v2Content } from "./v2-content.js";
 import { variableUnset } from "./variable-unset.js";
 import { waitsForQuorum } from "./waits-for-quorum.js";
+import { walIsMountPoint } from "./wal-is-mount-point.js";
 import { memberUnknown } from "./member-unknown.js";
 
 /** Those that need no judge of their own. */
@@ -85,6 +86,7 @@ const plainEndings: readonly Ending[] = [
   dataMissing,
   dataDeleted,
   dataDirectoryUnfit,
+  walIsMountPoint,
   diskFailing,
   fileSystemUnfit,
   lostEntries,

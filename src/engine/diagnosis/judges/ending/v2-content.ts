@@ -39,6 +39,7 @@ export const v2Content: Ending = {
       byHand`move the clients to v3, and delete the v2 keys and users: ${listV2Keys} lists the keys`,
       byHand`write a few v3 keys, so that it takes a new snapshot`,
       byHand`stop the member, run ${checkOf(member)}, and upgrade only if that finds no v2 content`,
+      byHand`before the upgrade, remove both flags again: 3.6 does not start with --enable-v2, and --snapshot-count=1 slows it down`,
     ],
     loses: "all v2 keys and users; the export lacks the users, and keys that begin with _, so keep the copy",
     restoreIsUseless: true,

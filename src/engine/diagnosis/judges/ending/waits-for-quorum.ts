@@ -1,4 +1,5 @@
 import { byHand, namesText, onlyIf, otherwise } from "../../../../base/errors/advice.js";
+import type { Remedy } from "../../../../base/errors/remedy.js";
 import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
 import type { LogEvent } from "../../evidence/log-evidence.js";
 import type { Found, Judge } from "../../finding.js";
@@ -9,6 +10,7 @@ import {
   isExcerptOf,
   isFollowedBy,
   isOngoing,
+  lastEvent,
   linesIn,
   ongoingEvents,
   secondsIn,
@@ -46,7 +48,10 @@ export const waitsForQuorum: Judge = {
         what: `too few other members run, or can be reached from ${names}`,
         test: `see whether the others run; if so, dial their peer ports from ${names}`,
         evidence: waiting.map(({ name, events, sign }) => `log of ${name}: ${sign} (${linesIn(events)}×)`),
-        remedies: [byHand`leave ${names} running, and bring the other members back; give doctor their logs too`],
+        remedies: [
+          byHand`leave ${names} running, and bring the other members back; give doctor their logs too`,
+          ...goOnAlone(evidence, waiting),
+        ],
         restoreIsUseless: true,
         ...whileOthersRun(evidence, namesIn(waiting)),
         ...(isOne && ofOnlyVoter(evidence, waiting[0])),
@@ -54,6 +59,16 @@ export const waitsForQuorum: Judge = {
     ];
   },
 };
+
+/** Only a member that has had a leader has data to go on with. Where more was read, other judges know who is gone. */
+function goOnAlone({ verdict }: ClusterEvidence, [only, ...others]: readonly Waiting[]): Remedy[] {
+  if (verdict !== undefined || only === undefined || others.length > 0 || !only.hasHadLeader) return [];
+  return [onlyIf("the others are gone for good", { kind: "recover", survivor: only.name })];
+}
+
+/** The entries of a bootstrap have the term 1, and the first leader adds one of a later term. */
+const hasHadLeader = (member: MemberEvidence): boolean =>
+  Number(lastEvent(member, "vote-request")?.fields["logTerm"]) > 1;
 
 /** @returns undefined unless the others are seen to run, so that there is nobody to bring back */
 function whileOthersRun(
@@ -112,6 +127,7 @@ interface Waiting {
   readonly events: readonly LogEvent[];
   readonly sign: string;
   readonly isStarting: boolean;
+  readonly hasHadLeader: boolean;
 }
 
 function unpublished(evidence: ClusterEvidence, member: MemberEvidence): Waiting | undefined {
@@ -120,7 +136,7 @@ function unpublished(evidence: ClusterEvidence, member: MemberEvidence): Waiting
   const last = events.at(-1);
   if (last === undefined || isFollowedBy(member, last, "ready", "election")) return undefined;
   const sign = last.text.includes("publish") ? "failed to publish itself" : last.text;
-  return { name: member.name, events, sign, isStarting: true };
+  return { name: member.name, events, sign, isStarting: true, hasHadLeader: hasHadLeader(member) };
 }
 
 /** Every election begins without a leader. One that is called again has failed. */
@@ -134,5 +150,5 @@ function leaderless(evidence: ClusterEvidence, member: MemberEvidence): Waiting 
   // A member whose disk stalls cannot vote in time.
   if (ongoingEvents(evidence, member, ["slow-sync"]).length > 0) return undefined;
   if (!isOngoing(evidence, member, last) || (secondsIn(events) < 3 && !isExcerptOf(member, events))) return undefined;
-  return { name: member.name, events, sign: last.text, isStarting: false };
+  return { name: member.name, events, sign: last.text, isStarting: false, hasHadLeader: hasHadLeader(member) };
 }

@@ -1,5 +1,5 @@
 /** Faults of TLS that one side's log shows alone, as an excerpt does. */
-import { byHand, onlyIf } from "../../../../base/errors/advice.js";
+import { byHand, namesText, onlyIf } from "../../../../base/errors/advice.js";
 import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
 import type { LogEvent } from "../../evidence/log-evidence.js";
 import type { Reason } from "../../evidence/log/patterns/peer-failure.js";
@@ -67,12 +67,26 @@ function rejections(evidence: ClusterEvidence, reason: Reason): Rejections[] {
   });
 }
 
-function findingOf(
-  evidence: ClusterEvidence,
-  { member, events, last, isPeer }: Rejections,
-): Omit<Found, "what" | "remedies"> {
-  const who = isPeer === undefined ? "connections" : `a ${isPeer ? "peer" : "client"}`;
-  const rejecting = `${member.name} keeps rejecting ${who} from ${last.fields["source"]}`;
+const mostSources = 4;
+
+/** The addresses that are rejected at the same port as the last one. */
+function sourcesOf({ events, last }: Rejections): string[] {
+  const alike = events.filter(({ fields }) => fields["port"] === last.fields["port"]);
+  return [...new Set(alike.map(({ fields }) => fields["source"] ?? ""))].toSorted();
+}
+
+function sourcesText(sources: readonly string[]): string {
+  if (sources.length <= mostSources) return namesText(sources);
+  return namesText([...sources.slice(0, mostSources - 1), `${sources.length - mostSources + 1} more addresses`]);
+}
+
+function findingOf(evidence: ClusterEvidence, rejected: Rejections): Omit<Found, "what" | "remedies"> {
+  const { member, events, last, isPeer } = rejected;
+  const sources = sourcesOf(rejected);
+  const role = isPeer === true ? "peer" : "client";
+  const ofRole = sources.length > 1 ? `${role}s` : `a ${role}`;
+  const who = isPeer === undefined ? "connections" : ofRole;
+  const rejecting = `${member.name} keeps rejecting ${who} from ${sourcesText(sources)}`;
   const isDown = isPeer === true && isClusterDown(evidence);
   return {
     ...spanOf(events),
@@ -204,8 +218,13 @@ export const handshakesRejected: Judge = {
     const isNamed = rejections(evidence, "unnamed").length > 0 && lastingLinks(evidence, "closed").length > 0;
     if (isNamed || first === undefined) return [];
     const { rejected } = first;
-    const { fault, remedy, test } = closerFault(rejected.member, rejected.last) ?? { ...first, test: undefined };
-    const what = `the other side, at ${rejected.last.fields["source"]}, cannot connect: ${fault}`;
+    const closer = closerFault(rejected.member, rejected.last);
+    const { fault, remedy, test } = closer ?? { ...first, test: undefined };
+    // What a line tells about one certificate need not hold for the others.
+    const isOfOne = closer !== undefined && rejected.last.fields["reason"] === "unnamed";
+    const sources = isOfOne ? [rejected.last.fields["source"] ?? ""] : sourcesOf(rejected);
+    const side = sources.length > 1 ? "each of the other sides" : "the other side";
+    const what = `${side}, at ${sourcesText(sources)}, cannot connect: ${fault}`;
     return [{ ...findingOf(evidence, rejected), what, test, remedies: [byHand`${remedy}`] }];
   },
 };

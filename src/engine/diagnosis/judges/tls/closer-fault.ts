@@ -19,8 +19,9 @@ export function closerFault(member: MemberEvidence, { fields }: LogEvent): Close
   const addresses = names.split(" ").filter((name) => /^[\d.]+$|:/.test(name) && !/^127\.|^::1$/.test(name));
   if (addresses.length > 0)
     return {
-      fault: `its certificate is for ${namesText(addresses.slice(0, 3))}, and lacks the address from which it dials, as with a second interface or NAT`,
-      remedy: `add ${source} to its peer certificate, or make it dial from an address that the certificate has`,
+      fault: `its certificate is for ${namesText(addresses.slice(0, 3))}, and lacks the address from which it dials, as with a second interface or NAT, or a copy of another node's certificate`,
+      remedy: `if the certificate is another node's, issue one for the node at ${source}; else add ${source} to its peer certificate, or make it dial from an address that the certificate has`,
+      test: `see whether the host at ${source} has an address of that certificate; if not, it is another node's, or from before a change of address`,
     };
   if (!error.includes("does not match any of DNSNames")) return undefined;
   return {

@@ -44,11 +44,12 @@ export class Piece {
   isState = false;
   /** Some line can only be etcd's. */
   hasEtcdLine = false;
+  /** Some line is one after which etcd ends. */
+  hasEnded = false;
   private mentionsEtcd = false;
   private mentionsServer = false;
   private hasMatch = false;
   private hasEtcdMatch = false;
-  private hasEnded = false;
   /** A member that stops complains of every connection that it closes. */
   private isStopping = false;
   private wrapper: string | undefined;

@@ -180,7 +180,8 @@ export class Sorter {
   private supervisedAt(origin: string, { program }: ParsedLine): Strand | undefined {
     const ofOrigin = this.latest.get(origin);
     const bare = this.latest.get("");
-    const isBelow = (program === "kernel" || program === "systemd") && bare?.current.hasEtcdLine === true;
+    const isOfEtcd = bare !== undefined && (bare.current.hasEtcdLine || (bare.current.isEtcd && bare.current.hasEnded));
+    const isBelow = (program === "kernel" || program === "systemd") && isOfEtcd;
     return isBelow && ofOrigin?.current.isEtcd !== true ? bare : ofOrigin;
   }
 

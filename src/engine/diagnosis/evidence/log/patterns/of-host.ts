@@ -47,6 +47,12 @@ export const ofHost: readonly LogPattern[] = [
     ),
   },
   {
+    kind: "wal-is-mount-point",
+    texts: ["device or resource busy"],
+    label: "exited: its WAL directory is a mount point",
+    read: ifFatal(groups(/create (?:WAL|wal error).*? (?:unlinkat|remove|rename \S+) (?<path>[^:]{1,400}): device or/)),
+  },
+  {
     kind: "data-deleted",
     texts: ["no such file or directory"],
     label: "exited: its files are gone",
