@@ -52,6 +52,8 @@ export interface Spec extends Connection {
   readonly presentPeerNames?: Readonly<Record<string, string>> | undefined;
   /** The names of the members whose hosts allow no user namespaces. From an observation too. */
   readonly withoutUserNamespaces?: readonly string[] | undefined;
+  /** By member: where the links in the paths of its data and its WAL lead. From an observation too. */
+  readonly linkedDirectories?: Readonly<Record<string, readonly string[]>> | undefined;
   /** undefined: plaintext, which requires `tls: off` in the file. */
   readonly tls: TlsSpec | undefined;
   /** Only a user from the command line: the certificates follow from `tls` and the operator's records. */

@@ -1,4 +1,4 @@
-import type { Spec } from "../../cluster-file/spec.js";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import { readMarker } from "./member-marker.js";
 import { settingOf } from "./member-start.js";
 import { reachableHost, type Observation } from "./observation.js";
@@ -8,13 +8,25 @@ import { configIn } from "./unit-command.js";
 export const observedForUnits = (
   spec: Spec,
   observation: Pick<Observation, "hosts">,
-): Pick<Spec, "presentConfigs" | "presentPeerNames" | "withoutUserNamespaces"> => ({
+): Pick<Spec, "presentConfigs" | "presentPeerNames" | "withoutUserNamespaces" | "linkedDirectories"> => ({
   presentConfigs: presentConfigs(spec, observation),
   presentPeerNames: presentPeerNames(spec, observation),
   withoutUserNamespaces: spec.members
     .map(({ name }) => name)
     .filter((name) => reachableHost(observation, name)?.lacksUserNamespaces === true),
+  linkedDirectories: Object.fromEntries(
+    spec.members.map((member) => [member.name, linkedDirectories(member, observation)]),
+  ),
 });
+
+function linkedDirectories(member: MemberSpec, observation: Pick<Observation, "hosts">): string[] {
+  const disks = reachableHost(observation, member.name)?.disks ?? {};
+  const { data, walDir } = member.paths;
+  return [data, walDir].flatMap((path = "") => {
+    const real = disks[path]?.real ?? path;
+    return real === path ? [] : [real];
+  });
+}
 
 /** The configuration digest of each member that has one: that of its process, or else of its unit or its adoption. */
 function presentConfigs({ members }: Spec, observation: Pick<Observation, "hosts">): Record<string, string> {

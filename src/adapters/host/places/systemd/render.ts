@@ -22,6 +22,12 @@ export function unitText(launch: Launch): string {
     workingDirectory: paths.data,
     readWritePaths: [paths.data, ...(paths.walDir === undefined ? [] : [dirname(paths.walDir)])],
     logFileFolders: logFileFolders(spec),
+    neededPaths: [
+      paths.binaries,
+      paths.state,
+      ...(spec.tls === undefined ? [] : [paths.certificates]),
+      ...(spec.linkedDirectories?.[member.name] ?? []),
+    ],
     openFiles: service.openFiles,
     memoryMax: service.memoryMax,
     lacksUserNamespaces: spec.withoutUserNamespaces?.includes(member.name),

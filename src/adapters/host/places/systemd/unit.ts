@@ -22,6 +22,8 @@ export interface UnitValue {
   readonly readWritePaths: readonly string[];
   /** Folders of the files that the member writes its log to. If one is missing, etcd itself reports it. */
   readonly logFileFolders: readonly string[];
+  /** Further paths that a start needs, also those to which links lead: systemd follows none when it looks for mounts. */
+  readonly neededPaths?: readonly string[];
   /** LimitNOFILE. */
   readonly openFiles: number;
   /** MemoryMax, bytes. */
@@ -42,7 +44,7 @@ export function renderUnit(unit: UnitValue): string {
     "Wants=network-online.target",
     "After=network-online.target time-sync.target",
     // If a member started before its disk is mounted, it would find no data and start as a new member.
-    `RequiresMountsFor=${unit.readWritePaths.map(unitPath).join(" ")}`,
+    `RequiresMountsFor=${mountedPaths(unit).map(unitPath).join(" ")}`,
     // systemd retries a member that cannot start, for example because the disk is full, for 15 minutes.
     "StartLimitIntervalSec=30min",
     "StartLimitBurst=180",
@@ -87,6 +89,12 @@ export function renderUnit(unit: UnitValue): string {
     "[Install]",
     "WantedBy=multi-user.target",
   ].join("\n")}\n`;
+}
+
+/** systemd waits for the mounts at and above each path, so one that lies above another adds nothing. */
+function mountedPaths({ readWritePaths, logFolder, logFileFolders, neededPaths = [] }: UnitValue): string[] {
+  const paths = [...new Set([...readWritePaths, logFolder, ...logFileFolders, ...neededPaths])];
+  return paths.filter((path) => !paths.some((other) => other.startsWith(`${path}/`)));
 }
 
 /** The unit's conditions as a script. Its arguments are the bootstrap file and the folder of the log. */
