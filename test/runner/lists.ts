@@ -106,6 +106,7 @@ export const longUnitFiles: readonly string[] = [
   "scenarios/secret-variables",
   "scenarios/stream-logs",
   "scenarios/unlisted",
+  "scenarios/unsettled-move",
   "scenarios/write-limits",
   "settings/generated",
   "trust/new-connections",

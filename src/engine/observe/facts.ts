@@ -244,6 +244,8 @@ export interface DataMove {
   readonly leaves: readonly { readonly path: string; readonly name?: string }[];
   /** The record of an interrupted move. Until that is settled, the member's unit starts nothing. */
   readonly unfinished?: MoveRecord;
+  /** The copy was verified, and its database is not in place: it has yet to get its name, or its disk is gone. */
+  readonly lacksDatabase?: true;
 }
 
 /** Unit and configuration of an adopted member, accepted in place of quorate's own until either of them changes. */

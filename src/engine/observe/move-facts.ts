@@ -3,7 +3,7 @@ import { join } from "node:path";
 import type { Reachable } from "../../adapters/host/host.js";
 import { supervisorOf } from "../../adapters/host/places/supervisors.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import { isWithin, layoutInFile, movingParts, significantNames, walOf } from "./data-layout.js";
+import { isWithin, layoutInFile, movingParts, significantNames, snapOf, walOf } from "./data-layout.js";
 import type { DataLayout, DataPart } from "./data-layout.js";
 import type { DataMove, MemberFacts } from "./facts.js";
 import { moveRecordIn } from "./held-unit.js";
@@ -41,14 +41,16 @@ function pendingMove(
   if (from === undefined) return undefined;
   const unfinished = moveRecordIn(host.texts[member.paths.unit]);
   const parts = movingParts(from, layoutInFile(member));
+  const { source } = host;
+  const lacksDatabase = unfinished?.phase === "copied" && source !== undefined && !hasFilesIn(source, snapOf(from));
+  const ofRecord = { ...(unfinished && { unfinished }), ...(lacksDatabase && { lacksDatabase }) };
   if (parts.length === 0) {
     // Nothing is released on a directory that has lost its data since.
     const isThere = unfinished?.phase === "copied" || isOwn(host);
-    return unfinished !== undefined && isThere ? { from, leaves: [], unfinished } : undefined;
+    return unfinished !== undefined && isThere ? { from, leaves: [], ...ofRecord } : undefined;
   }
-  const { source } = host;
   if (source === undefined) return undefined;
-  const move = { from, leaves: leftBehind(spec, member, from, source), ...(unfinished && { unfinished }) };
+  const move = { from, leaves: leftBehind(spec, member, from, source), ...ofRecord };
   // The copy may not have its final names yet.
   if (unfinished?.phase === "copied") return move;
   // A process with other files open than its unit names shows a link or a mount that has changed by itself.

@@ -2,7 +2,7 @@
 import type { HostObservation, HostQuestion, Reachable } from "../../adapters/host/host.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import type { World } from "../../world/world.js";
-import { layoutInFile, movingParts, significantNames, type DataLayout } from "./data-layout.js";
+import { layoutInFile, movingParts, significantNames, snapOf, type DataLayout } from "./data-layout.js";
 import { moveRecordIn } from "./held-unit.js";
 import { isInPlace } from "./in-place.js";
 import { foldersOf } from "./member-start.js";
@@ -37,20 +37,21 @@ export async function withSource(
   const { source: earlier, ...host } = observed;
   const from = layoutInUnit(member, host);
   const parts = from === undefined ? [] : movingParts(from, layoutInFile(member));
-  if (from === undefined || parts.length === 0) return earlier === undefined ? observed : host;
+  const isCopied = moveRecordIn(host.texts[member.paths.unit])?.phase === "copied";
+  if (from === undefined || (parts.length === 0 && !isCopied)) return earlier === undefined ? observed : host;
 
   const ofParts = parts.flatMap((part) => [part.from, part.to]);
   const atSource = { ...member, paths: { ...member.paths, data: from.data, wal: from.walDir, walDir: from.walDir } };
   const question: HostQuestion = {
     ...questionAbout(atSource, spec.service),
     stats: [...new Set([...dataFolders(atSource), ...dataFolders(member), ...ofParts])],
-    contents: { paths: [...new Set([...dataFolders(member), ...ofParts])] },
+    contents: { paths: [...new Set([...dataFolders(member), ...ofParts, ...(isCopied ? [snapOf(from)] : [])])] },
   };
   const first = await world.host(name).observe(question);
   if (first.reach !== "reachable") return first;
   // Only the content tells a copy that was made by hand after the stop from one that is out of date.
   const hasFiles = (path: string): boolean => significantNames(first.contents?.[path]?.names).length > 0;
-  if (host.service.pid !== undefined || !ofParts.every(hasFiles)) return { ...host, source: first };
+  if (host.service.pid !== undefined || isCopied || !ofParts.every(hasFiles)) return { ...host, source: first };
   const compared = await world.host(name).observe({ ...question, contents: { paths: ofParts, withDigests: true } });
   if (compared.reach !== "reachable") return compared;
   return { ...host, source: { ...first, contents: { ...first.contents, ...compared.contents } } };

@@ -10,6 +10,7 @@ import {
   replacedDataStep,
 } from "../observe/founded-anew.js";
 import { missingDisk } from "../observe/marked-disks.js";
+import { lacksStartableData, notMovedYet } from "../observe/not-moved-yet.js";
 import { reachableHost } from "../observe/observation.js";
 import type { Objection } from "./diagnosis.js";
 import type { Situation } from "./situation.js";
@@ -45,16 +46,20 @@ export function obstacles(situation: Situation): Objection[] {
 function onHost({ spec, facts, observation, options }: Situation, member: string, path: string): Objection[] {
   const host = reachableHost(observation, member);
   if (host === undefined) return [];
+  const now = facts.members[member];
+  const isGivenUp = options.replaceData?.includes(member) === true;
+  if (now?.move !== undefined && !(isGivenUp && lacksStartableData(now)))
+    return [notMovedYet(spec, memberNamed(spec, member), now.move)];
   const why = replacedData(spec, observation, member);
   if (why !== undefined) {
     const message = `${member} does not serve the data that it had: ${why}`;
     return [{ code: "E_DATA_LOST", member, message, ...replacedDataStep(spec, member) }];
   }
   const { data } = host;
-  const { occupied } = facts.members[member] ?? {};
+  const { occupied } = now ?? {};
   if (data.kind === "denied") return [{ code: "E_PERMISSION", member, message: `${data.path} cannot be read` }];
   const isEmpty = data.kind === "absent" || data.kind === "empty";
-  if (options.replaceData?.includes(member) === true && (occupied !== true || isEmpty)) return [];
+  if (isGivenUp && (occupied !== true || isEmpty)) return [];
   const serves = observation.etcd[member]?.state === "serving";
   if (!serves && mayBeFoundedAnew(spec, observation, memberNamed(spec, member))) return [];
   // The survey reads such data, and shows what is in it.

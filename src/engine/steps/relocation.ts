@@ -3,12 +3,13 @@
  * that time (held-unit.ts), and the write that records the verified copy decides where the data is. Before it, a later
  * run discards the copy. After it, a later run finishes the move, whatever the cluster file says by then.
  */
-import { join } from "node:path";
+import { join, relative } from "node:path";
 import { markerPath } from "../../adapters/host/host.js";
 import type { HostAction, OwnedPath, Owner, Reachable } from "../../adapters/host/host.js";
+import { byHand, onlyIf, quorate, repeating } from "../../base/errors/advice.js";
 import { invariant, QuorateError } from "../../base/errors/errors.js";
 import { memberNamed } from "../../cluster-file/spec.js";
-import { isWithin, movingParts, snapOf, walOf, type DataLayout } from "../observe/data-layout.js";
+import { isWithin, movingParts, snapOf, walOf, type DataLayout, type DataPart } from "../observe/data-layout.js";
 import { withMember, type Facts } from "../observe/facts.js";
 import { heldUnit, releasedUnit, type KeptDirectory, type MoveRecord } from "../observe/held-unit.js";
 import { mountsOf } from "../observe/marked-disks.js";
@@ -130,7 +131,10 @@ async function finish(record: MoveRecord, marker: Marker, step: Relocating, cont
   const { member, file } = step;
   const host = context.world.host(member);
   const parts = movingParts(record.from, record.to);
-  await host.act(parts.map(({ to }): HostAction => ({ do: "publish-copy", path: to })));
+  for (const part of parts) {
+    const failure = await failureOf(host.act([{ do: "publish-copy", path: part.to }]));
+    if (failure !== undefined) throw withWaysOut(failure, member, part, record);
+  }
 
   const isCopy = snapOf(record.from) !== snapOf(record.to);
   const [ofData] = step.relocation.directories;
@@ -154,6 +158,26 @@ async function finish(record: MoveRecord, marker: Marker, step: Relocating, cont
   const path = markerPath(memberNamed(context.spec, member).paths.state);
   await host.act([putText({ ...file, path, mode: "0644", text: markerText({ member, ...updated }) })]);
   return updated;
+}
+
+/** The unit has been held since before the copy, so the old files are still the member's newest. */
+function withWaysOut(
+  failure: QuorateError,
+  member: string,
+  { from, to }: DataPart,
+  { kept }: MoveRecord,
+): QuorateError {
+  if (failure.code !== "E_HOST_COMMAND") return failure;
+  const old = kept.find(({ path }) => isWithin(from, path));
+  const renamed = old?.to === undefined ? "" : ` (or else of ${join(old.to, relative(old.path, from))})`;
+  const remedies = [
+    repeating`mount the disk of ${to}, or give it a new one and copy the files of ${from}${renamed} there; then run the same command again`,
+    onlyIf(
+      "these files are gone too, and the others have a quorum",
+      byHand`run ${quorate("up", "--replace-data", member)}`,
+    ),
+  ];
+  return new QuorateError(failure.code, failure.message, { ...failure.details, next: undefined, remedies });
 }
 
 /** The copy counts for nothing, and its disk may be the cause of the failure. So what cannot be removed is only named. */

@@ -12,7 +12,7 @@ import { reachableHost } from "../../observe/observation.js";
 import type { MemberSpec } from "../../../cluster-file/spec.js";
 import type { HazardCheck, HazardContext } from "../hazards.js";
 import { type Problem, refuse } from "../plan.js";
-import { relocationOf } from "../rules/move-data.js";
+import { givesUpCopy, relocationOf } from "../rules/move-data.js";
 import { isGivenUp } from "../rules/remove-members.js";
 import { misplacedData } from "./misplaced.js";
 import { writeMarker } from "./ownership.js";
@@ -28,6 +28,7 @@ export const dataHazards: HazardCheck = (context) =>
     if (moved.length > 0) return moved;
     // The other facts are about the directories to which the data moves, and these have their own check.
     if (now.move !== undefined && relocationOf(context.request, context.facts, member) !== undefined) return [];
+    if (givesUpCopy(context.request, member, now)) return missingData(context, member, now);
     const misplaced = misplacedData(context, member);
     if (misplaced.length > 0) return misplaced;
     if (now.data === "foreign") return foreignData(context, member, now);

@@ -16,8 +16,9 @@ import { adviceFor } from "../../../platforms/of-cluster.js";
 import { isWithin, snapOf, walOf } from "../../observe/data-layout.js";
 import { readMarker } from "../../observe/member-marker.js";
 import { hasFilesIn } from "../../observe/move-facts.js";
-import { factsAbout, type DataMove, type MemberFacts } from "../../observe/facts.js";
+import { factsAbout, type MemberFacts } from "../../observe/facts.js";
 import { isInPlace } from "../../observe/in-place.js";
+import { notMovedYet } from "../../observe/not-moved-yet.js";
 import { reachableHost } from "../../observe/observation.js";
 import { dataFolders, trustPaths, trustRoot } from "../../observe/question.js";
 import { everyone, type MemberSpec } from "../../../cluster-file/spec.js";
@@ -140,7 +141,8 @@ export function elsewhere(context: HazardContext, member: MemberSpec, now: Membe
   // The paths of a manifest are those of its container, and have their own check.
   if (isInPlace(host)) return [];
   if (beginsAnew({ ...request, moveAside }, member, now)) return [];
-  if (now.move !== undefined) return request.goal === "running" ? [] : [notMovedYet(context, member, now.move)];
+  if (now.move !== undefined)
+    return request.goal === "running" ? [] : [{ ...notMovedYet(context.spec, member, now.move), severity: "refuse" }];
   const outdated = outdatedTarget(member, host);
   if (outdated !== undefined) {
     const message = `${outdated} on ${name} has old data that an earlier move has left, and ${name} must not start on it`;
@@ -178,21 +180,6 @@ export function elsewhere(context: HazardContext, member: MemberSpec, now: Membe
     withoutFile(byHand`start ${name} with the directory that has its data`),
   );
   return [{ code: "E_DATA_ELSEWHERE", member: name, message, severity: "refuse", ...advice }];
-}
-
-/** Only `quorate up` moves data. Any other goal would look for it in the directories of the cluster file. */
-function notMovedYet({ spec }: HazardContext, member: MemberSpec, { from, unfinished }: DataMove): Problem {
-  const { name, paths } = member;
-  if (unfinished !== undefined) {
-    const message = `a move of the files of ${name} was interrupted, and its unit starts nothing until that is settled`;
-    return refuse("E_UNFINISHED", name, message, adviceFor(spec, byHand`run ${quorate("up")}, which continues it`));
-  }
-  const message =
-    from.data === paths.data
-      ? `the cluster file has the WAL of ${name} in ${walOf(paths)}, and it is still in ${walOf(from)}`
-      : `the cluster file has the data of ${name} in ${paths.data}, and it is still in ${from.data}`;
-  const remedy = byHand`run ${quorate("up")} first, which moves it; or put \`paths.data\` and \`paths.wal\` back as they were`;
-  return refuse("E_DATA_ELSEWHERE", name, message, adviceFor(spec, remedy));
 }
 
 /** A directory to which the cluster file returns, and whose old data a move could not rename. */

@@ -3,6 +3,7 @@ import { supervisorOf } from "../../../adapters/host/places/supervisors.js";
 import type { MemberSpec } from "../../../cluster-file/spec.js";
 import { layoutInFile } from "../../observe/data-layout.js";
 import { factsAbout, type Facts, type MemberFacts } from "../../observe/facts.js";
+import { lacksStartableData } from "../../observe/not-moved-yet.js";
 import { dataFolders, trustRoot } from "../../observe/question.js";
 import { inPlaceOf } from "../../steps/install-unit.js";
 import type { MoveData } from "../../steps/move-data.js";
@@ -28,8 +29,12 @@ export const moveStoppedData: Rule = (request, now) => {
 export const beginsAnew = (
   { moveAside, replaceData = [] }: PlanRequest,
   { name }: MemberSpec,
-  { process, data }: MemberFacts,
-): boolean => process !== "up" && data !== "ours" && [...moveAside, ...replaceData].includes(name);
+  facts: MemberFacts,
+): boolean => lacksStartableData(facts) && [...moveAside, ...replaceData].includes(name);
+
+/** What is left of a move whose copy is given up, such as its WAL, would pass for the member's data. */
+export const givesUpCopy = (request: PlanRequest, member: MemberSpec, facts: MemberFacts): boolean =>
+  facts.move !== undefined && facts.data === "ours" && beginsAnew(request, member, facts);
 
 /** What has to happen to the member's files before its next start; undefined when they are as the file says. */
 export function relocationOf(request: PlanRequest, now: Facts, member: MemberSpec): Relocation | undefined {

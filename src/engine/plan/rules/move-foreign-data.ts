@@ -4,13 +4,17 @@ import { dataFolders } from "../../observe/question.js";
 import { movesWithData } from "../../observe/restore-folders.js";
 import type { MemberSpec } from "../../../cluster-file/spec.js";
 import type { Rule } from "../request.js";
+import { givesUpCopy } from "./move-data.js";
 
 type Move = Record<"path" | "to", string>;
 
-/** Moves foreign data aside for the members that the operator named. */
-export const moveForeignData: Rule = ({ spec, moveAside, suffix }, now) => {
+/** Moves foreign data, or the rest of a lost copy, aside for the members that the operator named. */
+export const moveForeignData: Rule = (request, now) => {
+  const { spec, moveAside, suffix } = request;
+  const isForeign = ({ name }: MemberSpec): boolean =>
+    moveAside.includes(name) && now.members[name]?.data === "foreign";
   const steps = spec.members
-    .filter((member) => moveAside.includes(member.name) && now.members[member.name]?.data === "foreign")
+    .filter((member) => isForeign(member) || givesUpCopy(request, member, factsAbout(now, member)))
     .map((member) => ({
       kind: "move-aside" as const,
       member: member.name,
