@@ -10,7 +10,7 @@ import { isEmpty } from "./judges/copies.js";
 import { isLed } from "./judges/of-observed.js";
 import { raisersOf } from "./judges/space/fullness.js";
 import { mayHaveOwnWrites, memberNamed } from "./loss.js";
-import { jobFor } from "./members/advised-repair.js";
+import { hasServed, jobFor } from "./members/advised-repair.js";
 import { triageOf, wreckIn } from "./members/wreck-in-evidence.js";
 import { isOutage } from "./rank.js";
 import { platformOf } from "./site-of.js";
@@ -164,7 +164,9 @@ function triagedAction({ members }: Finding, advised: Remedy, evidence: ClusterE
   if (choice.kind === "recover" || choice.kind === "read") return { kind: "recover" };
   // The same job goes on after the start, to members that need more than that.
   if (choice.kind === "start" && advised.kind === "recover") return { kind: "recover" };
-  if (choice.kind === "restore") return { kind: "restore" };
+  // A cluster that is half built has nothing to restore, and only `up` finishes it.
+  if (choice.kind === "restore")
+    return advised.kind === "start" && !hasServed(evidence) ? undefined : { kind: "restore" };
   if (choice.kind === "nothing" || choice.kind === "wait" || choice.kind === "ask") return undefined;
   // A cluster file decides who the members are, and `up` applies it.
   if (choice.kind === "remove" && evidence.access.kind === "cluster-file") return undefined;

@@ -39,9 +39,10 @@ test.each([
 });
 
 const campaign = (logTerm: number): string[] =>
-  ["a1 is starting a new election at term 4", `a1 [logterm: ${logTerm}, index: 9] sent MsgPreVote request to b1 at term 4`].map(
-    (message) => `Mar 14 09:00:01 a k3s[7]: ${line(1, "info", message, { logger: "raft" })}`,
-  );
+  [
+    "a1 is starting a new election at term 4",
+    `a1 [logterm: ${logTerm}, index: 9] sent MsgPreVote request to b1 at term 4`,
+  ].map((message) => `Mar 14 09:00:01 a k3s[7]: ${line(1, "info", message, { logger: "raft" })}`);
 
 test("a server of k3s without a quorum may go on alone if the others are gone for good", async () => {
   expect(await adviceTo(...campaign(4))).toMatch(/the others are gone for good.*k3s server --cluster-reset/);

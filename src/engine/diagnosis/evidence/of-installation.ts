@@ -5,6 +5,7 @@ import { restarters, supervisorOf } from "../../../adapters/host/places/supervis
 import { syntaxErrorIn } from "../../../base/files/yaml.js";
 import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
 import { placeOf } from "../../../cluster-file/target.js";
+import { showsNoStart } from "../../observe/new-member.js";
 import { runsNoProcess } from "../../observe/observation.js";
 import { presentData } from "../../observe/present-data.js";
 import { dataFolders, trustPaths } from "../../observe/question.js";
@@ -43,7 +44,8 @@ export function evidenceOn(spec: Spec, member: MemberSpec, observed: HostObserva
   }
   const { place, host, isHeld } = presentData(spec, member, observed);
   const { service, data, listeners } = host;
-  const digest = service.logTail.length === 0 ? undefined : digestLines(service.logTail, { isLive: true, now });
+  const hasLog = service.logTail.length > 0 && !showsNoStart(spec, member, host);
+  const digest = hasLog ? digestLines(service.logTail, { isLive: true, now }) : undefined;
   const tlsFaults = tlsFileFaults(spec, member, host);
   return {
     installation: {

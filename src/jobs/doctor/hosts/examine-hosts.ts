@@ -5,6 +5,7 @@ import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
 import { placeOf } from "../../../cluster-file/target.js";
 import type { Flags } from "../../../engine/observe/flags.js";
 import { startOf, type MemberStart } from "../../../engine/observe/member-start.js";
+import { isNewMember } from "../../../engine/observe/new-member.js";
 import { withSource } from "../../../engine/observe/observe-source.js";
 import { hidden, overridesOf, type Override } from "../../../engine/observe/overrides.js";
 import { presentData } from "../../../engine/observe/present-data.js";
@@ -53,6 +54,7 @@ export function subjectOf(spec: Spec, member: MemberSpec, found: Reachable): Hos
     flags: Object.keys(start?.flags ?? {}).length === 0 ? undefined : start?.flags,
     lacksFlags: start?.hasAllFlags === false,
     definitions: [member.paths.unit, ...(observed.ownStart?.dropIns ?? []).map(({ path }) => path)],
+    newUnit: isNewMember(spec, member, observed) ? member.paths.unit : undefined,
     place,
     version: start?.version,
     peers: otherPeers(spec, member),

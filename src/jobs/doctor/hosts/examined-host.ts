@@ -12,7 +12,8 @@ import type {
 import { diskOf, limitsOf, loadOf, processOf, type Samples } from "../../../engine/diagnosis/evidence/host-rates.js";
 import type { Peer } from "../../../engine/observe/peer-routes.js";
 import type { Answers, ExaminedHost, HostSubject } from "./host-subject.js";
-import { logWindow, type LogWindow } from "./log-window.js";
+import { logsSince, logWindow, type LogWindow } from "./log-window.js";
+import { ownLogBegins } from "./own-log.js";
 import { areFromFile, repeatedFlagsOf, settingsOf } from "../../../engine/observe/settings/values.js";
 import { changesOf } from "./start-files.js";
 import { configurationFileOf } from "../../../engine/observe/flags.js";
@@ -20,7 +21,9 @@ import { flagsOfStart } from "../../../engine/observe/member-start.js";
 
 export function examinedHostOf(subject: HostSubject, answers: Answers, windowMs: number, now: number): ExaminedHost {
   const { name, pid, observed } = subject;
-  const { logs, first, failure } = answers;
+  const { first, failure } = answers;
+  const begins = ownLogBegins(subject, first?.changes);
+  const logs = answers.logs && begins !== undefined ? logsSince(answers.logs, begins) : answers.logs;
   const start = first?.process?.start;
   const running = start && flagsOfStart(start);
   const flags = running ?? subject.flags;
@@ -29,7 +32,7 @@ export function examinedHostOf(subject: HostSubject, answers: Answers, windowMs:
   const cut = logs?.cutByTime ?? [];
   return {
     name,
-    host: reachedHostOf(subject, answers),
+    host: reachedHostOf(subject, { ...answers, ...(logs && { logs }) }),
     settings: flags && settingsOf(flags),
     hasAllSettings: running !== undefined || (flags !== undefined && subject.lacksFlags !== true),
     repeatedFlags: repeatedFlagsOf(flags),

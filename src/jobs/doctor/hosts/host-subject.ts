@@ -24,6 +24,8 @@ export interface HostSubject {
   readonly lacksFlags?: boolean;
   /** The paths of its unit or manifest, and of drop-ins. */
   readonly definitions?: readonly string[] | undefined;
+  /** The path of the unit that quorate has written or is to write, while no marker says that the member has served. */
+  readonly newUnit?: string | undefined;
   /** The folders about which the observation asked; undefined when they are unknown. */
   readonly place: DataPlace | undefined;
   /** The version that is to start on them. */

@@ -20,6 +20,16 @@ function withTimes(lines: readonly string[]): TimedText[] {
   });
 }
 
+/** Without what the member and its supervisor have logged earlier. A line whose time is unknown is kept. */
+export function logsSince(logs: HostLogs, begin: number): HostLogs {
+  const isLater = ({ at = begin }: { readonly at?: number | undefined }): boolean => at >= begin;
+  const later = (lines: readonly string[]): string[] =>
+    withTimes(lines)
+      .filter(isLater)
+      .map(({ text }) => text);
+  return { ...logs, lines: later(logs.lines), start: later(logs.start), supervisor: logs.supervisor.filter(isLater) };
+}
+
 export interface LogWindow {
   readonly lines: string[];
   /** The host has more lines of that time than were read. */

@@ -4,7 +4,7 @@ import type { FileChange } from "../../../adapters/host/host.js";
 import type { ChangesEvidence } from "../../../engine/diagnosis/evidence/host-evidence.js";
 import type { HostSubject } from "./host-subject.js";
 
-type Subject = Pick<HostSubject, "pid" | "place" | "flags" | "definitions">;
+type Subject = Pick<HostSubject, "pid" | "place" | "flags" | "definitions" | "newUnit">;
 
 function settingsFiles({ flags = {}, definitions = [] }: Subject): string[] {
   const named = Object.entries(flags).flatMap(([name, { value }]) => (name.endsWith("-file") ? [value] : []));
@@ -20,15 +20,15 @@ function dataFiles({ place }: Subject): string[] {
 /** A flag may have any text, and a host takes only such paths. */
 const isPlain = (path: string): boolean => /^\/\P{Cc}*(?<!\/)$/u.test(path) && posix.normalize(path) === path;
 
-/** None of a member that runs: it changes them itself. */
+/** Of a member that runs only a new unit, which dates its log: it changes its data itself. */
 export function startFiles(subject: Subject): string[] {
-  if (subject.pid !== undefined) return [];
+  if (subject.pid !== undefined) return subject.newUnit === undefined ? [] : [subject.newUnit];
   const paths = new Set([...dataFiles(subject), ...settingsFiles(subject)]);
   return [...paths].filter(isPlain);
 }
 
 export function changesOf(subject: Subject, changes: readonly FileChange[] = []): ChangesEvidence | undefined {
-  if (changes.length === 0) return undefined;
+  if (changes.length === 0 || subject.pid !== undefined) return undefined;
   const settings = settingsFiles(subject);
   const newestFirst = changes.toSorted((a, b) => b.at - a.at);
   return {
