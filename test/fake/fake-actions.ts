@@ -178,6 +178,7 @@ const actions: { readonly [K in HostAction["do"]]: Perform<K> } = {
       lastPid: undefined,
       memoryLimitBytes: undefined,
     }),
+  "read-starts": (_machine, { answer }) => answer([]),
   "unpack-programs": () => undefined,
   "find-etcd": (_machine, { answer }) => answer({ units: [], containers: [] }),
   "measure-disk": () => {
@@ -298,6 +299,7 @@ export function describeAction(action: HostAction): string {
     case "measure-round-trips":
     case "sample":
     case "read-logs":
+    case "read-starts":
     case "schedule-undo":
     case "undo-now":
     case "cancel-undo":

@@ -50,6 +50,8 @@ export interface Generator<Case, CaseSite> {
   /** @param build the directory of the quorate that is judged @returns the function that builds a case's site */
   prepare(build: string): Promise<(one: Case) => Promise<CaseSite>>;
   run(site: CaseSite, one: Case, transcript: Transcript, release: string | undefined): Promise<Verdict>;
+  /** Removes what the cases have shared. It is also called when the run is interrupted. */
+  finish?(results: readonly Verdict[]): Promise<void>;
 }
 
 export function exitWith(code: number, message: string): never {
@@ -87,6 +89,7 @@ class Run<Case extends Named, CaseSite extends Site> {
         results.push(await this.#attempt(one, await siteOf(one)));
     };
     await Promise.all(Array.from({ length: this.options.jobs }, work));
+    if (!this.isInterrupted) await this.generator.finish?.(results);
     return results;
   }
 
@@ -94,6 +97,7 @@ class Run<Case extends Named, CaseSite extends Site> {
   async #interrupt(): Promise<void> {
     this.isInterrupted = true;
     await Promise.allSettled([...this.#sites].map((site) => site.destroy()));
+    await this.generator.finish?.([]);
     process.exit(130);
   }
 

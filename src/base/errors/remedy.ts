@@ -36,6 +36,8 @@ export type Action =
   | { readonly kind: "remove-flags"; readonly members: readonly string[]; readonly flags: readonly string[] }
   /** For values that only the operator knows. `change` is a clause such as "raise quota-backend-bytes". */
   | { readonly kind: "change-settings"; readonly members: readonly string[]; readonly change: string }
+  /** Edits of the owner's files on the member's host, in the order in which their line numbers stay true. */
+  | { readonly kind: "edit-files"; readonly member: string; readonly edits: readonly LineEdit[] }
   | { readonly kind: "remove-variables"; readonly member: string; readonly variables: readonly string[] }
   /** `version` is absent where only the data knows it. */
   | { readonly kind: "set-version"; readonly member: string; readonly version?: string | undefined }
@@ -122,6 +124,23 @@ export type Action =
       readonly usual?: readonly Remedy[] | undefined;
     }
   | Repeat;
+
+/** One change of one line of a file. Lines count from 1. */
+export type LineEdit = { readonly path: string; readonly line: number } & LineChange;
+
+export type LineChange =
+  | { readonly kind: "delete-line" }
+  /** The line has `old` exactly once. An empty `text` deletes it. */
+  | { readonly kind: "replace"; readonly old: string; readonly text: string }
+  /** Every such character, which may be invisible. */
+  | { readonly kind: "replace-character"; readonly codePoint: number; readonly text: string }
+  | { readonly kind: "append" | "add-line-before"; readonly text: string }
+  /** The white space at the line's start becomes so many spaces. */
+  | { readonly kind: "indent"; readonly spaces: number }
+  /** The white space at its end goes. */
+  | { readonly kind: "trim" }
+  /** Only the operator knows what is right, so this alone was not tried. `subject` is such as "--cert-file". */
+  | { readonly kind: "correct"; readonly subject: string };
 
 export type Topic =
   | ("versions" | "newer version" | "unfinished upgrade" | "unfinished downgrade")

@@ -103,6 +103,9 @@ export function flagsOf(version: string): readonly string[] {
   });
 }
 
+/** Whether the flags of this version were looked up, and are not only supposed. */
+export const hasKnownFlags = (version: string): boolean => Object.hasOwn(lines, lineOf(version));
+
 /** The lines that have a flag, oldest first, for example ["3.4", "3.5"]. */
 export const linesWith = (name: string): string[] => Object.keys(lines).filter((line) => lines[line]?.includes(name));
 

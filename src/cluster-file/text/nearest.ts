@@ -1,5 +1,8 @@
 /** "Did you mean": the known name closest to a mistyped one. */
-import { closestMatch } from "leven";
+import leven, { closestMatch } from "leven";
+
+/** The number of characters that must be added, removed or changed. */
+export const distance = (one: string, other: string): number => leven(one, other);
 
 /** Ignores case, and takes `_` for `-`. @returns undefined when no known name is similar enough */
 export function nearest(word: string, known: readonly string[]): string | undefined {

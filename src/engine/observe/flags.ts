@@ -36,7 +36,7 @@ const switches = new Set(
    discovery-insecure-transport discovery-insecure-skip-tls-verify strict-reconfig-check`),
 );
 
-const isSwitch = (name: string): boolean => switches.has(name) || settingKind(name) === "flag";
+export const isSwitch = (name: string): boolean => switches.has(name) || settingKind(name) === "flag";
 
 /**
  * Parses like Go's flag package: one dash or two, `=` or the next word; a boolean flag never takes the next word.

@@ -34,11 +34,13 @@ export function staticPodOf(text: string, program = "etcd"): StaticPod | undefin
   return { ...commandOfContainer(container), hostPath: (path) => hostPathOf(path, mounts) ?? path, mounts };
 }
 
-/** The version of etcd in the tag of its image, also where a script starts it. */
-export function imageVersionIn(text: string): string | undefined {
+/** etcd's image, also where a script starts it. */
+export function imageIn(text: string): string {
   const containers = containersIn(text);
-  return versionOfImage(String(at(containers.find(runsEtcd) ?? containers[0], "image")));
+  return String(at(containers.find(runsEtcd) ?? containers[0], "image") ?? "");
 }
+
+export const imageVersionIn = (text: string): string | undefined => versionOfImage(imageIn(text));
 
 /** As kubelet starts it: `$(NAME)` is a variable that was set before, and `$$` a dollar sign. */
 export function commandOfContainer(container: unknown, words: readonly string[] = wordsOf(container)): Command {

@@ -247,6 +247,25 @@ const login = optional({
   peerAuthorities: z.array(certificate),
 });
 
+const inFile = { path: text, line: number };
+
+const lineEdit = z.discriminatedUnion("kind", [
+  object({ ...inFile, kind: z.enum(["delete-line", "trim"]) }),
+  object({ ...inFile, kind: z.literal("replace"), old: text, text }),
+  object({ ...inFile, kind: z.literal("replace-character"), codePoint: number, text }),
+  object({ ...inFile, kind: z.enum(["append", "add-line-before"]), text }),
+  object({ ...inFile, kind: z.literal("indent"), spaces: number }),
+  object({ ...inFile, kind: z.literal("correct"), subject: text }),
+]);
+
+const triedEdits = object({
+  mistakes: z.array(object({ kind: text, what: text, at: object(inFile).optional() })).max(mostListed),
+  edits: z.array(lineEdit).max(mostListed),
+  findsData: flag,
+  leaves: text.optional(),
+  supervisor: z.enum(["systemd", "kubelet"]),
+});
+
 const member = object({
   name: text,
   id: text.optional(),
@@ -254,6 +273,8 @@ const member = object({
   version: text.optional(),
   settings: z.record(text, text).optional(),
   repeatedFlags: texts.optional(),
+  triedEdits: triedEdits.optional(),
+  nextVersion: text.optional(),
   configFile: optional({ path: text }).optional(),
   unsafeData: object({ directories: texts, isLostAt: z.enum(["stop", "removal"]) }).optional(),
   service: object({

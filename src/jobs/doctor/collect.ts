@@ -50,10 +50,7 @@ export async function collect(context: Context, options: Collecting): Promise<As
   };
   // Reading a large file would delay the timed requests.
   const ofFiles = await examineFiles(options, context.cwd, since);
-  const collected = [...(await collectedIn(ofPlaces)), ...(await collectedIn(ofHosts)), ...ofFiles].reduce(
-    withCollected,
-    known,
-  );
+  const collected = await withExamined(known, [ofPlaces, ofHosts], ofFiles);
   return { evidence: { ...collected, access: withVaults(collected.access, context.options.vaults) }, healing };
 }
 
@@ -134,10 +131,22 @@ async function askPlaces(
   return (await import("./examine-ssh.js")).examineSsh(context, { ...request, sinceMs, samplingEnd, found });
 }
 
-export async function collectedIn(examined: ExaminedTargets | undefined): Promise<Collected[]> {
-  if (examined === undefined) return [];
-  const { hosts, sources } = examined;
-  const { collectedOnHosts } = await import("./host-members.js");
-  const collected = collectedOnHosts(hosts, Date.now());
-  return [{ ...collected, sources: [...sources, ...collected.sources] }];
+/** Adds what the hosts and the operator's files have shown. */
+export async function withExamined(
+  known: ClusterEvidence,
+  targets: readonly (ExaminedTargets | undefined)[],
+  ofFiles: readonly Collected[],
+): Promise<ClusterEvidence> {
+  const examined = targets.filter((one) => one !== undefined);
+  if (examined.length === 0) return ofFiles.reduce(withCollected, known);
+  const [{ collectedOnHosts }, { withTriedEdits }] = await Promise.all([
+    import("./host-members.js"),
+    import("./tried-edits.js"),
+  ]);
+  const ofHosts = examined.map(({ hosts, sources }): Collected => {
+    const collected = collectedOnHosts(hosts, Date.now());
+    return { ...collected, sources: [...sources, ...collected.sources] };
+  });
+  const hosts = examined.flatMap((one) => one.hosts);
+  return withTriedEdits([...ofHosts, ...ofFiles].reduce(withCollected, known), hosts);
 }

@@ -6,7 +6,6 @@ import { diagnose } from "../../engine/diagnosis/diagnose.js";
 import { accessToFiles } from "../../engine/diagnosis/evidence/access.js";
 import type { Access, ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
 import { withMaskedKeys } from "../../engine/diagnosis/evidence/mask-keys.js";
-import { withCollected } from "../../engine/diagnosis/evidence/merge.js";
 import { timelineOf } from "../../engine/diagnosis/evidence/timeline.js";
 import { withoutSecrets } from "../../engine/diagnosis/evidence/without-secrets.js";
 import { adviceIfGone } from "../../engine/diagnosis/members/advised-repair.js";
@@ -15,7 +14,7 @@ import { repairFor } from "../../engine/diagnosis/repair.js";
 import { sampleLengthOf } from "../../engine/diagnosis/sample-length.js";
 import type { Context } from "../connect/context.js";
 import { bundleText, damagedBundle, readBundle } from "./bundle.js";
-import { askHosts, collect, collectedIn, noEvidence } from "./collect.js";
+import { askHosts, collect, noEvidence, withExamined } from "./collect.js";
 import type { Examination } from "./examination.js";
 import { examineFiles } from "./examine-files.js";
 import { hasOtherSources, timeOf, type DoctorOptions, type DoctorWithoutClusterOptions } from "./options.js";
@@ -83,13 +82,11 @@ export async function doctorWithoutCluster(options: DoctorWithoutClusterOptions)
   const access: Access = { ...(ofHosts?.access ?? accessToFiles), ...(options.sudo === true && { sudo: "had" }) };
   const known = saved ?? { ...noEvidence(), access, ...(ofHosts?.access && { unfinished: ofHosts.unfinished }) };
   const ofFiles = await examineFiles(options, cwd, since);
-  return conclude([...(await collectedIn(ofHosts)), ...ofFiles].reduce(withCollected, known), cwd, options).catch(
-    (error: unknown) => {
-      // The check of a bundle lets unknown fields pass, whatever they contain.
-      const isOfShape = error instanceof TypeError || error instanceof RangeError;
-      throw from !== undefined && isOfShape ? damagedBundle(resolve(cwd, from), error.message) : error;
-    },
-  );
+  return conclude(await withExamined(known, [ofHosts], ofFiles), cwd, options).catch((error: unknown) => {
+    // The check of a bundle lets unknown fields pass, whatever they contain.
+    const isOfShape = error instanceof TypeError || error instanceof RangeError;
+    throw from !== undefined && isOfShape ? damagedBundle(resolve(cwd, from), error.message) : error;
+  });
 }
 
 async function demandOutputs(cwd: string, { bundle }: DoctorOptions): Promise<void> {

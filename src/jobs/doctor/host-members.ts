@@ -9,7 +9,10 @@ export const collectedOnHosts = (hosts: readonly ExaminedHost[], now: number): C
   sources: hosts.flatMap(({ sources }) => sources),
 });
 
-function memberOn({ logLines, sources: _sources, ...examined }: ExaminedHost, now: number): MemberEvidence {
+function memberOn(
+  { logLines, sources: _sources, trial: _trial, ...examined }: ExaminedHost,
+  now: number,
+): MemberEvidence {
   if (logLines === undefined) return examined;
   const { id, clusterId, version, settings, log } = digestLines(logLines, { isLive: true, now });
   const known = examined.hasAllSettings === true ? examined.settings : { ...settings, ...examined.settings };

@@ -9,6 +9,7 @@ import { known, line, membersText, say } from "../words.js";
 import { addAddress, renewCa, renewCertificates } from "./certificates.js";
 import { liftCpuLimit } from "./cpu-limit.js";
 import { copyData, restore, setDataAside } from "./data.js";
+import { editFiles } from "./edit-files.js";
 import { addMember, recover, promoteMember, removeForGood, replaceMember, setPeerUrls } from "./members.js";
 import { ownData } from "./owner.js";
 import { addVolumeByBackup } from "./volume.js";
@@ -30,6 +31,8 @@ export function plainWay(remedy: Exclude<Remedy, Spoken>, site: Site): readonly 
     }
     case "change-settings":
       return [say`in the settings of ${membersText(remedy.members)}, ${remedy.change}`];
+    case "edit-files":
+      return editFiles(remedy);
     case "remove-variables":
       return [say`remove ${namesText(remedy.variables)} from the environment of ${remedy.member}`];
     case "set-version":

@@ -28,7 +28,7 @@ import {
   syncFolders,
 } from "./file-commands.js";
 import { certificateCommand } from "../certificates/commands.js";
-import { findEtcd, readLogs, sample } from "../examine/examine-commands.js";
+import { findEtcd, readLogs, readStarts, sample } from "../examine/examine-commands.js";
 import { measureDisk, measureRoundTrips } from "../examine/measure-commands.js";
 import { faultCommand } from "../faults/commands.js";
 import { kubeadmCommand } from "../kubeadm/commands.js";
@@ -167,6 +167,8 @@ function commandFor(
       return sample(action);
     case "read-logs":
       return readLogs(action);
+    case "read-starts":
+      return readStarts(action);
     case "find-etcd":
       return findEtcd(action);
     case "measure-disk":

@@ -23,6 +23,13 @@ export type ExamineAction =
       readonly seconds: number;
       readonly answer: (logs: HostLogs) => void;
     }
+  /** Read the lines of a member's newest starts that served, or made new data. The answer has the oldest first. */
+  | {
+      readonly do: "read-starts";
+      readonly source: LogSource;
+      readonly file: string | undefined;
+      readonly answer: (lines: readonly string[]) => void;
+    }
   /** List what may run etcd, also when that is stopped. */
   | { readonly do: "find-etcd"; readonly answer: (runners: EtcdRunners) => void }
   /** Time synced appends in a folder or its nearest existing parent: `writes` of them, or fewer in `seconds`. */

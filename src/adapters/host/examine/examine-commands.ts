@@ -6,7 +6,7 @@ import { quote, quoteOptionalPath, quotePath, quoteUnit } from "../quote.js";
 import { shellScript, type Argument } from "../shell-script.js";
 import type { ActionOf } from "../places/controls.js";
 import type { LogSource } from "./examination.js";
-import { logBytes, logsIn } from "./parse-logs.js";
+import { logBytes, logsIn, startsIn } from "./parse-logs.js";
 import { runnersIn } from "./parse-runners.js";
 import { sampleIn } from "./parse-sample.js";
 
@@ -19,6 +19,11 @@ export function readLogs(action: ActionOf<"read-logs">): Command {
   const { source, file, lines, seconds, answer } = action;
   const args = [lines, logBytes, seconds, quoteOptionalPath(file), quote(source.kind), ...namesOf(source)];
   return inSections("read the logs", "read-logs", args, (sections) => answer(logsIn(sections, action)));
+}
+
+export function readStarts({ source, file, answer }: ActionOf<"read-starts">): Command {
+  const args = [quoteOptionalPath(file), quote(source.kind), ...namesOf(source)];
+  return inSections("read the past starts", "read-starts", args, (sections) => answer(startsIn(sections)));
 }
 
 export function findEtcd({ answer }: ActionOf<"find-etcd">): Command {

@@ -34,6 +34,10 @@ export function logsIn(sections: Sections, asked: { readonly lines: number; read
   };
 }
 
+/** Of read-starts.sh. Where the newest lines were cut off, an old start would pass for the last. */
+export const startsIn = (sections: Sections): string[] =>
+  sections.lines("cut").includes("starts") && !isReversed(sections, "starts") ? [] : oldestFirst(sections, "starts");
+
 /** Whatever was cut off, the lines end with the newest. Older ones alone would pass for the present. */
 function logLines(sections: Sections, cut: readonly string[], isFull: boolean): string[] {
   if (isReversed(sections, "log")) return oldestFirst(sections, "log");

@@ -6,6 +6,7 @@
 import type { MemberList } from "../../../cluster-file/member-list.js";
 import type { Remedy, Sudo } from "../../../base/errors/remedy.js";
 import type { ConfigFile, Issuer, Origin } from "../../../platforms/site.js";
+import type { TriedEdits } from "../../observe/settings/edits/tried.js";
 import type { ClusterVerdict } from "../../observe/verdict.js";
 import type { Wreck } from "../../triage/wreck.js";
 import type {
@@ -174,6 +175,10 @@ export interface MemberEvidence {
   readonly hasAllSettings?: boolean | undefined;
   /** Flags on its command line whose variables are set too, to the same values. */
   readonly repeatedFlags?: readonly string[] | undefined;
+  /** The mistakes in its owner's files, and the edits that were tried on them. Absent when there are none, or no files. */
+  readonly triedEdits?: TriedEdits | undefined;
+  /** Of the program or the image that its next start runs. */
+  readonly nextVersion?: string | undefined;
   readonly configFile?: ConfigFile | undefined;
   readonly unsafeData?: UnsafeData | undefined;
   readonly api?: ApiEvidence | undefined;

@@ -7,6 +7,7 @@ import { environmentFileOf } from "../../../adapters/host/places/systemd/environ
 import { adviceWord } from "../../../base/errors/advice.js";
 import { isApiServer, programOf, type ListedClient } from "../../../cluster-file/clients/listed-client.js";
 import type { Command } from "../flags.js";
+import { withChangedText } from "../settings/edits/in-memory.js";
 import {
   apiServerValues,
   etcdFlagsIn,
@@ -49,8 +50,7 @@ function sampleText(given: ClientTexts): string {
 }
 
 function withText(texts: UnitTexts, path: string, change: (text: string) => string): UnitTexts {
-  const changed = (some: readonly HostText[]): HostText[] =>
-    some.map((one) => (one.path === path ? { path, text: change(one.text) } : one));
+  const changed = (some: readonly HostText[]): HostText[] => withChangedText(some, path, change);
   const { files, environmentFiles, scripts } = texts;
   return { files: changed(files), environmentFiles: changed(environmentFiles), scripts: changed(scripts) };
 }

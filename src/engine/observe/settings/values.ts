@@ -3,12 +3,12 @@ import type { Flags, Source } from "../flags.js";
 
 export type Settings = Readonly<Record<string, string>>;
 
-/** Without passwords, also those in URLs. */
+/** Without passwords, also those in URLs. After a lost quote, a value goes on with other lines, which may have any. */
 export const settingsOf = (flags: Flags): Settings =>
   Object.fromEntries(
     Object.entries(flags)
       .filter(([name]) => !name.includes("password"))
-      .map(([name, { value }]) => [name, value.replace(/\/\/[^/@,]*@/g, "//")]),
+      .map(([name, { value }]) => [name, value.replace(/\/\/[^/@,]*@/g, "//").replace(/\n\s*\w+=[^]*/, "")]),
   );
 
 export const flagsFrom = (settings: Settings, source: Source): Flags =>

@@ -20,6 +20,12 @@ export interface MachineDefinition extends Pick<Reading, "unset" | "variables" |
   readonly environmentFault?: Reading["configurationFault"];
 }
 
+/** The texts that were read on a member's host, and what it would run if they were others. They may have secrets. */
+export interface DefinitionTexts {
+  readonly texts: Texts;
+  readonly read: (texts: Texts) => MachineDefinition;
+}
+
 const none: MachineDefinition = { definition: undefined, unset: [], variables: {}, sources: [] };
 
 /** @param texts the host's files that were read so far @param inUnit the container that the unit runs */

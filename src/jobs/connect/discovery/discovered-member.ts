@@ -61,6 +61,9 @@ export interface Reading {
   readonly sources: readonly string[];
   /** Path of the etcd that runs, or else that the unit starts; undefined when the unit's command does not show it. */
   readonly binary: string | undefined;
+  /** The program or the image of its next start, where its definition shows one. */
+  readonly nextBinary?: string;
+  readonly nextImage?: string;
   /** `flags` may lack some: a script in its container sets them, or they name what the host does not have. */
   readonly lacksFlags?: boolean;
   /** Set where its next start would not find its data: a clause that names both directories. */

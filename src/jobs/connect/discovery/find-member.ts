@@ -11,6 +11,7 @@ import { again, byHand, namesText } from "../../../base/errors/advice.js";
 import { QuorateError } from "../../../base/errors/errors.js";
 import type { Flags } from "../../../engine/observe/flags.js";
 import { valueOf, type Chosen, type DiscoveredMember } from "./discovered-member.js";
+import type { DefinitionTexts } from "./definitions.js";
 import { manifestOn } from "./pods.js";
 import { choose, searchHost } from "./read-host.js";
 import type { Target } from "./target.js";
@@ -25,6 +26,7 @@ export interface FoundMember {
   readonly member: DiscoveredMember;
   /** Its service is the member's unit, if it has one. */
   readonly observed: Reachable;
+  readonly definition?: DefinitionTexts;
 }
 
 /**

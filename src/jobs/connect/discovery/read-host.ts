@@ -1,6 +1,7 @@
 /** Reads a host that is in no cluster file yet. Each round trip reads the files that the previous ones refer to. */
 import { posix } from "node:path";
 import { QuorateError } from "../../../base/errors/errors.js";
+import { versionOfImage } from "../../../base/versions/image.js";
 import type { EtcdRunners, Host, HostQuestion, PathStat, Reachable, ProcessFact } from "../../../adapters/host/host.js";
 import {
   dataFolderOf,
@@ -20,7 +21,8 @@ import { kubeadmPaths } from "../../../cluster-file/kubeadm.js";
 import { isThrowAwayUnit } from "../../../cluster-file/throw-away-unit.js";
 import { isStaticPod, k3sData, kubeadmCertificates, manifestOn, stillWorks } from "./pods.js";
 import { startIn } from "../../../engine/observe/member-start.js";
-import { containerInUnit } from "./containers/in-unit.js";
+import { containerInUnit, type InUnit } from "./containers/in-unit.js";
+import { definitionOn, type DefinitionTexts } from "./definitions.js";
 import { findRunners } from "./runners.js";
 import { layoutOf } from "./layout.js";
 import { needsLog, readLoggedStart } from "./log-source.js";
@@ -129,7 +131,7 @@ export async function searchHost(
   host: Host,
   target: Target,
   search: Search,
-): Promise<{ member: DiscoveredMember; observed: Reachable }> {
+): Promise<{ member: DiscoveredMember; observed: Reachable; definition: DefinitionTexts }> {
   const texts: Record<string, string> = {};
   const stats: Record<string, PathStat> = {};
   const certificates: Record<string, string> = {};
@@ -142,8 +144,9 @@ export async function searchHost(
     Object.assign(stats, observed.stats);
     Object.assign(certificates, observed.certificates);
     const { supervisor, process: own } = search.choose(observed);
-    const inUnit =
-      own === undefined && search.runners ? containerInUnit(supervisor, texts, search.runners, observed) : undefined;
+    const inUnitWith = (some: DefinitionTexts["texts"]): InUnit | undefined =>
+      own === undefined && search.runners ? containerInUnit(supervisor, some, search.runners, observed) : undefined;
+    const inUnit = inUnitWith(texts);
     const process = own ?? inUnit?.process;
     const read = (logged: LoggedStart | undefined): Reading =>
       readingOf({ supervisor, process }, { texts, inUnit, logged });
@@ -161,7 +164,8 @@ export async function searchHost(
       const { arch, machineId, clockSkew, data, dataOwners = [] } = observed;
       const folders = realPathsIn(observed);
       const found = { target, supervisor, process, ...reading, stats, certificates, data, folders, clockSkew };
-      return { member: { ...found, layout: layoutOf(found), arch, machineId, dataOwners }, observed };
+      const definition: DefinitionTexts = { texts, read: (some) => definitionOn(supervisor, some, inUnitWith(some)) };
+      return { member: { ...found, layout: layoutOf(found), arch, machineId, dataOwners }, observed, definition };
     }
     for (const path of pathsIn(next)) asked.add(path);
     ask = { ...next, ...search.more?.({ supervisor, process }, reading.flags) };
@@ -194,29 +198,37 @@ function questionsFor(reading: Reading): Partial<HostQuestion> {
   const folders = [data, wal].filter((path) => path !== undefined);
   const forCredentials = certificatePathsOf({ ...reading, settings: settingsOf(flags) }, "client");
   return {
-    texts: [...new Set([...sources, ...(scripts?.paths ?? []), ...Object.values(specifierFiles)])].filter(plain),
-    certificates: [...new Set([...paths(certificateFlags), ...forCredentials.filter(plain)])],
-    stats: [...paths([...certificateFlags, ...keyFlags]), ...folders.filter(plain)],
-    ...(data !== undefined && plain(data) && { data }),
-    ...(wal !== undefined && plain(wal) && { wal }),
+    texts: [...new Set([...sources, ...(scripts?.paths ?? []), ...Object.values(specifierFiles)])].filter(isPlainPath),
+    certificates: [...new Set([...paths(certificateFlags), ...forCredentials.filter(isPlainPath)])],
+    stats: [...paths([...certificateFlags, ...keyFlags]), ...folders.filter(isPlainPath)],
+    ...(data !== undefined && isPlainPath(data) && { data }),
+    ...(wal !== undefined && isPlainPath(wal) && { wal }),
   };
 }
 
 const absolute = (flags: Flags, name: string): string[] => {
   const path = flags[name]?.value;
-  return path !== undefined && plain(path) ? [path] : [];
+  return path !== undefined && isPlainPath(path) ? [path] : [];
 };
 
 /** Whether the path can be sent to a host. describe.ts reports a data directory that cannot. */
-const plain = (path: string): boolean =>
+export const isPlainPath = (path: string): boolean =>
   path.startsWith("/") && !path.endsWith("/") && posix.normalize(path) === path && /^\P{Cc}+$/u.test(path);
 
 /** @returns undefined when the binary is unknown, is not on the host itself, or does not run */
-export async function readBinaryVersion(host: Host, member: DiscoveredMember): Promise<string | undefined> {
-  const { supervisor, binary: path } = member;
-  if (supervisor.kind !== "unit" || path === undefined || !plain(path)) return undefined;
+export async function readBinaryVersion(
+  host: Host,
+  { supervisor, binary: path }: Pick<DiscoveredMember, "supervisor" | "binary">,
+): Promise<string | undefined> {
+  if (supervisor.kind !== "unit" || path === undefined || !isPlainPath(path)) return undefined;
   return (await observeBare(host, { unit: supervisor.name }, { binary: { path, user: supervisor.fact.user } }))
     .binaryVersion;
+}
+
+/** A package may have replaced the program of a running member. A log is no witness of that. */
+export async function readNextVersion(host: Host, member: DiscoveredMember): Promise<string | undefined> {
+  const { supervisor, nextBinary, nextImage } = member;
+  return versionOfImage(nextImage ?? "") ?? readBinaryVersion(host, { supervisor, binary: nextBinary });
 }
 
 /** Observes a host that is in no cluster file. @throws QuorateError E_NOT_ROOT, or the error of the host */

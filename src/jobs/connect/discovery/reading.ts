@@ -10,7 +10,7 @@ import { movedText, pathsOf, unsafeDataIn, type Directories } from "../../../eng
 import { hostPathOf, mountWith, type Mount } from "../../../engine/observe/settings/mounts.js";
 import { flagsWhere } from "../../../engine/observe/settings/of-command.js";
 import type { LoggedStart, SeenProcess } from "../../../engine/observe/settings/reading.js";
-import { withHostPaths } from "../../../engine/observe/static-pod.js";
+import { imageIn, withHostPaths } from "../../../engine/observe/static-pod.js";
 import type { InUnit } from "./containers/in-unit.js";
 import { definitionOn, type MachineDefinition } from "./definitions.js";
 import type { Chosen, Reading, Supervisor } from "./discovered-member.js";
@@ -43,6 +43,7 @@ export function readingOf({ supervisor, process }: Chosen, { texts, inUnit, logg
     where && (supervisor.kind === "static-pod" || areOnHost(where, mounts)) ? where : undefined;
   const wanted = description.wantedFiles.flatMap((path) => hostPathOf(path, mounts) ?? []);
   const ofUnit = isPlainUnit && showsEtcd ? defined.command.arguments[0] : undefined;
+  const image = supervisor.kind === "static-pod" ? imageIn(texts[supervisor.path] ?? "") : definition?.image;
   const unsafeData = definition?.isPartial === true ? undefined : unsafeDataOf(supervisor, inUnit, directories);
   return {
     ...ofDefinition,
@@ -52,6 +53,8 @@ export function readingOf({ supervisor, process }: Chosen, { texts, inUnit, logg
     configurationFault: faultOnHost(description, mounts) ?? (process?.executable ? undefined : environmentFault),
     sources: [...new Set([...ofDefinition.sources, ...wanted])],
     binary: inUnit === undefined ? process?.executable || ofUnit : undefined,
+    ...(ofUnit !== undefined && { nextBinary: ofUnit }),
+    ...(image !== undefined && { nextImage: image }),
     ...(isPlainUnit && onlyProcessShows(description) && { needsProcess: true }),
     ...((!description.hasAllFlags || ifOnHost(directories) !== directories) && { lacksFlags: true }),
     ...(directories && nextDirectories && { moved: movedText(directories, nextDirectories) }),

@@ -18,6 +18,7 @@ import { placementOf } from "../../connect/machines/on-machine.js";
 import { whyOf } from "../../connect/machines/why.js";
 import { examineHost, unreachedHost, type HostOptions } from "./examine-host.js";
 import type { ExaminedHost } from "./host-subject.js";
+import { prepareTrial } from "./prepare-trial.js";
 import { certificatesOfFound, subjectOfFound } from "./found-subject.js";
 
 export interface TargetHost {
@@ -73,7 +74,9 @@ export async function examineTargets(
       await within(peersMs, everySearch, undefined);
       const examined = await examineHost(host, subjectOfFound(found, peersAmong(known)), clock, options);
       const { unsafeData } = found.member;
-      return { ...examined, served: certificatesOfFound(found.member), ...(unsafeData && { unsafeData }) };
+      const trial = await prepareTrial(host, found, examined.logLines);
+      const served = certificatesOfFound(found.member);
+      return { ...examined, served, ...(unsafeData && { unsafeData }), ...(trial && { trial }) };
     }),
   );
   const peers = peersAmong(known);

@@ -8,6 +8,7 @@ import type {
   SupervisorEvidence,
 } from "../../../engine/diagnosis/evidence/host-evidence.js";
 import type { Flags } from "../../../engine/observe/flags.js";
+import type { Trial } from "../../../engine/observe/settings/edits/trial.js";
 import type { Peer } from "../../../engine/observe/peer-routes.js";
 
 /** A member as a first observation of its host has found it. */
@@ -39,6 +40,8 @@ export interface ExaminedHost extends Omit<MemberEvidence, "api" | "metrics" | "
   readonly host: HostEvidence;
   /** Oldest first, as journalctl, a container runtime or the file has them. Absent when the log was not read. */
   readonly logLines?: readonly string[] | undefined;
+  /** For a member that was found. It has the texts of the owner's files, so it is no part of the evidence. */
+  readonly trial?: Trial | undefined;
   /** About the host, the log and the data. */
   readonly sources: readonly SourceReport[];
 }

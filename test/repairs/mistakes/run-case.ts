@@ -1,0 +1,102 @@
+/** Spoils one member's files, follows doctor's advice for two rounds at most, and lets etcdctl judge. */
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { isDeepStrictEqual } from "node:util";
+import type { Verdict } from "../../lab/generator.js";
+import { quoted } from "../../lab/place.js";
+import type { AdvisedStep } from "../advice.js";
+import { Operator } from "../operator.js";
+import type { Transcript } from "../transcript.js";
+import type { Cluster, Clusters } from "./cluster.js";
+import { afterStep } from "./edits.js";
+import { spoiltFiles, type MistakeCase } from "./generate.js";
+
+const mostAttempts = 25;
+const mostRounds = 2;
+
+/** The act of a case that has needed no second round. */
+export const afterOneRound = "whole after round 1";
+
+export async function runCase(clusters: Clusters, one: MistakeCase, transcript: Transcript): Promise<Verdict> {
+  const acts: string[] = [];
+  try {
+    // The operator of one host sits on that of the first member.
+    const member = one.setUp.seenFrom === "host" ? "etcd-0" : one.member;
+    const cluster = await harmed(clusters, { ...one, member }, acts, transcript);
+    const complaint = await mend(cluster, member, acts, transcript);
+    writeFileSync(join(transcript.directory, `${member}.log`), await cluster.site.logOf(member).catch(String));
+    return complaint === undefined ? { outcome: "passed", acts } : { outcome: "failed", complaint, acts };
+  } catch (error) {
+    transcript.note((error as Error).stack ?? String(error));
+    return { outcome: "error", complaint: String(error).split("\n")[0] ?? "", acts };
+  }
+}
+
+/** Real etcd decides which mistakes count: those after which the member does not serve its keys. */
+async function harmed(clusters: Clusters, one: MistakeCase, acts: string[], transcript: Transcript): Promise<Cluster> {
+  const { member } = one;
+  const cluster = await clusters.soundFor(one.setUp, member);
+  for (let attempt = 0; attempt < mostAttempts; attempt += 1) {
+    const spoilt = spoiltFiles(one, cluster.soundFiles(member), attempt);
+    if (spoilt === undefined) break;
+    if (isDeepStrictEqual(spoilt.files, cluster.soundFiles(member))) continue;
+    cluster.write(member, spoilt.files);
+    await cluster.restart(member);
+    if (await cluster.becomesWhole(member, 8_000, true)) {
+      transcript.note(`no harm: ${spoilt.what}`);
+      continue;
+    }
+    transcript.note(`${spoilt.what}\n${Object.values(spoilt.files).join("\n")}`);
+    acts.push(spoilt.what);
+    return cluster;
+  }
+  throw new Error("no mistake of this kind does harm");
+}
+
+async function mend(
+  cluster: Cluster,
+  member: string,
+  acts: string[],
+  transcript: Transcript,
+): Promise<string | undefined> {
+  const { site, setUp } = cluster;
+  const operator = new Operator(site.shell, setUp, transcript);
+  const states = [cluster.filesOf(member)];
+  for (let round = 1; round <= mostRounds; round += 1) {
+    const { answer, ended } = await operator.examine(site.shell.target());
+    const [finding] = answer?.diagnosis.findings ?? [];
+    if (finding === undefined) return `doctor advises nothing: ${answer?.diagnosis.summary ?? ended.stderr.trim()}`;
+    const steps = finding.steps.filter((step) => step.if === undefined || step.if === "that change was not meant");
+    for (const step of steps) {
+      const complaint = await follow(step, cluster, member, transcript);
+      if (complaint !== undefined) return complaint;
+    }
+    if (await cluster.becomesWhole(member, 20_000)) {
+      acts.push(`whole after round ${round}`);
+      return undefined;
+    }
+    const files = cluster.filesOf(member);
+    if (states.slice(0, -1).some((earlier) => isDeepStrictEqual(earlier, files))) return "the advice goes in a circle";
+    states.push(files);
+  }
+  return `the member does not serve its keys after ${mostRounds} rounds`;
+}
+
+/** Its data is sound, so a repair of quorate's is no answer, and neither is a step that needs a guess. */
+async function follow(
+  step: AdvisedStep,
+  cluster: Cluster,
+  member: string,
+  transcript: Transcript,
+): Promise<string | undefined> {
+  transcript.note(`step: ${step.text}`);
+  const edited = afterStep(cluster.filesOf(member), step.text);
+  if (edited !== undefined) {
+    cluster.write(member, edited);
+    return undefined;
+  }
+  const [command = []] = step.commands.map((words) => (words[0] === "sudo" ? words.slice(1) : words));
+  const isOfUnit = command[0] === "systemctl" && ["daemon-reload", "start", "restart"].includes(command[1] ?? "");
+  if (isOfUnit) await cluster.hostOf(member).exec(`timeout 30 ${quoted(command)}`);
+  return isOfUnit || step.text === "run doctor again" ? undefined : `the step is no exact edit: ${step.text}`;
+}
