@@ -44,12 +44,12 @@ function findingOf(evidence: ClusterEvidence, member: MemberEvidence, tried: Tri
   const explains = [...new Set(ids)].map((id): Consequence =>
     id === "all-data-lost" ? { id } : { id, members: [name] },
   );
-  const [first, second] = mistakes;
+  const places = new Set(mistakes.map(({ at }) => at && `${at.path}:${at.line}`));
   return {
     ...(isServing(member) ? ofServing(name, tried, isLatent) : outage),
     ...(end && spanOf([end])),
     certainty: isFatal && !isServing(member) ? "certain" : "likely",
-    what: `the settings of ${name} have ${second === undefined ? `a mistake: ${first?.what}` : `${mistakes.length} mistakes`}`,
+    what: whatOf(name, mistakes, places.size),
     evidence: [
       ...mistakes.map(
         ({ what, at }) => `${at === undefined ? `settings of ${name}` : `${at.path}:${at.line}`}: ${what}`,
@@ -66,6 +66,12 @@ function findingOf(evidence: ClusterEvidence, member: MemberEvidence, tried: Tri
     restoreIsUseless: tried.findsData ? true : undefined,
     explains: isLatent ? [] : [...(isServing(member) ? [] : (outage.explains ?? [])), ...explains],
   };
+}
+
+/** One slip may show in several ways, so the mistakes are not counted. */
+function whatOf(name: string, [first, second]: TriedEdits["mistakes"], lines: number): string {
+  const where = lines > 1 ? `in ${lines} places` : first?.at && `in line ${first.at.line} of ${first.at.path}`;
+  return [`the settings of ${name} are wrong`, where].filter(Boolean).join(" ") + (second ? "" : `: ${first?.what}`);
 }
 
 function ofServing(
