@@ -90,7 +90,7 @@ export const catalogue = define({
   E_CLOCK_SKEW: { title: "the clocks of two machines differ", ...step(byHand`set the clocks, for example with chrony or systemd-timesyncd`, again) },
   E_MACHINE_ID: { title: "two hosts have the same machine ID", next: "remove /etc/machine-id on one of them and run `systemd-machine-id-setup`" },
   E_SAME_MACHINE: { title: "two members would run on the same machine", next: "give every member a machine of its own" },
-  E_ADDRESS_NOT_HERE: { title: "a host does not have the address given in the cluster file", next: "correct the member's address, or its `listen`" },
+  E_ADDRESS_NOT_HERE: { title: "a host does not have the address given in the cluster file", next: "correct the member's `address`, `client.listen` or `peer.listen`" },
   E_PORT_TAKEN: { title: "another process listens on a port that a member needs", next: "stop that process or choose another port in the cluster file" },
   E_NAME_UNRESOLVED: { title: "a member's name does not resolve on the hosts", next: "add the name to DNS or to /etc/hosts on every host, or use an IP address" },
   E_NO_SPACE: { title: "too little free disk space", next: "free some space or name another directory in the cluster file" },

@@ -6,7 +6,7 @@ import { again, byHand } from "../../base/errors/advice.js";
 import { endpointAfter } from "../../engine/observe/failed-request.js";
 import type { World } from "../../world/world.js";
 import { nameOf, type AskedMember, type DiscoveredMember } from "../connect/discovery/discovered-member.js";
-import { readBinaryVersion } from "../connect/discovery/read-host.js";
+import { readBinaryVersion, readNextVersion } from "../connect/discovery/read-host.js";
 import { trustNeeded, type OwnTrust } from "./trust.js";
 import { urlText } from "../../engine/observe/settings/urls.js";
 import { askAt } from "../../engine/observe/settings/routes.js";
@@ -49,7 +49,8 @@ export async function askMember(
   if (needsTrust && trust?.client === undefined && trust?.caKey === undefined)
     return silent(host, found, "etcd was not asked, since no client certificate was given");
   try {
-    return await answering(cluster.member(urlText(url)), found);
+    const asked = await answering(cluster.member(urlText(url)), found);
+    return { ...asked, versionOnDisk: await readNextVersion(host, found) };
   } catch (error) {
     if (!(error instanceof EtcdError)) throw error;
     const message = `${urlText(url)} did not answer: ${error.message}`;

@@ -166,7 +166,7 @@ const spoilers = {
       setting.form === "flag"
         ? [/^ExecStart=/m, `Environment=${variableOf(flag)}=${given}\nExecStart=`]
         : [
-            /^(ExecStart=.*?\/[\w.-]*etcd[\w.-]*)/m,
+            /^(ExecStart=.*(?:bin\/etcd|start\.sh))/m,
             `$1 --${flag}=${dice.of([given, `$\{${setting.name}}`]).replace("$", "$$$$")}`,
           ];
     const edited = unit.replace(old, added);

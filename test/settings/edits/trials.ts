@@ -74,7 +74,7 @@ export function trialOf(texts: Files, more: Partial<Trial> = {}): Trial {
     starts: [startWith(goodSettings)],
     addresses: ["127.0.0.1", "10.0.0.1"],
     hasFile: {},
-    places: [{ directories: { data: "/var/lib/etcd", wal: undefined }, data: ownData }],
+    places: [{ directories: { data: "/var/lib/etcd", wal: undefined }, data: ownData, databaseBytes: 32_768 }],
     listed: ["a", "b", "c"].map((name, index) => ({
       id: `${name}1`,
       name,

@@ -160,7 +160,7 @@ describe("no edit is advised", () => {
   const elsewhere = spoilt("flags", "/var/lib/etcd", "/data");
   const bothPlaces = (memberId: string): Trial["places"] => [
     ...trialOf({}).places,
-    { directories: moved, data: { ...ownData, memberId } },
+    { directories: moved, data: { ...ownData, memberId }, databaseBytes: 32_768 },
   ];
 
   it("where the host has lost its address", () => {
@@ -198,10 +198,27 @@ describe("no edit is advised", () => {
 
 it("a member that has served on new data is led back, and the new data is named", () => {
   const starts = [startWith(goodSettings), startWith({ ...goodSettings, "data-dir": "/data" }, { isOnNewData: true })];
-  const places = [...trialOf({}).places, { directories: { data: "/data", wal: undefined }, data: ownData }];
+  const places = [
+    ...trialOf({}).places,
+    { directories: { data: "/data", wal: undefined }, data: ownData, databaseBytes: 32_768 },
+  ];
   const tried = tryEdits(trialOf(spoilt("flags", "/var/lib/etcd", "/data"), { starts, places }));
   expect([stepsOf(tried), tried?.leaves]).toEqual([
     [`in line 4 of ${unit}, replace --data-dir=/data with --data-dir=/var/lib/etcd`],
     "/data",
   ]);
 });
+
+it.each([undefined, 32_768])(
+  "a WAL of its own does not make another directory with a database of %s the data",
+  (databaseBytes) => {
+    const starts = [startWith({ ...goodSettings, "wal-dir": "/wal" })];
+    const places = [
+      { directories: { data: "/var/lib/etcd", wal: "/wal" }, data: ownData, databaseBytes: 32_768 },
+      { directories: { data: "/data", wal: "/wal" }, data: ownData, databaseBytes },
+    ];
+    expect(adviceFor(spoilt("flags", "/var/lib/etcd", "/data --wal-dir=/wal"), { starts, places })).toEqual([
+      `in line 4 of ${unit}, replace --data-dir=/data with --data-dir=/var/lib/etcd`,
+    ]);
+  },
+);

@@ -13,6 +13,7 @@ import {
 import { leafOf } from "../../connect/discovery/member-certificates.js";
 import { isIgnored } from "../../../engine/observe/settings-in-force.js";
 import { urlsIn } from "../../../engine/observe/settings/urls.js";
+import { versionAtNextStart } from "../../../base/versions/next-start.js";
 import { lineOf } from "../../../base/versions/versions.js";
 import { isDefault } from "../../../engine/observe/defaults.js";
 import type { Flags } from "../../../engine/observe/flags.js";
@@ -22,6 +23,7 @@ type Said = Omit<Advice, "member">;
 export function handover(members: readonly InspectedMember[], spec: Spec): Advice[] {
   const advice = [
     ...each(members, pending),
+    ...each(members, otherVersionOnDisk),
     ...each(members, (member) => otherOwners(member, spec)),
     ...each(members, dropIns),
     ...each(members, logFile),
@@ -131,6 +133,25 @@ const defaultToken: Advice = {
   do: "nothing now; give a new cluster its own token",
   source: "etcd.io/docs, op-guide/failures",
 };
+
+/** An update of the host's packages replaces the program, and leaves the process alone. */
+export function otherVersionOnDisk({
+  version,
+  versionOnDisk,
+}: Pick<InspectedMember, "version" | "versionOnDisk">): Said | undefined {
+  const change = versionAtNextStart(version, versionOnDisk);
+  if (change === undefined) return undefined;
+  return {
+    id: "next-start-upgrades",
+    severity: change.isOtherMinor ? "critical" : "note",
+    what: `runs etcd ${version}, and ${change.clause}`,
+    why: "its unit starts the program that is on the disk now, also after a crash or a reboot",
+    do: change.isSupported
+      ? `take a backup and restart one member at a time, or put etcd ${version} back`
+      : `put etcd ${version} back`,
+    source: "quorate",
+  };
+}
 
 /** Reports settings that were changed in the files after etcd started: the next start applies them. */
 export function pending({ written, flags, process, version }: InspectedMember): Omit<Advice, "member"> | undefined {

@@ -102,6 +102,8 @@ export interface AskedMember extends DiscoveredMember {
   readonly silence: string | undefined;
   /** As it runs or, without a status, as its binary reports it; undefined when neither is known. */
   readonly version: string | undefined;
+  /** For one that has answered: that of the program or image of its next start. */
+  readonly versionOnDisk?: string | undefined;
   /** Its own view: from its API or, when no member answers, from its disk. */
   readonly ownList: MemberListing | undefined;
   /** How far its Raft log reaches; 0n when that is unknown. */

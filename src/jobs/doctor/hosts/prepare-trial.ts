@@ -99,7 +99,8 @@ class Asking {
       const paths = this.#onHost(trial, [directories.data, directories.wal ?? directories.data]);
       const [data, wal] = [paths.get(directories.data), directories.wal && paths.get(directories.wal)];
       if (data === undefined || (wal === undefined) !== (directories.wal === undefined)) continue;
-      places.push({ directories, data: (await this.#observe({ data, wal })).data });
+      const observed = await this.#observe({ data, wal });
+      places.push({ directories, data: observed.data, databaseBytes: observed.databaseBytes });
     }
     return places;
   }

@@ -1,5 +1,6 @@
 import type { Judge } from "../../finding.js";
 import { forcedNewCluster } from "./forced-new-cluster.js";
+import { listedAtLoopback } from "./listed-at-loopback.js";
 import { listedUrlDiffers } from "./listed-url-differs.js";
 import { peerNameUnresolved } from "./peer-name-unresolved.js";
 import { nextStartUpgrades } from "./next-start-upgrades.js";
@@ -11,6 +12,7 @@ export const setupJudges: readonly Judge[] = [
   settingsMistaken,
   dataPredatesSettings,
   forcedNewCluster,
+  listedAtLoopback,
   listedUrlDiffers,
   peerNameUnresolved,
   upgradeUnfinished,

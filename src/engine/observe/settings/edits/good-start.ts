@@ -38,11 +38,14 @@ export function goalOf(trial: Trial, next: NextStart): Goal {
   const isStray = (place: Directories | undefined): boolean => strays.some((one) => place && areSame(one, place));
   const own = starts.filter(({ hasServed, directories }) => hasServed && !isStray(directories)).toReversed();
   const present = next.start?.directories;
-  const order = [
-    isStray(present) ? undefined : present,
-    ...(own.length > 0 ? [own[0]?.directories] : meantPlaces(next)),
-  ];
-  const place = order.map((one) => seenAt(trial, one)).find((seen) => seen !== undefined && isListed(trial, seen));
+  const listedAt = (directories: Directories | undefined): SeenPlace[] =>
+    [seenAt(trial, directories) ?? []].flat().filter((seen) => isListed(trial, seen));
+  const [atPresent] = isStray(present) ? [] : listedAt(present);
+  const others = (own.length > 0 ? [own[0]?.directories] : meantPlaces(next)).flatMap(listedAt);
+  const former = others.find(
+    (seen) => seen !== atPresent && (atPresent === undefined || outranks(seen, atPresent, own)),
+  );
+  const place = former ?? atPresent;
   // Without its former data, the new data is the member's.
   const served = place === undefined ? starts.filter(({ hasServed }) => hasServed).toReversed() : own;
   const kept = place ?? seenAt(trial, present);
@@ -55,6 +58,13 @@ export function goalOf(trial: Trial, next: NextStart): Goal {
     entry,
     strayData: place && stray?.directories?.data !== place.directories.data ? stray?.directories?.data : undefined,
   };
+}
+
+/** etcd makes an empty database beside any WAL that it finds, so a shared WAL does not show that the data was moved. */
+function outranks(former: SeenPlace, present: SeenPlace, served: readonly KnownStart[]): boolean {
+  const { wal } = present.directories;
+  if (wal === undefined || wal !== former.directories.wal) return false;
+  return served.length > 0 || (former.databaseBytes ?? 0) > (present.databaseBytes ?? 0);
 }
 
 /** Every place that `goalOf` may ask about. */
@@ -114,8 +124,11 @@ function meantPlaces(next: NextStart): Directories[] {
   return data.flatMap((one) => [...pathsOf("wal-dir"), undefined].map((wal) => ({ data: one, wal })));
 }
 
-const seenAt = ({ places }: Trial, directories: Directories | undefined): SeenPlace | undefined =>
-  places.find((seen) => directories && areSame(seen.directories, directories) && seen.data.kind === "member");
+const seenAt = ({ places }: Trial, wanted: Directories | undefined): SeenPlace | undefined =>
+  places.find(
+    ({ directories, data, databaseBytes }) =>
+      wanted !== undefined && areSame(directories, wanted) && data.kind === "member" && databaseBytes !== undefined,
+  );
 
 const idAt = (seen: SeenPlace | undefined): string | undefined =>
   seen?.data.kind === "member" ? seen.data.memberId : undefined;

@@ -43,6 +43,8 @@ export interface PastStart {
 export interface SeenPlace {
   readonly directories: Directories;
   readonly data: DataFact;
+  /** undefined: it has no database. */
+  readonly databaseBytes: number | undefined;
 }
 
 export interface ListedMember {

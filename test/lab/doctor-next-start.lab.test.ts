@@ -1,0 +1,66 @@
+/** What a member's next start would meet: another program on its disk, and a peer URL that a restore has left. */
+import { expect, test } from "vitest";
+import type { Diagnosis } from "../../src/engine/diagnosis/diagnosis.js";
+import { buildCluster } from "../repairs/build-cluster.js";
+import { labOfFile } from "../repairs/fixed-cases.js";
+import { plainTraits, withTraits } from "../repairs/generate.js";
+import { peerUrlOf } from "../repairs/settings.js";
+import { UnitsSite } from "../repairs/units/site.js";
+import { insist, keysOf, memberList, putKeys } from "../truth/catalogue/etcdctl.js";
+
+const lab = labOfFile("units");
+const caseWith = (traits: string) => withTraits({ id: "plain", ...plainTraits }, traits);
+
+async function onSite(traits: string, work: (site: UnitsSite) => Promise<void>): Promise<void> {
+  const site = await lab().open(caseWith(traits));
+  if (!(site instanceof UnitsSite)) throw new Error("the site has no hosts");
+  await work(site).finally(() => site.remove());
+}
+
+async function doctor({ shell }: UnitsSite): Promise<Diagnosis> {
+  const { stdout } = await shell.quorate(["doctor", ...shell.target(), "--sample", "0.5", "--json"], {}, 120_000);
+  return (JSON.parse(stdout) as { diagnosis: Diagnosis }).diagnosis;
+}
+
+test("doctor and adopt --look say that the next start upgrades, once a newer etcd lies on the disk", async () => {
+  const traits = "members=1,victims=all,version=3.5.30";
+  await onSite(traits, async (site) => {
+    await buildCluster(site, caseWith(traits));
+    expect((await doctor(site)).findings).toEqual([]);
+    await site.layout.of("etcd-0").must("ln -sf /opt/etcd-3.6.16/etcd /usr/local/bin/etcd");
+    const said = "runs etcd 3.5.30, and its next start upgrades it to 3.6.16";
+    expect((await doctor(site)).findings).toMatchObject([{ id: "next-start-upgrades", what: `etcd-0 ${said}` }]);
+    const look = await site.shell.quorate(["adopt", "--look", `root@${site.layout.addressOf("etcd-0")}`], {}, 120_000);
+    expect(look.stdout + look.stderr).toContain(said);
+  });
+});
+
+test.each(["its own address", "localhost"])(
+  "a restored member that is listed at localhost is named, and not the voter that knows it by %s",
+  async (known) => {
+    const traits = "members=2,bootstrap=grown,version=3.5.30";
+    await onSite(traits, async (site) => {
+      const [first, second] = [site.layout.of("etcd-0"), site.layout.of("etcd-1")];
+      const urlOf = (member: string): string => peerUrlOf(caseWith(traits), site.layout, member);
+      await site.define(["etcd-0"], { listed: ["etcd-0"], state: "new" });
+      await insist(site, "etcd-0", ["get", "/"]);
+      const keys = await putKeys(site, "etcd-0", "early", 5);
+      await first.must(`set -e; etcdctl snapshot save /var/tmp/etcd.db; systemctl stop etcd; rm -r /var/lib/etcd
+        etcdutl snapshot restore /var/tmp/etcd.db --data-dir /var/lib/etcd; chown -R etcd: /var/lib/etcd; systemctl start etcd`);
+      await insist(site, "etcd-0", ["member", "add", "etcd-1", `--peer-urls=${urlOf("etcd-1")}`]);
+      await site.define(["etcd-1"], { listed: site.members, state: "existing" });
+      if (known === "localhost")
+        await second.must(
+          `sed -i 's|${urlOf("etcd-0")}|http://localhost:2380|' /etc/etcd/etcd.env; systemctl restart --no-block etcd`,
+        );
+      await expect.poll(() => site.hasExited("etcd-1"), { timeout: 60_000 }).toBe(true);
+      const { findings } = await doctor(site);
+      expect(findings).toMatchObject([{ id: "listed-at-loopback", members: ["etcd-0"] }]);
+      const [, ...advised] = findings[0]?.commands[0] ?? [];
+      const recovered = await site.shell.quorate([...advised, "--yes", "--name", "etcd"], {}, 200_000);
+      expect(recovered.code, recovered.stdout + recovered.stderr).toBe(0);
+      expect((await memberList(site, "etcd-1")).map(({ peerUrl }) => peerUrl)).toEqual(site.members.map(urlOf));
+      expect(await keysOf(site, "etcd-1")).toEqual(keys);
+    });
+  },
+);

@@ -1,0 +1,34 @@
+/** Mistakes in the settings of other people's units. The operator does what doctor prints, and etcdctl judges. */
+import { readFileSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { copyBuild } from "../repairs/copy-build.js";
+import { Clusters } from "../repairs/mistakes/cluster.js";
+import { caseNamed } from "../repairs/mistakes/generate.js";
+import { afterOneRound, runCase } from "../repairs/mistakes/run-case.js";
+import { Transcript } from "../repairs/transcript.js";
+import { project } from "./folders.js";
+
+let build: string;
+let clusters: Clusters;
+
+beforeAll(async () => {
+  build = await copyBuild(project);
+  clusters = new Clusters(build);
+});
+
+afterAll(async () => {
+  await clusters?.destroy();
+  rmSync(build, { recursive: true, force: true });
+});
+
+test.each([
+  ["CentOS's unit on etcd 3.5, with doctor on its host", "A17"],
+  ["a misspelt variable, with which the only member serves an empty cluster", "anew"],
+  ["a new wal-dir", "C12"],
+  ["a flag of an older version, which hides a slip in the data directory", "both"],
+])("one round of edits mends %s", async (_title, id) => {
+  const transcript = new Transcript(join(project, ".cache", "mistakes", "fixed", id));
+  const { acts } = await runCase(clusters, caseNamed(id), transcript);
+  expect(acts, readFileSync(transcript.path, "utf8")).toEqual([id, afterOneRound]);
+});
