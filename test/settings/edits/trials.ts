@@ -91,9 +91,9 @@ export function stepsOf(tried: TriedEdits | undefined): string[] {
 }
 
 /** @throws Error when a step is no exact edit */
-export const afterAdvice = (texts: Files, more: Partial<Trial> = {}): Files =>
+export const afterAdvice = (texts: Files, more: Partial<Trial> = {}, what = ""): Files =>
   stepsOf(tryEdits(trialOf(texts, more))).reduce((files, step) => {
     const edited = afterStep(files, step);
-    if (edited === undefined) throw new Error(`no exact edit: ${step}`);
+    if (edited === undefined) throw new Error(`no exact edit: ${step} ${what}`);
     return edited;
   }, texts);

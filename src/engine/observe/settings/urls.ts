@@ -4,8 +4,14 @@ import { initialPeerUrl, isQualifiedFormOf } from "../../../cluster-file/flags/l
 import { splitUrl, type Url } from "../../../cluster-file/resolve/endpoint.js";
 import type { Flags } from "../flags.js";
 
+/** A mistyped address or port cannot be dialled, so its URL is left out. */
 export const urlsIn = (text: string | undefined): Url[] =>
-  (text ?? "").split(",").flatMap((each) => splitUrl(each.trim()) ?? []);
+  (text ?? "")
+    .split(",")
+    .flatMap((each) => splitUrl(each.trim()) ?? [])
+    .filter(
+      (url) => url.host === "" || !url.scheme.startsWith("http") || URL.canParse(urlText(url).replace(/%\w+/, "")),
+    );
 
 /** etcd's defaults. */
 export const usualUrls = {

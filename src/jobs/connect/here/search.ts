@@ -109,7 +109,9 @@ export function endpointsOf(
   const { member } = found;
   const { isSelfMade = false, ...login } = clientCredentialsOf(member);
   const isReadable = Object.values(login).every((path) => path === undefined || canRead(path));
-  const urls = urlsFromOwnHost(onItsHost(found), "client");
+  const bound = urlsFromOwnHost(onItsHost(found), "client");
+  // A mistake in its listener keeps a member down, and doctor must still get to its host.
+  const urls = bound.length === 0 && member.process === undefined ? meantUrls(member) : bound;
   const own = urls.find(({ scheme }) => isReadable || scheme === "http") ?? urls[0];
   if (own === undefined) return { endpoints: [] };
   const ofRecords = urlsIn(recorded.join(",")).filter(({ scheme }) => scheme === own.scheme);
@@ -123,6 +125,9 @@ export function endpointsOf(
   const staysHere = login.ca === undefined && endpoints.length === 1 && isLoopback(own.host);
   return { endpoints, metricsUrls, ...login, ...((staysHere || isSelfMade) && { insecureSkipTlsVerify: true }) };
 }
+
+const meantUrls = ({ flags }: DiscoveredMember): Url[] =>
+  advertisedUrls(flags, "client").filter(({ scheme }) => scheme === "http" || scheme === "https");
 
 const isListening = ({ member, observed }: FoundMember, { port }: Url): boolean =>
   member.process !== undefined &&

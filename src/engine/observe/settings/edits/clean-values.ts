@@ -1,7 +1,7 @@
 /** What a mistyped value may have been meant to be, by its own text alone. Pure. */
 import { settingValue } from "../../../../cluster-file/flags/kinds.js";
-import { nearest } from "../../../../cluster-file/text/nearest.js";
-import { choicesOf } from "./refused-value.js";
+import { distance, nearest } from "../../../../cluster-file/text/nearest.js";
+import { choicesOf, isNumeric } from "./refused-value.js";
 import { bare } from "./written.js";
 
 /** Without a comment after it, and without stray characters at its ends. */
@@ -15,21 +15,20 @@ export const withoutStrays = (text: string): string =>
 export function cleanValues(flag: string, written: string): string[] {
   const text = withoutStrays(written);
   const choices = choicesOf(flag);
-  const spelt = [settingValue(flag, text), choices && nearest(text, choices)];
-  const urls = flag.endsWith("-urls")
-    ? [
-        text
-          .split(/\s*[,; ]\s*(?=\w+:\/)/)
-          .map(cleanUrl)
-          .join(),
-      ]
-    : [];
-  const values = [text, ...spelt, ...urls].filter((value) => value !== undefined);
+  const spelt = [
+    settingValue(flag, text),
+    choices && (nearest(text, choices) ?? (choices.length === 1 ? choices[0] : undefined)),
+  ];
+  const parts = flag.endsWith("-urls") ? text.split(/\s*[,; ]\s*(?=\w+:\/)/) : [];
+  const urls = ["http", "https"].map((scheme) => parts.map((url) => cleanUrl(url, scheme)).join());
+  const thousands = isNumeric(flag) ? text.replace(/(?<=^\d+)k$/i, "000").replace(/[, ](?=\d{3})/g, "") : undefined;
+  const nearer = urls.toSorted((a, b) => distance(a, text) - distance(b, text));
+  const values = [text, ...spelt, thousands, ...nearer].filter((value) => value !== undefined);
   return [...new Set(values)].filter((value) => value !== "" && value !== bare(written));
 }
 
-function cleanUrl(url: string): string {
+/** @param meant replaces a scheme that is mistyped */
+function cleanUrl(url: string, meant: string): string {
   const [, scheme = "", host = "", port] = /^([a-z]*)\W*?\/+\W*?(\[.*\]|[\w.-]+)\W+(\d+)\D*$/i.exec(url) ?? [];
-  if (port === undefined) return url;
-  return `${/s/i.test(scheme) ? "https" : "http"}://${host}:${port}`;
+  return port === undefined ? url : `${/^https?$/.test(scheme) ? scheme : meant}://${host}:${port}`;
 }

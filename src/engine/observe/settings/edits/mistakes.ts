@@ -102,8 +102,14 @@ function ignored(next: NextStart, { written, served }: Aim): Mistake[] {
   const unchecked = ["", "peer-"].filter(
     (side) => next.settings[`${side}client-cert-auth`] === "true" && isUnset(next, `${side}trusted-ca-file`),
   );
-  const trust = unchecked.map((side) => `${side}trusted-ca-file`).filter(wasGiven);
-  return [...mistakes, ...trust.map((flag): Mistake => ({ kind: "ignored", what: `${flag} is gone`, flags: [flag] }))];
+  const ofFile =
+    next.isWhole && next.start?.configurationFile === undefined && served[0]?.given.includes("config-file");
+  const gone = [
+    ...unchecked.map((side) => `${side}trusted-ca-file`).filter(wasGiven),
+    // With settings of its own, it has given up the file on purpose.
+    ...(ofFile && Object.keys(next.settings).length === 0 ? ["config-file"] : []),
+  ];
+  return [...mistakes, ...gone.map((flag): Mistake => ({ kind: "ignored", what: `${flag} is gone`, flags: [flag] }))];
 }
 
 /** An edit has deleted it on purpose, or given it the name that this version has. */

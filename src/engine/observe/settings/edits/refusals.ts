@@ -14,7 +14,7 @@ import type { Mistake } from "./tried.js";
 type Surroundings = Pick<Trial, "version" | "addresses" | "hasFile">;
 
 export function refusals(next: NextStart, around: Surroundings): Mistake[] {
-  const ofValues = refusedValues(next);
+  const ofValues = refusedValues(next, around);
   const isSound = (mistake: Mistake): boolean => !ofValues.some(({ flags }) => flags[0] === mistake.flags[0]);
   const ofWhole = [...conflicts(next), ...lacks(next), ...timing(next), ...overlaps(next), ...onHost(next, around)];
   return [...refusedWords(next, around), ...ofValues, ...ofWhole.filter(isSound)];
@@ -46,7 +46,7 @@ function refusedWords({ start }: NextStart, { version }: Surroundings): Mistake[
 }
 
 /** Go reads each of several values of one flag. */
-function refusedValues({ settings, start }: NextStart): Mistake[] {
+function refusedValues({ settings, start }: NextStart, { version }: Surroundings): Mistake[] {
   const words = start?.command.arguments.filter((word) => word.includes("=") && !word.includes(unknown)) ?? [];
   const ofWords = words.flatMap((word) => Object.entries(commandLineFlags([word])));
   const parsed = ofWords.filter(([flag]) => start?.configurationFile === undefined && flag in settings);
@@ -56,8 +56,8 @@ function refusedValues({ settings, start }: NextStart): Mistake[] {
     const isOfYaml = start?.flags[flag]?.source === "configuration file";
     const isParsed = value === settings[flag] || !/^(?:log-level|logger|auto-compaction|tls-m)/.test(flag);
     // YAML has its own words for true and false, and its types are checked with the file.
-    const expected =
-      (isOfYaml && !flag.endsWith("-urls") && isSwitch(flag)) || !isParsed ? undefined : expectedInPlaceOf(flag, value);
+    if (!isParsed || (isOfYaml && isSwitch(flag))) continue;
+    const expected = expectedInPlaceOf(flag, value, version);
     if (expected !== undefined) byFlag.set(flag, { kind: "value", what: `${flag} takes ${expected}`, flags: [flag] });
   }
   return [...byFlag.values()];
@@ -79,8 +79,13 @@ export const listenFlags: readonly string[] = [
   "listen-metrics-urls",
 ];
 
-const hasTls = ({ settings }: NextStart, side: "client" | "peer"): boolean =>
-  urlsIn(settings[`listen-${side}-urls`]).some(({ scheme }) => scheme === "https");
+/** The listeners for HTTP and for metrics use the clients' certificate. */
+const secureListener = ({ settings }: NextStart, side: "client" | "peer"): string | undefined =>
+  listenFlags
+    .filter((flag) => flag.includes("peer") === (side === "peer"))
+    .find((flag) => urlsIn(settings[flag]).some(({ scheme }) => scheme === "https"));
+
+const hasTls = (next: NextStart, side: "client" | "peer"): boolean => secureListener(next, side) !== undefined;
 
 const prefixOf = (side: "client" | "peer"): string => (side === "peer" ? "peer-" : "");
 
@@ -99,8 +104,8 @@ function lacks(next: NextStart): Mistake[] {
     });
   for (const side of ["client", "peer"] as const) {
     const own = (flag: string): string => `${prefixOf(side)}${flag}`;
-    if (!hasTls(next, side) || /^(?:true|yes|on)$/i.test(settings[own("auto-tls")] ?? "")) continue;
-    const listener = `listen-${side}-urls`;
+    const listener = secureListener(next, side);
+    if (listener === undefined || /^(?:true|yes|on)$/i.test(settings[own("auto-tls")] ?? "")) continue;
     for (const flag of [own("cert-file"), own("key-file")].filter((one) => isUnset(next, one) || settings[one] === ""))
       mistakes.push({
         kind: "host",

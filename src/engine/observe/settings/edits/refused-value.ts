@@ -1,4 +1,5 @@
 /** The values at which etcd exits. `test/settings/edits/refusals.e2e.test.ts` compares them with the real programs. Pure. */
+import { lineOf } from "../../../../base/versions/versions.js";
 import { booleanOf } from "../../../../cluster-file/flags/gates.js";
 import { settingKind } from "../../../../cluster-file/flags/kinds.js";
 import { isIPv4, isIPv6 } from "../../../../cluster-file/address.js";
@@ -15,7 +16,7 @@ const choices: Readonly<Record<string, readonly string[]>> = {
   "tls-min-version": ["TLS1.2", "TLS1.3"],
   "tls-max-version": ["TLS1.2", "TLS1.3"],
   "log-level": ["debug", "info", "warn", "warning", "error", "dpanic", "panic", "fatal"],
-  logger: ["zap", "capnslog"],
+  logger: ["zap"],
 };
 
 export function choicesOf(flag: string): readonly string[] | undefined {
@@ -27,7 +28,9 @@ export const isNumeric = (flag: string): boolean =>
   ["bytes", "milliseconds", "seconds", "count"].includes(String(settingKind(flag)));
 
 /** @returns what the flag takes, such as "a whole number"; undefined when etcd accepts the value, or may */
-export function expectedInPlaceOf(flag: string, value: string): string | undefined {
+export function expectedInPlaceOf(flag: string, value: string, version?: string): string | undefined {
+  const line = version && lineOf(version);
+  if (flag === "logger" && value === "capnslog") return line === undefined || line === "3.4" ? undefined : "zap";
   if (value.includes("\n") && (flag.endsWith("-urls") || flag.endsWith("-file"))) return "one line";
   if (isSwitch(flag)) return booleanOf(value) === undefined ? "true or false" : undefined;
   if (isNumeric(flag)) return whole.test(value) ? undefined : "a whole number";
@@ -36,7 +39,7 @@ export function expectedInPlaceOf(flag: string, value: string): string | undefin
   if (value === "") return flag === "initial-cluster-state" ? "new or existing" : undefined;
   if (kind === "retention") return /^\d+$/.test(value) || duration.test(value) ? undefined : "a number or a duration";
   const known = choicesOf(flag);
-  const isChosen = known?.includes(flag === "log-level" ? value.toLowerCase() : value) !== false;
+  const isChosen = known?.includes(flag === "log-level" && line !== "3.4" ? value.toLowerCase() : value) !== false;
   if (!isChosen) return `one of ${known.join(", ")}`;
   if (!flag.endsWith("-urls")) return undefined;
   const urls = value.split(",").map((url) => url.trim());

@@ -9,7 +9,7 @@ import type { NextStart } from "./next-start.js";
 import { continues, yamlTypeOf } from "./syntax-mistakes.js";
 import type { Mistake } from "./tried.js";
 import { wantedValues } from "./wanted-values.js";
-import { bare, isComment, isPublic, type Written } from "./written.js";
+import { bare, isComment, isPublic, sections, type Written } from "./written.js";
 
 export function settingChanges(mistake: Mistake, next: NextStart, aim: Aim): Change[] {
   const { kind, word, flags } = mistake;
@@ -26,19 +26,16 @@ export function settingChanges(mistake: Mistake, next: NextStart, aim: Aim): Cha
     const unset =
       flag in next.settings ? [] : wantedValues(flag, "", next, aim).map((value) => adding(flag, value, next));
     const retyped = own.filter(({ form }) => form === "key").map((one) => setting(one, bare(one.value.text)));
-    return [
-      ...repeated,
-      ...retyped,
-      ...values,
-      ...unset,
-      ...(isDispensable(flag, aim) ? own : []).map((one) => deleting(one, next)),
-    ];
+    const dropped = isDispensable(flag, aim) ? [own.flatMap((one) => deleting(one, next))] : [];
+    return [...repeated, ...retyped, ...values, ...unset, ...dropped];
   });
 }
 
 /** The member has done without it, and it protects nothing. */
 function isDispensable(flag: string, { good, directories }: Aim): boolean {
   if (flag === "wal-dir") return directories !== undefined && directories.wal === undefined;
+  // etcd reports its listeners, wherever they come from.
+  if (flag === "listen-metrics-urls" && good?.settings["listen-client-urls"]) return !(flag in good.settings);
   return good?.hasAllFlags === true && !good.given.includes(flag) && !/-file$|auth|tls/.test(flag);
 }
 
@@ -131,7 +128,9 @@ function adding(flag: string, value: string, next: NextStart): Change {
     return isInForce && line.number !== undefined && (form !== "key" || isAlike(other));
   });
   const model = models.find((one) => frameOf(one) !== undefined) ?? models[0];
-  if (model === undefined || /[\s"'\\$%]/.test(value)) return [];
+  if (/[\s"'\\$%]/.test(value)) return [];
+  if (model === undefined)
+    return next.configuration ? addingToSection(flag, value, next) : addingToCommand(flag, value, next);
   const { form, line, name } = model;
   const text = valueText({ form, flag }, value);
   const written = {
@@ -144,4 +143,20 @@ function adding(flag: string, value: string, next: NextStart): Change {
   const quote = /["']$/.exec(frame.before)?.[0] ?? "";
   const goesOn = form === "flag" && line.form !== "manifest" ? " \\" : "";
   return changeOf(line, { kind: "add-line-before", text: `${frame.before}${written}${quote}${goesOn}` });
+}
+
+function addingToSection(flag: string, value: string, { written, lines }: NextStart): Change {
+  const key = flag.replace(/^peer-/, "");
+  const heading = written.find((one) => one.flag === sections[key === flag ? 0 : 1])?.line;
+  const after = lines.flat().find(({ path, number }) => path === heading?.path && number === (heading.number ?? 0) + 1);
+  if (after === undefined || !tlsKeys.includes(key)) return [];
+  return changeOf(after, { kind: "add-line-before", text: `  ${key}: ${valueText({ form: "key", flag }, value)}` });
+}
+
+function addingToCommand(flag: string, value: string, { lines }: NextStart): Change {
+  const pattern = /(?<=^\s*ExecStart=.*)[^\s="']*(?:\/etcd|\.sh)(?=["\s]|$)/;
+  const line = lines.flat().findLast(({ form, text }) => form === "unit" && pattern.test(text));
+  const program = pattern.exec(line?.text ?? "");
+  if (line === undefined || program === null) return [];
+  return replacing(line, program.index, program.index + program[0].length, `${program[0]} --${flag}=${value}`);
 }

@@ -14,10 +14,13 @@ export function syntaxChanges(next: NextStart): Change[] {
     ...next.written.flatMap(spellings),
     ...next.lines.flatMap(continuations),
     ...next.written.flatMap(quotes),
+    // Two quotes that have lost their partners pair up, and to mend one of them breaks the line.
+    next.written.flatMap((written) => quotes(written)[2] ?? []),
     ...lines.flatMap((line) => [...closings(line), ...spaces(line), ...directives(line, next)]),
     ...next.written.flatMap((written) => [...strays(written), ...references(written, next)]),
     ...next.lines.flatMap(indents),
     ...lines.flatMap(junk),
+    ...lines.flatMap(junkBefore),
   ];
 }
 
@@ -120,7 +123,7 @@ function spaces(line: Line): Change[] {
   ];
   return slips.flatMap(([slip, meant]) =>
     [...line.text.matchAll(slip)]
-      .filter(([text]) => !/pass|secret|token/i.test(text))
+      .filter(([text]) => !/pass|secret|discovery/i.test(text))
       .map(({ 0: text, index }) => replacing(line, index, index + text.length, text.replace(slip, meant))),
   );
 }
@@ -177,3 +180,10 @@ function indents(all: readonly Line[]): Change[] {
 /** Such as the keys that were meant for an editor. */
 const junk = (line: Line): Change[] =>
   /^\s*[^\s=[\]-]{1,4}\s*$/.test(line.text) && line.form !== "script" ? [changeOf(line, { kind: "delete-line" })] : [];
+
+/** A key that was pressed at the start of an indented line. */
+function junkBefore(line: Line): Change[] {
+  const [whole, indent = "", name = ""] = /^[^\s#-]( +)(-*[\w-]+)/.exec(line.text) ?? [];
+  if (whole === undefined) return [];
+  return [[...replacing(line, 0, whole.length, name), ...changeOf(line, { kind: "indent", spaces: indent.length })]];
+}

@@ -14,6 +14,7 @@ import type { Mistake, MistakeKind, TriedEdits } from "./tried.js";
 
 const mostRounds = 30;
 const mostChanges = 400;
+const mostDetours = 8;
 
 /** A mistake that hides others weighs more than those that its end may bring to light. */
 const weights: Readonly<Record<MistakeKind, number>> = {
@@ -77,17 +78,30 @@ function aimOf(trial: Trial): Aim {
 
 const isSame = (one: Mistake, other: Mistake): boolean => one.what === other.what && one.at?.line === other.at?.line;
 
+/** Where no single change helps, one mistake may hide another, and only two changes together gain anything. */
 function bestAfter(state: State, aim: Aim): State | undefined {
-  const { next, mistakes } = state;
+  const isBetter = ({ cost }: State): boolean => cost < state.cost;
+  const states = statesAfter(state, aim);
+  const best = states.find(isBetter);
+  if (best !== undefined || state.mistakes.every(({ kind }) => kind === "minor")) return best;
+  const mendsOne = ({ mistakes }: State): boolean =>
+    state.mistakes.some((one) => !mistakes.some((other) => isSame(one, other)));
+  const firsts = states.filter(mendsOne).slice(0, mostDetours);
+  return firsts.flatMap((first) => statesAfter(first, aim).find(isBetter) ?? []).toSorted(byMerit)[0];
+}
+
+const byMerit = (a: State, b: State): number => a.cost - b.cost || a.departures - b.departures;
+
+/** @returns the best first; of equal ones, that of the likelier change */
+function statesAfter({ next, mistakes, edits }: State, aim: Aim): State[] {
   const changes = [...syntaxChanges(next), ...mistakes.flatMap((mistake) => settingChanges(mistake, next, aim))];
   const distinct = new Map(
     changes.filter(({ length }) => length > 0).map((change) => [JSON.stringify(change), change]),
   );
   return [...distinct.values()]
     .slice(-mostChanges)
-    .map((change) => stateAfter([...state.edits, ...change], aim))
-    .filter(({ cost }) => cost < state.cost)
-    .toSorted((a, b) => a.cost - b.cost || a.departures - b.departures)[0];
+    .map((change) => stateAfter([...edits, ...change], aim))
+    .toSorted(byMerit);
 }
 
 function stateAfter(edits: readonly LineEdit[], aim: Aim): State {
