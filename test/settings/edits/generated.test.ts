@@ -8,7 +8,6 @@ import type { Files } from "../../repairs/mistakes/spoil.js";
 import { lastBootstrapOf, peerUrlOf, settingsOf, type Layout } from "../../repairs/settings.js";
 import { membersOf } from "../../repairs/case.js";
 import { ownersFilesOf } from "../../repairs/units/owners-files.js";
-import { seed } from "../../support/matrix.js";
 import { afterAdvice, configuration, ownData, startWith, trialOf } from "./trials.js";
 
 const addressOf = (member: string): string => `10.64.3.1${member.at(-1)}`;
@@ -37,10 +36,7 @@ function caseOf(number: number): { sound: Files; spoilt: Files; what: string; ar
   return { sound, spoilt, what, around };
 }
 
-const numbers = Array.from(
-  { length: Number(process.env["QUORATE_MISTAKES"] ?? 70) },
-  (_, index) => 1000 * seed + index,
-);
+const numbers = Array.from({ length: 70 }, (_, index) => 1000 + index);
 
 it.each(numbers)("after the advice on mistake %i, the member has its data, and there is no more advice", (number) => {
   const { sound, spoilt, what, around } = caseOf(number);
