@@ -1,4 +1,4 @@
-/** What a member's next start would meet: another program on its disk, and a peer URL that a restore has left. */
+/** What a member's next start would meet: another program, another directory, or a peer URL that a restore has left. */
 import { expect, test } from "vitest";
 import type { Diagnosis } from "../../src/engine/diagnosis/diagnosis.js";
 import { buildCluster } from "../repairs/build-cluster.js";
@@ -32,6 +32,18 @@ test("doctor and adopt --look say that the next start upgrades, once a newer etc
     expect((await doctor(site)).findings).toMatchObject([{ id: "next-start-upgrades", what: `etcd-0 ${said}` }]);
     const look = await site.shell.quorate(["adopt", "--look", `root@${site.layout.addressOf("etcd-0")}`], {}, 120_000);
     expect(look.stdout + look.stderr).toContain(said);
+  });
+});
+
+test("the last good start is found behind thousands of lines of a crash loop", async () => {
+  const traits = "members=1,victims=all,version=3.4.23,definition=flags";
+  await onSite(traits, async (site) => {
+    await buildCluster(site, caseWith(traits));
+    await site.layout.of("etcd-0").must(`
+      sed -i 's|/var/lib/etcd|/srv/kv|; s|^ExecStart=|ExecStartPre=/usr/bin/seq 5000\\n&|' /etc/systemd/system/etcd.service
+      systemctl daemon-reload; systemctl restart etcd; journalctl --sync`);
+    const [finding] = (await doctor(site)).findings;
+    expect(finding?.steps[0]?.text).toContain("replace --data-dir=/srv/kv with --data-dir=/var/lib/etcd");
   });
 });
 

@@ -33,6 +33,8 @@ export const longUnitFiles: readonly string[] = [
   "doctor/logs/bounds",
   "doctor/logs/forms",
   "doctor/present-state",
+  "settings/edits/generated",
+  "settings/edits/try-edits",
   "drill/effects",
   "edits/notices",
   "etcd/database/writer-to-readers",

@@ -4,9 +4,11 @@ import type { Settings } from "../../observe/settings/values.js";
 import { loggedStartIn } from "./log/digest/logged-start.js";
 
 const opening = /"starting an etcd server"|embed: name = /;
-const ready = /ready to serve client requests/;
+/** etcd calls itself ready before it opens its listeners for clients, and one of them may still end it. */
+const serving = /serving (?:insecure )?client (?:requests|traffic)/;
+const failedListener = /listener failed/;
 const newData = /"starting local member"|etcdserver: starting member /;
-/** More than etcd logs between its variables and its opening, and fewer than a whole start has. */
+/** More than etcd logs between its first variable and its opening. */
 const linesBefore = 80;
 const linesAfter = 15;
 const mostStarts = 12;
@@ -16,45 +18,34 @@ export function pastStartsIn(lines: readonly string[]): PastStart[] {
   const openings = lines.flatMap((line, index) => (opening.test(line) ? [index] : []));
   const spans = openings.map((at, index) => {
     const own = lines.slice(at, openings[index + 1]);
-    const outcome = {
-      hasServed: own.some((line) => ready.test(line)),
-      isOnNewData: own.some((line) => newData.test(line)),
-    };
+    const has = (pattern: RegExp): boolean => own.some((line) => pattern.test(line));
     const before = lines.slice(Math.max(openings[index - 1] ?? 0, at - linesBefore), at);
-    // 3.4 states each setting in a line of its own.
-    const stating = own.slice(0, linesAfter).filter((line, place) => place === 0 || /embed: [a-zA-Z ]+ = /.test(line));
-    return {
-      ...outcome,
-      before,
-      stating,
-      tls: [...before.slice(1), ...own.filter((line) => line.includes("ClientTLS: "))],
-    };
+    return { own, before, hasServed: has(serving) && !has(failedListener), isOnNewData: has(newData) };
   });
   return spans
     .filter(({ hasServed, isOnNewData }) => hasServed || isOnNewData)
     .slice(-mostStarts)
-    .flatMap(({ before, stating, tls, ...outcome }) => {
+    .flatMap(({ own, before, ...outcome }) => {
+      // 3.4 states each setting in a line of its own.
+      const stating = own.slice(0, linesAfter).filter((line, at) => at === 0 || /embed: [a-zA-Z ]+ = /.test(line));
       const logged = loggedStartIn([...before, ...stating]);
-      return logged === undefined
-        ? []
-        : [{ ...outcome, logged: { ...logged, stated: { ...logged.stated, ...tlsIn(tls) } } }];
+      if (logged === undefined) return [];
+      const ofPeers = tlsIn(
+        "peer-",
+        before.findLast((line) => /peer ?TLS/.test(line)),
+      );
+      const ofClients = tlsIn(
+        "",
+        own.find((line) => /[cC]lient ?TLS/.test(line)),
+      );
+      return [{ ...outcome, logged: { ...logged, stated: { ...logged.stated, ...ofPeers, ...ofClients } } }];
     });
 }
 
-/** Only these lines have the paths that a configuration file gave. */
-function tlsIn(lines: readonly string[]): Settings {
-  const sides = [
-    ["peer-", lines.findLast((line) => /peer ?TLS/.test(line))],
-    ["", lines.findLast((line) => /[cC]lient ?TLS/.test(line))],
-  ] as const;
-  const settings = sides.flatMap(([prefix, line = ""]): [string, string][] => {
-    const [, cert = "", key = "", ca = ""] = /cert = ([^,]*), key = ([^,]*),.*?trusted-ca = ([^,]*),/.exec(line) ?? [];
-    if (cert.includes("fixtures/")) return [[`${prefix}auto-tls`, "true"]];
-    return Object.entries({
-      [`${prefix}cert-file`]: cert,
-      [`${prefix}key-file`]: key,
-      [`${prefix}trusted-ca-file`]: ca,
-    });
-  });
-  return Object.fromEntries(settings.filter(([, value]) => value !== ""));
+/** Only such a line has the paths that a configuration file gave. */
+function tlsIn(prefix: string, line = ""): Settings {
+  const [, cert = "", key = "", ca = ""] = /cert = ([^,]*), key = ([^,]*),.*?trusted-ca = ([^,]*),/.exec(line) ?? [];
+  if (cert.includes("fixtures/")) return { [`${prefix}auto-tls`]: "true" };
+  const paths = { [`${prefix}cert-file`]: cert, [`${prefix}key-file`]: key, [`${prefix}trusted-ca-file`]: ca };
+  return Object.fromEntries(Object.entries(paths).filter(([, path]) => path !== ""));
 }
