@@ -121,6 +121,14 @@ describe("an unsuitable machine", () => {
     },
   );
 
+  it("names the fields to correct when it lacks the member's address", async () => {
+    const world = new FakeWorld(sampleSpec());
+    world.machine("b").addresses = ["127.0.0.1", "10.0.0.1"];
+    expect((await planned(world)).problems.map(({ next }) => next)).toEqual([
+      "in the entry of b in the cluster file, correct `address`, or behind NAT set `client.listen` and `peer.listen` to an address of the machine",
+    ]);
+  });
+
   it("is reported together with the problems of all other machines", async () => {
     const world = new FakeWorld(sampleSpec());
     const [a, b, c] = world.machines;

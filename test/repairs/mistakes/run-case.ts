@@ -42,7 +42,9 @@ async function harmed(clusters: Clusters, one: MistakeCase, acts: string[], tran
     if (isDeepStrictEqual(spoilt.files, cluster.soundFiles(member))) continue;
     cluster.write(member, spoilt.files);
     await cluster.restart(member);
-    if (await cluster.becomesWhole(member, 8_000, true)) {
+    // A member that joins on new files may exit once, and get the keys of the others at its next start.
+    const mayJoin = cluster.setUp.members > 1 && /wal-dir|data-dir|WAL_DIR|DATA_DIR/.test(spoilt.what);
+    if (await cluster.becomesWhole(member, mayJoin ? 20_000 : 8_000, !mayJoin)) {
       transcript.note(`no harm: ${spoilt.what}`);
       continue;
     }

@@ -53,3 +53,14 @@ it("etcd 3.4 states its settings in lines of their own", () => {
     { hasServed: true, logged: { stated: { "data-dir": "/one", "wal-dir": "/wal" } } },
   ]);
 });
+
+it("in the journal, etcd 3.4 has no package before its messages", () => {
+  const texts = [
+    "etcd Version: 3.4.23",
+    "name = a",
+    "data dir = /one",
+    "serving insecure client requests on [::]:2379",
+  ];
+  const lines = texts.map((text) => `2027-01-08T11:13:19.891055+0000 node0 etcd[81]: ${text}`);
+  expect(pastStartsIn(lines)).toMatchObject([{ hasServed: true, logged: { stated: { "data-dir": "/one" } } }]);
+});

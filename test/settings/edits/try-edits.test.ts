@@ -186,6 +186,16 @@ describe("no edit is advised", () => {
     expect(tryEdits(trialOf(elsewhere, { starts, listed, places: bothPlaces("a2") }))).toBeUndefined();
   });
 
+  it("where the member has joined on the new directory, and got the keys of the others", () => {
+    const joined = startWith(
+      { ...goodSettings, "data-dir": "/data", "initial-cluster-state": "existing" },
+      { isOnNewData: true },
+    );
+    expect(
+      tryEdits(trialOf(elsewhere, { starts: [startWith(goodSettings), joined], places: bothPlaces("a1") })),
+    ).toBeUndefined();
+  });
+
   it("where the member listens at a new peer URL that it also advertises", () => {
     expect(tryEdits(trialOf({ [unit]: sound.flags[unit].replaceAll("2380", "2390") }))).toBeUndefined();
   });

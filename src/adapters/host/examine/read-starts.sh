@@ -17,11 +17,11 @@ name=$3
 patience_seconds=4
 searched_bytes=67108864
 lines_of_a_start=80
-outcomes='serving (insecure )?client (requests|traffic)|"starting local member"|etcdserver: starting member '
+outcomes='serving (insecure )?client (requests|traffic)|"starting local member"|: starting member '
 
 of_starts() {
   grep -aE -e "$outcomes" -e 'recognized and used|"Running: ?"|etcd Version: |starting an etcd server' \
-    -e 'server configuration|cert = |listener failed|embed: [a-zA-Z ]+ = '
+    -e 'server configuration|cert = |listener failed|: [a-zA-Z ]+ = '
 }
 
 # print_files FILE...

@@ -3,11 +3,12 @@ import type { PastStart } from "../../observe/settings/edits/trial.js";
 import type { Settings } from "../../observe/settings/values.js";
 import { loggedStartIn } from "./log/digest/logged-start.js";
 
-const opening = /"starting an etcd server"|embed: name = /;
+/** In the journal, etcd 3.4 leaves out the name of its package before a message. */
+const opening = /"starting an etcd server"|: name = /;
 /** etcd calls itself ready before it opens its listeners for clients, and one of them may still end it. */
 const serving = /serving (?:insecure )?client (?:requests|traffic)/;
 const failedListener = /listener failed/;
-const newData = /"starting local member"|etcdserver: starting member /;
+const newData = /"starting local member"|: starting member /;
 /** More than etcd logs between its first variable and its opening. */
 const linesBefore = 80;
 const linesAfter = 15;
@@ -27,7 +28,7 @@ export function pastStartsIn(lines: readonly string[]): PastStart[] {
     .slice(-mostStarts)
     .flatMap(({ own, before, ...outcome }) => {
       // 3.4 states each setting in a line of its own.
-      const stating = own.slice(0, linesAfter).filter((line, at) => at === 0 || /embed: [a-zA-Z ]+ = /.test(line));
+      const stating = own.slice(0, linesAfter).filter((line, at) => at === 0 || /: [a-zA-Z ]+ = /.test(line));
       const logged = loggedStartIn([...before, ...stating]);
       if (logged === undefined) return [];
       const ofPeers = tlsIn(

@@ -13,6 +13,7 @@ import { outlivedErrors } from "./outlived-errors.js";
 import { systemError } from "./peers/system-error.js";
 import { setupJudges } from "./setup/judges.js";
 import { rootPassword } from "./setup/root-password.js";
+import { settingsMistaken } from "./setup/settings-mistaken.js";
 import { slowJudges } from "./slow/judges.js";
 import { spaceJudges } from "./space/judges.js";
 import { loginNeedsQuorum, loginSlow } from "./stalled-login.js";
@@ -23,7 +24,14 @@ import { dataJudges } from "./whose-data.js";
 import { dataOnNoVolume } from "./no-volume.js";
 
 export const judgesBySymptom: Readonly<Record<string, readonly Judge[]>> = {
-  "A member crashes, or does not start": [...endingJudges, ...hostJudges, noAnswer, systemError, outlivedErrors],
+  "A member crashes, or does not start": [
+    settingsMistaken,
+    ...endingJudges,
+    ...hostJudges,
+    noAnswer,
+    systemError,
+    outlivedErrors,
+  ],
   "Flags, names or addresses are wrong": setupJudges,
   "Connections are rejected": tlsJudges,
   "There is no leader": [...leaderJudges, proxy, loginNeedsQuorum],

@@ -4,12 +4,10 @@ import { listedAtLoopback } from "./listed-at-loopback.js";
 import { listedUrlDiffers } from "./listed-url-differs.js";
 import { peerNameUnresolved } from "./peer-name-unresolved.js";
 import { nextStartUpgrades } from "./next-start-upgrades.js";
-import { settingsMistaken } from "./settings-mistaken.js";
 import { upgradeUnfinished } from "./upgrade-unfinished.js";
 import { dataPredatesSettings } from "./data-predates-settings.js";
 
 export const setupJudges: readonly Judge[] = [
-  settingsMistaken,
   dataPredatesSettings,
   forcedNewCluster,
   listedAtLoopback,

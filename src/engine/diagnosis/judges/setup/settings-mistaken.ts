@@ -28,7 +28,8 @@ const ofAnyMistake = `invalid-flag conflicting-variable variable-unset unit-brok
 const ofKinds: Readonly<Partial<Record<MistakeKind, string>>> = {
   host: "address-not-local file-missing unusable-certificate port-taken",
   unheard: "listed-url-differs peer-unreachable advertised-url wrong-port wrong-scheme scheme-mismatch",
-  data: `data-missing damaged-log lost-entries permission-denied data-directory-unfit join-failed member-count-unequal
+  data: `data-missing damaged-log old-database damaged-database lost-entries
+    permission-denied data-directory-unfit join-failed member-count-unequal
     cluster-id-mismatch started-empty founded-anew all-data-lost log-behind-database member-unknown data-inconsistent`,
 };
 
@@ -48,7 +49,7 @@ function findingOf(evidence: ClusterEvidence, member: MemberEvidence, tried: Tri
   return {
     ...(isServing(member) ? ofServing(name, tried, isLatent) : outage),
     ...(end && spanOf([end])),
-    certainty: isFatal && !isServing(member) ? "certain" : "likely",
+    certainty: (isFatal || kinds.includes("data")) && !isServing(member) ? "certain" : "likely",
     what: whatOf(name, mistakes, places.size),
     evidence: [
       ...mistakes.map(

@@ -96,13 +96,18 @@ export function knownStarts({ starts }: Pick<Trial, "starts">, next: NextStart):
 const workingDirectoryIn = ({ files }: NextStart): string | undefined =>
   files.flatMap(({ text }) => /^WorkingDirectory=(\/.*)$/m.exec(text)?.[1] ?? []).at(-1);
 
-/** The places in which a start has made new data, although the member had served from another. */
+/**
+ * The places in which a start has made new data, although the member had served from another. One that has then served
+ * with its old database, or with the data of the others, has left its former files behind for good.
+ */
 function strayPlaces(starts: readonly KnownStart[]): Directories[] {
-  const strays: Directories[] = [];
+  let strays: Directories[] = [];
   let own: Directories | undefined;
-  for (const { directories, hasServed, isOnNewData } of starts) {
+  for (const { directories, hasServed, isOnNewData, settings } of starts) {
     if (directories === undefined) continue;
     if (isOnNewData && own !== undefined && !areSame(own, directories)) strays.push(directories);
+    const hasKeys = directories.data === own?.data || settings["initial-cluster-state"] === "existing";
+    if (hasServed && hasKeys) strays = strays.filter((one) => !areSame(one, directories));
     if (hasServed && !strays.some((one) => areSame(one, directories))) own = directories;
   }
   return strays;
