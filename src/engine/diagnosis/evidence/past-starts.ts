@@ -3,7 +3,7 @@ import type { PastStart } from "../../observe/settings/edits/trial.js";
 import type { Settings } from "../../observe/settings/values.js";
 import { loggedStartIn } from "./log/digest/logged-start.js";
 
-/** In the journal, etcd 3.4 leaves out the name of its package before a message. */
+/** In the journal, etcd 3.4 leaves out the level and its package before a message. */
 const opening = /"starting an etcd server"|: name = /;
 /** etcd calls itself ready before it opens its listeners for clients, and one of them may still end it. */
 const serving = /serving (?:insecure )?client (?:requests|traffic)/;
@@ -29,7 +29,7 @@ export function pastStartsIn(lines: readonly string[]): PastStart[] {
     .flatMap(({ own, before, ...outcome }) => {
       // 3.4 states each setting in a line of its own.
       const stating = own.slice(0, linesAfter).filter((line, at) => at === 0 || /: [a-zA-Z ]+ = /.test(line));
-      const logged = loggedStartIn([...before, ...stating]);
+      const logged = loggedStartIn([...before, ...stating], ({ level, program }) => level !== "" || program === "etcd");
       if (logged === undefined) return [];
       const ofPeers = tlsIn(
         "peer-",

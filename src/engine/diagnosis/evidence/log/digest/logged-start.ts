@@ -17,9 +17,13 @@ import { SyslogClock } from "./syslog-clock.js";
 /**
  * A start that has ended before etcd opened its data counts only if no other is in the log.
  * @param lines oldest first
+ * @param isOfEtcd by default a line with a level, which those of a script lack, whatever they say
  */
-export function loggedStartIn(lines: Iterable<string>): LoggedStart | undefined {
-  const starts = linesByStart(lines).map(startOf);
+export function loggedStartIn(
+  lines: Iterable<string>,
+  isOfEtcd: (line: LogLine) => boolean = ({ level }) => level !== "",
+): LoggedStart | undefined {
+  const starts = linesByStart(lines, isOfEtcd).map(startOf);
   const version = starts.findLast((start) => start.version !== undefined)?.version;
   const last =
     starts.findLast(({ stated }) => "data-dir" in stated) ??
@@ -28,14 +32,13 @@ export function loggedStartIn(lines: Iterable<string>): LoggedStart | undefined 
   return last && { ...last, version };
 }
 
-function linesByStart(lines: Iterable<string>): LogLine[][] {
+function linesByStart(lines: Iterable<string>, isOfEtcd: (line: LogLine) => boolean): LogLine[][] {
   const reader = new LineReader(new SyslogClock(undefined, () => undefined));
   const starts: LogLine[][] = [];
   let reached: number = phase.running;
   for (const text of lines) {
     const line = reader.read(text);
-    // The lines of a script have no level, whatever they say.
-    if (typeof line !== "object" || line.level === "") continue;
+    if (typeof line !== "object" || !isOfEtcd(line)) continue;
     const namesFileFirst = reached === phase.running && configurationFileIn(line) !== undefined;
     const start = namesFileFirst ? { phase: phase.environment, isNew: true } : startIn(line, reached);
     if (start?.isNew === true) starts.push([]);
