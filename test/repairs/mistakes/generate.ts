@@ -58,6 +58,11 @@ const fixed: Readonly<Record<string, { readonly traits: string; readonly spoil: 
   C12: { traits: "version=3.6.16", spoil: inFile(variablesFile, /$/, "ETCD_WAL_DIR=/var/lib/etcd-log/wal\n") },
   /** The only member serves an empty cluster from etcd's default directory. */
   anew: { traits: alone, spoil: inFile(variablesFile, /ETCD_DATA_DIR/, "ETCD_DATA_DRI") },
+  /** The unit runs a container, which gets the file of variables from Docker. */
+  container: {
+    traits: "members=1,victims=all,version=3.5.30,runs=detached",
+    spoil: inFile(variablesFile, /$/, "ETCD_QUOTA_BACKEND_BYTES=8GB\n"),
+  },
   /** One mistake hides the other. */
   both: {
     traits: "version=3.7.3,definition=flags",

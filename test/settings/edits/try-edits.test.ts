@@ -155,6 +155,18 @@ it("no protection is deleted to make etcd start", () => {
   ]);
 });
 
+it("a line that never had an effect is left alone beside another mistake", () => {
+  const files = spoilt("variables", "ETCD_DATA_DIR", "ETCD_PORT=2379\nETCD_MAX_WAL=1\nETCD_DATA_DRI");
+  expect(adviceFor(files, { starts: [] })).toEqual([
+    `in line 4 of ${variables}, replace ETCD_DATA_DRI with ETCD_DATA_DIR`,
+  ]);
+});
+
+it("no edit brings force-new-cluster into force", () => {
+  const files = spoilt("flags", "--snapshot-count=100", "--force-new-clustr");
+  expect(adviceFor(files).join()).not.toContain("--force-new-cluster");
+});
+
 describe("no edit is advised", () => {
   const moved = { data: "/data", wal: undefined };
   const elsewhere = spoilt("flags", "/var/lib/etcd", "/data");

@@ -5,9 +5,12 @@ import type { DefinitionFile, FileForm } from "../../../engine/observe/settings/
 import type { Trial } from "../../../engine/observe/settings/edits/trial.js";
 import type { FoundMember } from "../../connect/discovery/find-member.js";
 import { filesOf } from "../../connect/discovery/stopped-unit.js";
+import { hasOwnUnit } from "../../connect/machines/on-machine.js";
 
 /** @returns undefined unless its definition is in files, and all of them were read whole */
 export function trialOfFound({ member, observed, definition }: FoundMember): Trial | undefined {
+  // quorate would write its own unit again.
+  if (hasOwnUnit(member)) return undefined;
   const { supervisor, sources, scripts, container } = member;
   if (definition === undefined || !observed.root || (supervisor.kind !== "unit" && supervisor.kind !== "static-pod"))
     return undefined;

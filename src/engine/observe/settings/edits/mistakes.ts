@@ -15,6 +15,7 @@ export interface Aim extends Goal {
   readonly trial: Trial;
   /** The settings in the files as they are, so that no edit gains by deleting one. */
   readonly written: readonly Written[];
+  readonly forcesNewCluster: boolean;
 }
 
 export function mistakesIn(next: NextStart, aim: Aim): Mistake[] {
@@ -27,6 +28,7 @@ export function mistakesIn(next: NextStart, aim: Aim): Mistake[] {
     ...unheard(next, aim),
     ...ignored(next, aim),
     ...otherIdentity(next, aim),
+    ...forcedByEdit(next, aim),
   ];
   return all.map((mistake) => ({ ...mistake, at: mistake.at ?? placeOf(lineOf(mistake, next)) }));
 }
@@ -85,20 +87,22 @@ const protections = /(?:trusted-ca-file|client-cert-auth)$/;
 
 function ignored(next: NextStart, { written, served }: Aim): Mistake[] {
   const wasGiven = (flag: string): boolean => served.some(({ given }) => given.includes(flag));
-  const wasAbsent = (flag: string): boolean =>
-    served.length > 0 && served.every(({ hasAllFlags }) => hasAllFlags) && !wasGiven(flag);
+  // A line that never had an effect stays as it is, since nobody knows what it would do.
+  const isMissed = (flag: string): boolean => wasGiven(flag) || (protections.test(flag) && served.length === 0);
   const isRead = ({ form, line }: Written): boolean =>
     next.start?.configurationFile === undefined ? form !== "key" : line.path === next.configuration?.path;
   const lost = written.filter((one) => {
     const { flag = "" } = one;
     const isOwn =
       everyFlag.includes(flag) && !sections.includes(flag) && flag !== "config-file" && one.value.text !== "";
-    return isOwn && isRead(one) && isUnset(next, flag) && !wasAbsent(flag) && !isReplaced(one, next);
+    return isOwn && isRead(one) && isUnset(next, flag) && isMissed(flag) && !isReplaced(one, next);
   });
-  const mistakes = lost.map(({ flag = "", line }): Mistake => {
-    const kind = wasGiven(flag) || (protections.test(flag) && served.length === 0) ? "ignored" : "minor";
-    return { kind, what: `etcd does not get ${flag} from this line`, flags: [], at: placeOf(line) };
-  });
+  const mistakes = lost.map(({ flag, line }): Mistake => ({
+    kind: "ignored",
+    what: `etcd does not get ${flag} from this line`,
+    flags: [],
+    at: placeOf(line),
+  }));
   const unchecked = ["", "peer-"].filter(
     (side) => next.settings[`${side}client-cert-auth`] === "true" && isUnset(next, `${side}trusted-ca-file`),
   );
@@ -121,4 +125,10 @@ function otherIdentity(next: NextStart, { good, entry, directories }: Aim): Mist
   const name = isUnset(next, "name") ? "default" : next.settings["name"];
   if (directories === undefined || !wanted || name === undefined || name === wanted) return [];
   return [{ kind: "minor", what: `its name was ${wanted}`, flags: ["name"] }];
+}
+
+/** The flag drops all other members, so no edit may bring it into force. */
+function forcedByEdit({ settings }: NextStart, { forcesNewCluster }: Aim): Mistake[] {
+  if (forcesNewCluster || settings["force-new-cluster"] !== "true") return [];
+  return [{ kind: "data", what: "force-new-cluster would come into force", flags: [] }];
 }

@@ -73,7 +73,12 @@ export function tryEdits(trial: Trial): TriedEdits | undefined {
 
 function aimOf(trial: Trial): Aim {
   const next = nextStartAfter(trial, []);
-  return { ...goalOf(trial, next), trial, written: next.written };
+  return {
+    ...goalOf(trial, next),
+    trial,
+    written: next.written,
+    forcesNewCluster: next.settings["force-new-cluster"] === "true",
+  };
 }
 
 const isSame = (one: Mistake, other: Mistake): boolean => one.what === other.what && one.at?.line === other.at?.line;
