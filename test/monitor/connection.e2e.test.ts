@@ -91,12 +91,12 @@ it("a connection file schedules backups and the archive", async () => {
   );
 });
 
-it("alerts when the cluster is down, with a command that reaches it, and keeps the member's history", async () => {
+it("alerts when its only endpoint no longer answers, with a command that reaches it, and keeps the member's history", async () => {
   const monitor = await start(newFolder(), byFlags());
   await eventually(() => monitor.state().health).toBe("healthy");
   await etcd.members[0]?.kill();
   await eventually(() => monitor.state().alerts).toContainEqual(
-    expect.objectContaining({ kind: "cluster-down", next: `quorate status --endpoints ${endpoint}` }),
+    expect.objectContaining({ kind: "cluster-unreachable", next: `quorate status --endpoints ${endpoint}` }),
   );
   expect(monitor.state().duty.role).toBe("active");
   expect(monitor.history("etcd")?.members["m1"]?.dbBytes[0]).toBeGreaterThan(0);

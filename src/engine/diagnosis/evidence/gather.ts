@@ -40,10 +40,12 @@ export async function gatherLogin(
   const listeners = await perMember(spec.members, async ({ name, client }) => {
     const endpoint = observation.etcd[name];
     if (endpoint?.state !== "silent" || !deservesProbe(endpoint, observation.etcd)) return undefined;
-    if (isFounder(endpoint) || endpoint.isAfterHandshake === true) return undefined;
+    if (isFounder(endpoint)) return undefined;
     // A cluster file has the right ports, so only a timeout beside a host that may be on leaves a question.
     if (hasFile && (!isTimeout(endpoint) || observation.hosts[name]?.reach === "unreachable")) return undefined;
     const listener = await cluster.listenerAt?.(endpoint.url ?? client.url, probeMs);
+    // A peer port closes after the handshake too. Any other closing there is the refusal of a certificate.
+    if (endpoint.isAfterHandshake === true) return listener === "peer-port" ? listener : undefined;
     return hasFile && listener !== "dropping" ? undefined : listener;
   });
   return { ...observed, listeners };

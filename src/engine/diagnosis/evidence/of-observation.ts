@@ -159,7 +159,8 @@ function apiOf({ observation, reads, listeners, led }: Answers, name: string, ur
     return { state: "unseen", url, why: "quorate has no client certificate yet", kind: "not-asked" };
   if (endpoint.state === "denied") return { state: "denied", url, why: endpoint.why };
   if (endpoint.state === "serving") return statusOf(endpoint, url, reads[name]);
-  const { why, kind, code, isAfterHandshake } = endpoint;
+  const { why, kind, code } = endpoint;
+  const isAfterHandshake = endpoint.isAfterHandshake === true && listeners?.[name] !== "peer-port";
   const probed = { listener: listeners?.[name], hasLeader: led?.[name] };
   return { state: "silent", url, why, kind, code, ...probed, ...(isAfterHandshake && { isAfterHandshake }) };
 }
