@@ -27,6 +27,7 @@ test.each([
   ["a misspelt variable, with which the only member serves an empty cluster", "anew"],
   ["a new wal-dir", "C12"],
   ["a flag of an older version, which hides a slip in the data directory", "both"],
+  ["a size with a unit, in the variables of a container that a unit runs", "container"],
 ])("one round of edits mends %s", async (_title, id) => {
   const transcript = new Transcript(join(project, ".cache", "mistakes", "fixed", id));
   const { acts } = await runCase(clusters, caseNamed(id), transcript);
