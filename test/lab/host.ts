@@ -13,8 +13,9 @@ export class LabHost {
   /** The host's root folder on this machine, which is also usable while the host is down. */
   readonly root: string;
   readonly ipv6: string;
+  /** The layers below the host's disk. */
+  rootfs = "";
   private nspawn: number | undefined;
-  private rootfs = "";
   private readonly machine: string;
 
   constructor(

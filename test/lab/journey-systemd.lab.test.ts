@@ -10,7 +10,7 @@ import { Operator } from "./operator.js";
 let scene: Scene;
 
 beforeAll(async () => {
-  const lab = await createLab();
+  const lab = await createLab({ hasDebian13: () => true });
   scene = new Scene(lab, await Operator.of(lab), {});
   await scene.must("up", "--yes");
 });

@@ -10,7 +10,7 @@ import { execute, must, type Ended, type ExecuteOptions } from "./execute.js";
 import { LabHost } from "./host.js";
 import { claimLab, removeLab, removeLeftovers } from "./leftovers.js";
 import { inside, createNetwork } from "./network.js";
-import { rootFileSystem } from "./rootfs.js";
+import { debian13, rootFileSystem } from "./rootfs.js";
 
 /** The three machines of the tutorial: two subnets with a router between them. */
 export const tutorialHosts = [
@@ -26,6 +26,8 @@ export interface LabOptions {
   readonly resolves?: boolean;
   /** Every host has docker, podman and containerd. */
   readonly containers?: boolean;
+  /** Which hosts run Debian 13, with systemd 257. The others run this machine's release. */
+  readonly hasDebian13?: (host: string) => boolean;
   /** A key exchange that costs little. Default: under vitest. */
   readonly quickSsh?: boolean;
   /** A folder for each host with what an earlier lab has changed on its disk. It is only read. */
@@ -62,11 +64,17 @@ export async function createLab(options: LabOptions = {}): Promise<Lab> {
   const wanted = options.hosts ?? tutorialHosts;
   await removeLeftovers();
   const rootfs = await rootFileSystem(options.containers);
+  const { hasDebian13 = () => false } = options;
+  const hasNewer = wanted.some((host) => hasDebian13(host.name));
+  const newer = hasNewer ? await rootFileSystem(options.containers, debian13) : rootfs;
   const { name, folder } = await claimLab();
   try {
     await createNetwork(name, wanted);
     const hosts = wanted.map((host) => new LabHost(name, host.name, host.address, join(folder, host.name)));
-    const layersOf = (host: string): string => (options.disks ? `${options.disks(host)}:${rootfs}` : rootfs);
+    const layersOf = (host: string): string => {
+      const system = hasDebian13(host) ? newer : rootfs;
+      return options.disks ? `${options.disks(host)}:${system}` : system;
+    };
     const operator = await equipOperator(join(folder, "operator"), hosts, layersOf, options.quickSsh);
     if (options.startsOff !== true) await Promise.all(hosts.map((host) => host.boot()));
     const names = join(folder, "operator", "hosts");

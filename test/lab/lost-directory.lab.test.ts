@@ -2,11 +2,9 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { heldUnit, releasedUnit } from "../../src/engine/observe/held-unit.js";
 import { members, nothingToDo } from "./change.js";
-import { must } from "./execute.js";
 import type { LabHost } from "./host.js";
 import { createLab, type Lab } from "./lab.js";
 import { Operator, said } from "./operator.js";
-import { newerSystemd } from "./rootfs.js";
 
 const unit = "/etc/systemd/system/etcd.service";
 const data = "/var/lib/etcd";
@@ -37,14 +35,8 @@ async function afterCrash(host: LabHost, harm: string): Promise<string> {
 }
 
 beforeAll(async () => {
-  const systemd = await newerSystemd();
-  lab = await createLab();
+  lab = await createLab({ hasDebian13: (host) => host === "etcd-host1" });
   [newer, older] = [lab.host("etcd-host1"), lab.host("etcd-host2")];
-  await newer.powerLoss();
-  // Its own units would be those of a whole Debian 13.
-  const copy = 'tar -C "$1" -c --exclude=usr/lib/systemd/system usr/lib usr/bin | tar -C "$2" -x';
-  await must(["sh", "-c", copy, "sh", systemd, newer.root]);
-  await newer.boot();
   expect(await newer.must("systemctl show --value -p Version")).toMatch(/^257\b/);
   operator = await Operator.of(lab);
   await quorate(0, "up", "--yes");

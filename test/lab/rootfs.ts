@@ -9,18 +9,21 @@ const usual = [
   "systemd-sysv", "openssh-server", "iproute2", "dbus", "ca-certificates", "sudo", "procps", "nftables", "openssl",
 ]; // prettier-ignore
 const setup = join(project, "test", "lab", "rootfs-setup.sh");
+/** It has systemd 257. Debian 12 has 252. */
+export const debian13 = "trixie";
 const debianKeys = "/usr/share/keyrings/debian-archive-keyring.gpg";
 
 /**
- * Build the root file system that all hosts share: this machine's Debian release with sshd and systemd, from this
- * machine's apt sources. This takes about half a minute. The result is cached under a digest of everything that it is
- * built from.
+ * Build a root file system that hosts share: Debian with sshd and systemd, from this machine's apt sources. This takes
+ * about half a minute. The result is cached under a digest of everything that it is built from.
  * @param containers adds docker and podman
+ * @param release a codename; by default this machine's
  * @returns its folder. @throws Error with the end of mmdebstrap's output.
  */
-export async function rootFileSystem(containers = false): Promise<string> {
+export async function rootFileSystem(containers = false, release?: string): Promise<string> {
   const packages = [...usual, ...(containers ? ["docker.io", "podman", "crun"] : [])];
-  const codename = /^VERSION_CODENAME=(\S+)$/m.exec(await readFile("/etc/os-release", "utf8"))?.[1] ?? "unknown";
+  const own = /^VERSION_CODENAME=(\S+)$/m.exec(await readFile("/etc/os-release", "utf8"))?.[1] ?? "unknown";
+  const codename = release ?? own;
   const recipe = [codename, process.arch, ...packages, await readFile(setup, "utf8")].join("\n");
   const digest = createHash("sha256").update(recipe).digest("hex").slice(0, 12);
   const folder = join(labFolder, `rootfs-${digest}`);
@@ -35,7 +38,7 @@ export async function rootFileSystem(containers = false): Promise<string> {
       "mmdebstrap", "--variant=minbase", `--include=${packages.join(",")}`, "--aptopt=APT::Sandbox::User \"root\"",
       ...(await acquireOptions()), `--customize-hook=sh ${setup} "$1"`, codename, unfinished, "-",
     ], // prettier-ignore
-    { input: await debianSources(), timeout: 600_000 },
+    { input: (await debianSources()).replaceAll(` ${own}`, ` ${codename}`), timeout: 600_000 },
   );
   if (built.code !== 0) {
     await rm(unfinished, { recursive: true, force: true });
@@ -49,25 +52,6 @@ export async function rootFileSystem(containers = false): Promise<string> {
     if (!existsSync(folder)) throw problem; // otherwise another lab has built the same file system
     await rm(unfinished, { recursive: true, force: true });
   }
-  return folder;
-}
-
-/** systemd 257 of Debian 13 with its libraries, unpacked, to be copied over a host. @returns its folder */
-export async function newerSystemd(): Promise<string> {
-  const folder = join(labFolder, `systemd-trixie-${process.arch}`);
-  if (existsSync(folder)) return folder;
-  const [first = ""] = (await debianSources()).split("\n");
-  const unfinished = `${folder}.${process.pid}`;
-  await mkdir(labFolder, { recursive: true });
-  await must(
-    [
-      "unshare", "--mount",
-      "mmdebstrap", "--variant=extract", "--include=systemd", "--aptopt=APT::Sandbox::User \"root\"",
-      ...(await acquireOptions()), "trixie", unfinished, "-",
-    ], // prettier-ignore
-    { input: first.replace(/ \S+ \S+$/, " trixie main\n"), timeout: 600_000 },
-  );
-  await rename(unfinished, folder);
   return folder;
 }
 

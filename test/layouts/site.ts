@@ -84,6 +84,8 @@ export class Site {
     const lab = await createLab({
       hosts: [...names].map((name, at) => ({ name, address: `10.64.3.${11 + at}` })),
       containers: layout.hasContainer,
+      // The layouts draw the clients' hosts, so they meet both versions of systemd.
+      hasDebian13: (host) => !layout.hasContainer && [...names].indexOf(host) % 2 === 0,
       resolves: true,
       quickSsh: true,
       startsOff: true,

@@ -33,6 +33,8 @@ async function createHosts(build: string, containers: boolean): Promise<RepairLa
   const lab = await createLab({
     hosts: labHosts,
     containers,
+    // The victims are drawn, so the cases meet both versions of systemd. Only Debian 12 has the lab's Docker.
+    hasDebian13: (host) => !containers && labHosts.findIndex(({ name }) => name === host) % 2 === 0,
     resolves: true,
     quickSsh: true,
     startsOff: true,
