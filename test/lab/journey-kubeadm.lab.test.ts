@@ -1,64 +1,25 @@
-/** quorate on the only node of a kubeadm cluster, without a file or SSH. kubectl judges. */
 import { join } from "node:path";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { needClients } from "../recovery/real-clients.js";
 import { etcdFolder } from "../support/etcd-binaries.js";
-import { harm } from "../truth/catalogue/harms.js";
-import { createKubeadmLab, kubectl } from "./by-kubeadm.js";
-import { must, until } from "./execute.js";
-import { staticPods } from "./fault-places.js";
-import { tutorialHosts, type Lab } from "./lab.js";
-import { OnTheHost } from "./on-the-host.js";
+import { must } from "./execute.js";
+import { kubeadmJourney } from "./kubeadm-journey.js";
 
 needClients();
 
-let lab: Lab;
-let here: OnTheHost;
-
-beforeAll(async () => {
-  lab = await createKubeadmLab("3.5.30", tutorialHosts.slice(0, 1));
-  here = await OnTheHost.of(lab.host("etcd-host0"));
-}, 1_800_000);
-afterAll(() => lab?.destroy());
-
-const doctor = "doctor --sample 0.5";
-
-test("finds the static pod, and says what root would add", async () => {
-  expect(await here.must("status")).toMatch(/^Cluster: the static pod of kubeadm \(member etcd-host0\) at https:/);
-  expect(await here.must(doctor, 1, "ops")).toContain("with sudo");
+kubeadmJourney("3.5.30", (node) => {
+  test("`upgrade --check` starts 3.6 on a copy of the node's data, and advises in kubeadm's terms", async () => {
+    const here = node();
+    await must(["cp", "-rL", etcdFolder("3.6.16"), join(here.host.root, "opt/etcd-3.6")]);
+    const check = "/opt/quorate/node /opt/quorate/dist/cli/main.js upgrade --check --json";
+    const { code, stdout } = await here.host.exec(`cd /empty; HOME=/root PATH=$PATH:/opt/etcd-3.6 ${check}`);
+    expect([code, JSON.parse(stdout)], stdout).toMatchObject([
+      3,
+      {
+        members: [{ trial: "started" }],
+        obstacles: [{ id: "gate-3.6", next: expect.stringContaining("kubeadm-config") }],
+        unseen: [],
+      },
+    ]);
+  });
 });
-
-test("`upgrade --check` starts 3.6 on a copy of the node's data, and advises in kubeadm's terms", async () => {
-  await must(["cp", "-rL", etcdFolder("3.6.16"), join(here.host.root, "opt/etcd-3.6")]);
-  const check = "/opt/quorate/node /opt/quorate/dist/cli/main.js upgrade --check --json";
-  const { code, stdout } = await here.host.exec(`cd /empty; HOME=/root PATH=$PATH:/opt/etcd-3.6 ${check}`);
-  expect([code, JSON.parse(stdout)], stdout).toMatchObject([
-    3,
-    {
-      members: [{ trial: "started" }],
-      obstacles: [{ id: "gate-3.6", next: expect.stringContaining("kubeadm-config") }],
-      unseen: [],
-    },
-  ]);
-});
-
-test("recovers a damaged database, and ends with an API server that has every object", async () => {
-  const { host } = here;
-  expect((await kubectl(host, "create configmap kept")).code).toBe(0);
-  await harm(staticPods, "database overwritten", [host]);
-  const hasFailed = "grep -rq 'invalid database' /var/log/pods/kube-system_etcd-*";
-  await until("the pod to fail", 180_000, async () => (await host.exec(hasFailed)).code === 0);
-
-  const printed = await here.must(`${doctor} --fix --yes --name etcd`);
-  expect(printed).toContain("the database of etcd-host0 is damaged");
-  expect((await kubectl(host, "get configmap kept -o name")).stdout).toBe("configmap/kept\n");
-}, 900_000);
-
-test("a restore brings back the objects of the backup, and nothing later", async () => {
-  const { host } = here;
-  await here.must("backup --vault /root/backups");
-  expect((await kubectl(host, "create configmap later")).code).toBe(0);
-  await here.must("restore --vault /root/backups --yes");
-  const names = (await kubectl(host, "get configmaps -o name")).stdout.split("\n");
-  expect([names.includes("configmap/kept"), names.includes("configmap/later")]).toEqual([true, false]);
-}, 900_000);

@@ -256,6 +256,8 @@ export const aloneFiles: readonly string[] = [
   lab("listed-units"),
   lab("heal-pods"),
   lab("journey-kubeadm"),
+  lab("journey-kubeadm-3.6"),
+  lab("journey-kubeadm-3.7"),
   lab("journey-pods"),
   lab("kubeadm"),
   lab("kubeadm-deletion"),

@@ -1,0 +1,6 @@
+import { needClients } from "../recovery/real-clients.js";
+import { kubeadmJourney } from "./kubeadm-journey.js";
+
+needClients();
+
+kubeadmJourney("3.6.16");
