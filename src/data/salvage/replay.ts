@@ -5,14 +5,9 @@
 import { readdir, readFile, rename } from "node:fs/promises";
 import { join } from "node:path";
 import { asAnsweredBy } from "../../adapters/etcd/wal/as-answered.js";
+import { hasRecord, snapshotRecordAt, type AwaitedRecord } from "../../adapters/etcd/wal/awaited-record.js";
 import type { WalIdentity } from "../../adapters/etcd/wal-identity.js";
-import {
-  parseSnapshot,
-  snapshotAt,
-  snapshotName,
-  snapshotsAmong,
-  type RaftSnapshot,
-} from "../../adapters/etcd/wal/raft-snapshot.js";
+import { parseSnapshot, snapshotAt, snapshotsAmong, type RaftSnapshot } from "../../adapters/etcd/wal/raft-snapshot.js";
 import { parseV2Store, type Membership, type V2Store } from "../../adapters/etcd/wal/v2-store.js";
 import type { EntryContent } from "../../adapters/etcd/wal/write-log.js";
 import { cutOffEntry, cutOffMembers, cutOffSnapshot, cutOffUrl } from "./cut-off.js";
@@ -37,8 +32,8 @@ export interface Replaying {
 export interface Replay {
   /** Index of the last entry to apply. */
   readonly last: bigint;
-  /** etcd writes a Raft snapshot with one of these names when its database has that entry. */
-  readonly snapshots: readonly string[];
+  /** etcd appends this to its WAL when its database has that entry. Newer versions write no `.snap` file beside it. */
+  readonly record: AwaitedRecord;
   readonly flags: readonly string[];
 }
 
@@ -58,7 +53,8 @@ export async function replayV3(
   const { data, identity } = replaying;
   await makeDataFolder(data);
   await rename(database, databaseIn(data));
-  await run(replaying, await writeV3Replay(data, identity, clusterVersion, entries));
+  const replay = await writeV3Replay(data, identity, clusterVersion, entries);
+  await run(replaying, replay, async () => (await hasRecord(partOf(data, "wal"), replay.record)) || undefined);
   await rename(databaseIn(data), database);
 }
 
@@ -97,7 +93,7 @@ export async function replayV2(
   }
   const start = snapshot && cutOffSnapshot(snapshot);
   const replay = await writeReplay(data, identity, start, entries.map(cutOffEntry), lateElection);
-  const { v2Store } = await run(replaying, replay);
+  const { v2Store } = await run(replaying, replay, () => snapshotAfter(data, replay.last));
   return parseV2Store(v2Store);
 }
 
@@ -114,14 +110,13 @@ async function writeReplay(
   const last = (start?.index ?? 0n) + BigInt(entries.length);
   return {
     last,
-    snapshots: [last + 1n, last + 2n].map((index) => snapshotName({ index, term: start?.term ?? 1n })),
+    record: await snapshotRecordAt(partOf(data, "wal"), [last + 1n, last + 2n], start?.term ?? 1n),
     flags: ["--snapshot-count=1", ...election, "--initial-election-tick-advance=false"],
   };
 }
 
-function run({ program, data }: Replaying, { last, flags }: Replay): Promise<RaftSnapshot> {
-  const purpose = "apply the last entries of the log";
-  return runUntil(program, { data, flags, purpose }, () => snapshotAfter(data, last));
+function run<T>({ program, data }: Replaying, { flags }: Replay, result: () => Promise<T | undefined>): Promise<T> {
+  return runUntil(program, { data, flags, purpose: "apply the last entries of the log" }, result);
 }
 
 /** The newest Raft snapshot in a data directory, if it has more than this entry. */

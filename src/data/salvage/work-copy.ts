@@ -73,9 +73,9 @@ export class WorkCopy {
       }
     }
     const { etcd } = this.#workplace;
-    const { snapshots } = replay;
+    const { record } = replay;
     const flags = [...throwAwayFlags(etcd.version), ...replay.flags];
-    await this.#host.act([...actions, { do: "replay-in-work-copy", directory, etcd, snapshots, flags }]);
+    await this.#host.act([...actions, { do: "replay-in-work-copy", directory, etcd, record, flags }]);
     await Promise.all(sent.map((file) => rm(file)));
   }
 

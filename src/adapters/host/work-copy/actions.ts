@@ -35,12 +35,13 @@ export type WorkCopyAction =
       /** Otherwise the file ends with this content. */
       readonly keepsRest?: boolean;
     }
-  /** Run etcd on the copy until it has written one of these Raft snapshots, and leave only the database. */
+  /** Run etcd on the copy until it has appended this record to its WAL, and leave only the database. */
   | {
       readonly do: "replay-in-work-copy";
       readonly directory: string;
       readonly etcd: HostEtcd;
-      readonly snapshots: readonly string[];
+      /** As `AwaitedRecord` of the adapter for etcd. */
+      readonly record: { readonly pattern: string; readonly offset: number; readonly length: number };
       readonly flags: readonly string[];
     }
   /** Move the database to `STAGED/new/member/snap`. A "receive-file" must follow, which sets its owner and syncs it. */

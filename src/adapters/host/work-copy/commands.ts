@@ -47,7 +47,9 @@ export function workCopyCommand(action: WorkCopyAction): Command {
         script: shellScript("host/work-copy/replay.sh", [
           quoteOwnPath(action.directory),
           ...etcdArguments(action.etcd),
-          quote(action.snapshots.join(" ")),
+          quote(action.record.pattern),
+          action.record.offset,
+          action.record.length,
           ...action.flags.map(quote),
         ]),
         timeoutMs,

@@ -1,12 +1,13 @@
 #!/bin/sh
-# Runs a throw-away etcd on a work copy, until it has written a Raft snapshot with one of these names. Afterwards the
+# Runs a throw-away etcd on a work copy, until it has appended a record to its WAL. Afterwards the
 # copy has only its database again. etcd listens at sockets in the directory, which no other user can enter.
 #
-# Arguments: DIRECTORY VERSION ARCH PROGRAMS SNAPSHOTS FLAG...
+# Arguments: DIRECTORY VERSION ARCH PROGRAMS RECORD OFFSET LENGTH FLAG...
 #   PROGRAMS   paths at which etcd may be, one on each line
-#   SNAPSHOTS  names, separated by spaces
+#   RECORD     an extended regular expression for its bytes in hexadecimal
+#   OFFSET     where etcd continues the first segment; LENGTH bytes are searched there, and in each later one
 # Output: dots while it waits. When quorate is gone, they end this script
-# Exit codes: 0 the snapshot was written; 1 etcd has exited; 83 there is no such etcd; 84 untrusted link;
+# Exit codes: 0 the record was written; 1 etcd has exited; 83 there is no such etcd; 84 untrusted link;
 #   85 no permission
 
 set -eu
@@ -14,13 +15,19 @@ set -eu
 
 directory=$1
 arch=$3
-snapshots=$5
+record=$5
+offset=$6
+length=$7
 open_etcd "$2" "$arch" "$4" || fail_missing_program "etcd $2 is gone"
-shift 5
+shift 7
 
-has_snapshot() {
-  for snapshot in $snapshots; do
-    [ ! -f "new/member/snap/$snapshot" ] || return 0
+has_record() {
+  skipped=$offset
+  for segment in new/member/wal/*.wal; do
+    if od -A n -t x1 -j "$skipped" -N "$length" -- "$segment" 2>/dev/null | tr -d ' \n' | grep -Eq -e "$record"; then
+      return 0
+    fi
+    skipped=0
   done
   return 1
 }
@@ -45,7 +52,7 @@ trap end_etcd EXIT
 trap 'exit 1' HUP INT PIPE TERM
 echo "$etcd_pid" >etcd.pid
 
-until has_snapshot; do
+until has_record; do
   kill -0 "$etcd_pid" 2>/dev/null || fail "$(head -c 2000 etcd.log)"
   printf .
   sleep 0.05
