@@ -9,6 +9,7 @@ import {
   type ServingEndpoint,
   servingIn,
   highest,
+  leadsNow,
   lagOf,
 } from "../engine/observe/observation.js";
 import type { MemberStatus } from "../adapters/etcd/cluster.js";
@@ -98,7 +99,7 @@ function endpointPart(
   const { memberId, version, dbSize, dbSizeInUse, revision, raftTerm, raftIndex } = status;
   return {
     ...named,
-    role: roleOf(endpoint),
+    role: roleOf(endpoint, observation),
     why: undefined,
     memberId,
     version,
@@ -114,10 +115,10 @@ function endpointPart(
   };
 }
 
-function roleOf({ status, isProxy }: ServingEndpoint): StatusRow["role"] {
+function roleOf({ status, isProxy }: ServingEndpoint, { etcd }: Observation): StatusRow["role"] {
   if (isProxy === true) return "proxy";
   if (status.isLearner) return "learner";
-  return status.leaderId === status.memberId ? "leader" : "follower";
+  return leadsNow(status, etcd) ? "leader" : "follower";
 }
 
 /** Without a cluster file, the member list and the other members tell a little about one that gives no status. */

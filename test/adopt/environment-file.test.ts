@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { environmentFileOf } from "../../src/adapters/host/places/systemd/environment-file.js";
-import { serviceSection } from "../../src/adapters/host/places/systemd/unit-file.js";
+import { onSystemd, serviceSection, startedBy } from "../../src/adapters/host/places/systemd/unit-file.js";
+import { settingsOfUnit } from "../../src/engine/observe/unit-settings.js";
 import { environmentFault } from "../../src/jobs/connect/discovery/definitions.js";
 
 test.each([
@@ -13,6 +14,34 @@ test.each([
   ["export A=1\nB=it's", { B: "it's" }],
 ])("the environment file %j is read as systemd reads it", (text, variables) => {
   expect(environmentFileOf(text)).toEqual(variables);
+});
+
+test.each([
+  [252, ["/etcd"]],
+  [254, ["/etcd", "--name=a"]],
+])("on systemd %d, the line after a comment that ends in a backslash gives %j", (version, words) => {
+  const section = onSystemd(serviceSection(["[Service]\nEnvironmentFile=/e\nExecStart=/etcd $FLAGS"]), version);
+  expect(startedBy({ ...section }, () => "#FLAGS=--old \\\nFLAGS=--name=a\n").arguments).toEqual(words);
+});
+
+test.each([
+  ["-/etcd --name=${A}", ["/etcd", "--name=a"]],
+  [":/etcd --name=${A}", ["/etcd", "--name=${A}"]],
+  ["@/etcd member --name=${A}", ["/etcd", "--name=a"]],
+  ["|/etcd --name=$A", ["/bin/sh", "-c", "/etcd --name=$A"]],
+])("ExecStart=%s starts %j", (line, words) => {
+  const section = serviceSection([`[Service]\nEnvironment=A=a\nExecStart=${line}`]);
+  expect(startedBy(section, () => undefined).arguments).toEqual(words);
+});
+
+test.each([
+  [257, undefined],
+  [262, "a"],
+])("on systemd %d, a variable of UnsetEnvironment= gives the command line %j", (systemd, name) => {
+  const text = "[Service]\nEnvironment=FLAGS=--name=a\nUnsetEnvironment=FLAGS\nExecStart=/etcd $FLAGS";
+  const settings = settingsOfUnit({ name: "etcd", text, dropIns: [], textOf: () => undefined, systemd });
+  expect(settings["--name"]).toBe(name);
+  expect(settings["$FLAGS"]).toBeUndefined();
 });
 
 test("a line of a unit ends at a bare CR, and after a doubled backslash", () => {

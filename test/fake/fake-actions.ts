@@ -155,6 +155,9 @@ const actions: { readonly [K in HostAction["do"]]: Perform<K> } = {
   "try-note": () => undefined,
   "try-own-data": () => undefined,
   "try-exchange": () => undefined,
+  // Nothing else starts a fake member.
+  hold: () => undefined,
+  release: () => undefined,
   "try-stop": () => undefined,
   "try-unit": (_machine, { answer }) => answer(undefined),
   "probe-routes": ({ member, barred }, { targets, answer }) =>
@@ -272,6 +275,8 @@ export function describeAction(action: HostAction): string {
     case "disable":
     case "start":
     case "revive":
+    case "hold":
+    case "release":
     case "stop":
       return `${action.do} ${action.unit}`;
     case "receive-changes":

@@ -20,17 +20,17 @@ async function quorate(code: number, ...words: string[]): Promise<string> {
 
 async function whileFrozen(work: () => Promise<void>): Promise<void> {
   await must(["fsfreeze", "--freeze", disk]);
-  await work().finally(() => must(["fsfreeze", "--unfreeze", disk]));
+  await work().finally(() => execute(["fsfreeze", "--unfreeze", disk]));
   await expect.poll(async () => (await operator.quorate(["status"])).code, { timeout: 60_000 }).toBe(0);
 }
 
 const pids = (): Promise<string[]> =>
   Promise.all(lab.hosts.map((host) => host.must("systemctl show --value -p MainPID etcd")));
 
+const ofOther = () => ({ ETCDCTL_ENDPOINTS: `https://${lab.host("etcd-host1").address}:2379` });
+
 async function expectWrite(): Promise<void> {
-  const written = await operator.etcdctl(["put", "key", "value"], {
-    ETCDCTL_ENDPOINTS: `https://${lab.host("etcd-host1").address}:2379`,
-  });
+  const written = await operator.etcdctl(["put", "key", "value"], ofOther());
   expect(written.code, said(written)).toBe(0);
 }
 
@@ -66,6 +66,41 @@ test.each([
   },
   300_000,
 );
+
+test("the leader's hung disk is named, nothing is begun on its host, and the advice ends in three healthy members", async () => {
+  await quorate(0, "backup");
+  await leadBy(operator, hung);
+  const before = await pids();
+  await whileFrozen(async () => {
+    await expect
+      .poll(() => operator.etcdctl(["put", "a", "b"], ofOther()), { timeout: 60_000 })
+      .toMatchObject({ code: 0 });
+    const status = await quorate(1, "status");
+    expect(status.match(/ leader 3\.5/g)).toHaveLength(1);
+    expect(status).toContain(`the disk of ${hung} at /var/lib/etcd hangs`);
+    for (const words of [["restart", hung], ["restore"]])
+      expect(await quorate(1, ...words, "--yes"), words[0]).toContain("E_DISK_HANGS");
+
+    const hosts = lab.hosts.flatMap(({ address }) => ["--ssh", `root@${address}`]);
+    const withoutFile = await operator.quorate(["doctor", "--json", ...hosts], { cwd: lab.folder });
+    const [first] = JSON.parse(withoutFile.stdout).findings;
+    expect(first).toMatchObject({ id: "disk-hangs", members: [hung] });
+    const [thaw] = first.steps[0].commands;
+    await lab.host(hung).must(thaw.join(" "));
+    const health = () => operator.etcdctl(["endpoint", "health", "--cluster"]);
+    await expect.poll(health, { timeout: 60_000 }).toMatchObject({ code: 0 });
+  });
+  expect(await pids()).toEqual(before);
+}, 400_000);
+
+test("a command ends by itself when it meets the hung disk of a member that does not run", async () => {
+  await quorate(0, "stop", hung, "--yes");
+  await must(["fsfreeze", "--freeze", disk]);
+  const refused = await quorate(1, "restore", "--yes").finally(() => must(["fsfreeze", "--unfreeze", disk]));
+  expect(refused).toContain("E_DISK_HANGS");
+  await expectWrite();
+  await quorate(0, "up", "--yes");
+}, 400_000);
 
 test("after the thaw, the stop is done", async () => {
   await quorate(0, "stop", "etcd-host1", "--yes");

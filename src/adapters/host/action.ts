@@ -198,6 +198,12 @@ export type HostAction =
       /** The units of the listed clients. If one depends on the member, as few units stop with it as possible. */
       readonly clientUnits?: readonly string[];
     }
+  /**
+   * Nothing starts the member until "start" or "release", also after a reboot. With `isStopped`, a process that
+   * something else has started meanwhile is ended.
+   */
+  | { readonly do: "hold"; readonly unit: string; readonly isStopped: boolean }
+  | { readonly do: "release"; readonly unit: string }
   /** Fail where "stop", or the "start" after it, would be refused. Changes nothing. */
   | { readonly do: "try-stop"; readonly unit: string }
   /** Start a member whose process was killed, unless its supervisor does so, or it was stopped on purpose since. */

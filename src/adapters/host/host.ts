@@ -181,6 +181,8 @@ export interface Reachable {
   readonly dataMadeAt?: number;
   /** Processes of etcd that have the database open while the service's own process does not; left out when none has. */
   readonly dataUsers?: readonly DataUser[];
+  /** A thread of its etcd has waited for a disk for 3 s, so no signal ends the process. `file` is as etcd sees it. */
+  readonly hungDisk?: { readonly isFrozen: boolean; readonly file?: string };
   /** Size of the database file; left out while the service's process has it open. */
   readonly databaseBytes?: number;
   /** How the service's process was started, and how its unit would start the next; each only if it is not quorate's. */
@@ -275,6 +277,8 @@ export interface ServiceFact {
   readonly needsReload: boolean;
   /** Drop-in files that systemd applies to the unit; left out when there are none. */
   readonly dropIns?: readonly string[];
+  /** The drop-in by which a repair keeps the unit from starting; left out when there is none. It is not in `dropIns`. */
+  readonly hold?: string;
   readonly state: "stopped" | "starting" | "running" | "failed";
   /** systemd has started it, and it has ended by an order or a signal to stop, not by a failure; else left out. */
   readonly wasStopped?: true;

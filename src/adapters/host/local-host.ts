@@ -18,7 +18,7 @@ export function openLocalShell(name: string): Shell {
   const nonce = randomBytes(12).toString("hex");
   // In its own session, so that Ctrl-C in the terminal reaches only quorate, which then finishes the running step.
   const child = spawn("sh", ["-c", shellProgram(nonce)], { detached: true, stdio: "pipe" });
-  return new Shell(child, { nonce, explain: (ending) => explainLocal(name, ending) });
+  return new Shell(child, { name, nonce, explain: (ending) => explainLocal(name, ending) });
 }
 
 function explainLocal(name: string, ending: Ending): QuorateError {

@@ -49,6 +49,8 @@ export type DataUser = Pick<ProcessFact, "pid" | "controlGroup">;
 
 /** A systemd service, with the settings that systemd has loaded. */
 export interface UnitFact {
+  /** The version that has loaded it. */
+  readonly systemd?: number | undefined;
   /** Path of the unit file. */
   readonly path: string;
   readonly dropIns: readonly string[];

@@ -27,11 +27,14 @@ const lockFailures: Partial<Record<ErrorCode, Reachable["lockFailure"]>> = {
   E_READ_ONLY: "read-only",
 };
 
+const hungMs = 180_000;
+
 export class ShellHost implements Host {
   roundTrips = 0;
   private shell: Shell | undefined;
   private lockedBy: Shell | undefined;
   private lockFailure: Reachable["lockFailure"];
+  private hungUntil: number | undefined;
   private underWay = 0;
   private isAbandoned = false;
 
@@ -164,7 +167,16 @@ export class ShellHost implements Host {
   }
 
   private connected(): Shell {
-    if (this.shell === undefined || this.shell.ended !== undefined) this.shell = this.open();
+    if (this.shell === undefined || (this.shell.ended !== undefined && !this.hasJustHung())) this.shell = this.open();
     return this.shell;
+  }
+
+  /** Every further command would wait as long, so for a while the host counts as unreachable, with that reason. */
+  private hasJustHung(): boolean {
+    if (this.shell?.ended?.code !== "E_DISK_HANGS") return false;
+    this.hungUntil ??= performance.now() + hungMs;
+    if (performance.now() < this.hungUntil) return true;
+    this.hungUntil = undefined;
+    return false;
   }
 }

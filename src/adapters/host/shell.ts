@@ -57,6 +57,8 @@ export interface Ending {
 }
 
 export interface ShellOptions {
+  /** Of the host, for messages. */
+  readonly name?: string;
   readonly nonce: string;
   readonly explain: (ending: Ending) => QuorateError | Promise<QuorateError>;
   /** sudo's password. Called only when sudo asks for it. */
@@ -246,6 +248,15 @@ export class Shell {
       else this.complete(id, { stderr });
     }
     if (this.pid === undefined) void this.answerPasswordPrompt();
+    else if (this.errors.pending.includes(`${this.options.nonce} hangs`)) this.onHungDisk();
+  }
+
+  private onHungDisk(): void {
+    const { name = "the host" } = this.options;
+    const error = new QuorateError("E_DISK_HANGS", `a command on ${name} has waited for a disk for 30 s`, {
+      where: name,
+    });
+    this.ending ??= this.finish({ reason: "closed", status: undefined }, error);
   }
 
   /** The shell reports its own beginning, and then that of each frame. No script's time is in that round trip. */
@@ -311,13 +322,13 @@ export class Shell {
     return this.ending;
   }
 
-  private async finish(how: Pick<Ending, "reason" | "status" | "cause">): Promise<void> {
+  private async finish(how: Pick<Ending, "reason" | "status" | "cause">, error?: QuorateError): Promise<void> {
     this.stopWatching();
     const facts = { ready: this.pid !== undefined, chatter: this.output.chatter, stderr: this.errors.pending.trim() };
     this.child.stdin.destroy();
     if (this.child.pid !== undefined && this.child.exitCode === null && this.child.signalCode === null)
       killGroup(this.child.pid);
-    this.ended = await this.options.explain({ ...facts, ...how });
+    this.ended = error ?? (await this.options.explain({ ...facts, ...how }));
     this.markReady();
     for (const entry of this.pending.values()) entry.reject(this.ended);
     this.pending.clear();

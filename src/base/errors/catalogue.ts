@@ -94,6 +94,7 @@ export const catalogue = define({
   E_PORT_TAKEN: { title: "another process listens on a port that a member needs", next: "stop that process or choose another port in the cluster file" },
   E_NAME_UNRESOLVED: { title: "a member's name does not resolve on the hosts", next: "add the name to DNS or to /etc/hosts on every host, or use an IP address" },
   E_NO_SPACE: { title: "too little free disk space", next: "free some space or name another directory in the cluster file" },
+  E_DISK_HANGS: { title: "a disk does not answer", next: "look for the cause with `dmesg -T` on that host; thaw a frozen file system, or bring the storage back" },
   E_READ_ONLY: { title: "a disk is read-only", next: "remount it or name another directory in the cluster file" },
   E_NOEXEC: { title: "binaries cannot be run from this disk", next: "name another `paths.binaries` in the cluster file" },
   E_NO_SYSTEMD: { title: "the host has no systemd that quorate can use", next: "use a host with systemd 239 or newer" },
@@ -140,6 +141,7 @@ export const catalogue = define({
   E_RELEASE_GIVEN: { title: "the given directory or archive contains no usable etcd", next: "give a directory with etcd and etcdctl in it, a release archive (.tar.gz) or etcd's Debian packages" },
   E_RELEASE_NOT_FOUND: { title: "no source has this etcd", next: "set `release.from` in the cluster file to a directory with etcd and etcdctl, or to a release archive; see docs/guides/downloads.md" },
   E_RELEASE_CACHE: { title: "quorate's cache of binaries cannot be used", next: "free space or correct the owner of the directory, or set QUORATE_CACHE to another one" },
+  E_VERSION_UNKNOWN: { title: "this quorate does not know the version of etcd", next: "prefer a newer quorate; this one keeps the old data, and checks the result" },
   E_VERSION_RISKY: { title: "a version with known risks", next: "prefer the newest patch of the same minor version" },
 
   ...trustCodes,

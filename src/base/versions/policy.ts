@@ -6,6 +6,7 @@ import {
   isExactVersion,
   isPrerelease,
   lineOf,
+  minorsApart,
   newestFirst,
   parseVersion,
   within,
@@ -30,6 +31,9 @@ export function judgeVersion(version: string, arch?: string): Judgement {
   const reasons = refusals.length > 0 ? refusals : applying;
   return { verdict: refusals.length > 0 ? "refused" : reasons.length > 0 ? "warn" : "ok", reasons };
 }
+
+/** Its minor version is newer than any whose files and behaviour this release knows. */
+export const isUnknownVersion = (version: string): boolean => minorsApart(newestKnownLine, version) > 0;
 
 /** @throws QuorateError E_RELEASE_VERSION or E_RELEASE_REFUSED, with the reason and its source. */
 export function requireAllowed(version: string, arch?: string): Judgement {

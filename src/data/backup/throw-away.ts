@@ -7,6 +7,7 @@ import { scratchTls } from "./scratch-tls.js";
 import { tethered } from "./tethered.js";
 import type { Member } from "../../adapters/etcd/cluster.js";
 import { openCluster } from "../../adapters/etcd/grpc-cluster.js";
+import { isUnknownVersion } from "../../base/versions/policy.js";
 import { compareVersions } from "../../base/versions/versions.js";
 import { milliseconds } from "../../base/time/monotonic.js";
 
@@ -64,12 +65,13 @@ async function startAt<T>(
   attempt: Attempt<T>,
 ): Promise<Started<T>> {
   const tls = await scratchTls(dirname(data));
+  const { size } = await stat(join(data, "member/snap/db"));
   const argv = [
     `--data-dir=${basename(data)}`,
     `--listen-peer-urls=${nowhere}`,
     `--listen-client-urls=${url}`,
     `--advertise-client-urls=${url}`,
-    `--quota-backend-bytes=${(await stat(join(data, "member/snap/db"))).size + 8 * 2 ** 30}`,
+    `--quota-backend-bytes=${size + 8 * 2 ** 30}`,
     ...throwAwayFlags(version),
     ...tls.flags,
     ...flags,
@@ -78,12 +80,15 @@ async function startAt<T>(
   const cluster = openCluster({ tls: async () => tls.material });
   const member = cluster.member(url);
   const stop = (): Promise<void> => cluster.close().finally(child.end);
-  const deadline = milliseconds() + timeoutMs;
+  // It may never do what is awaited, and a cluster without a quorum must not wait half an hour to learn that.
+  const isUnknown = isUnknownVersion(version);
+  const deadline = milliseconds() + (isUnknown ? 60_000 * (1 + size / 1e9) : timeoutMs);
+  const named = isUnknown ? `${version}, which this quorate does not know,` : version;
   try {
     for (;;) {
       const result = await attempt(member);
       if (result !== undefined) return { member, result, stop };
-      if (!child.runs() || milliseconds() > deadline) throw child.failure(`etcd ${version} did not ${purpose}`);
+      if (!child.runs() || milliseconds() > deadline) throw child.failure(`etcd ${named} did not ${purpose}`);
       await pause(20);
     }
   } catch (error) {

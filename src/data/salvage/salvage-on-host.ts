@@ -9,6 +9,7 @@ import { withBoltFile } from "../../adapters/etcd/database/bolt-file.js";
 import type { Host } from "../../adapters/host/host.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { workFolder } from "../../base/files/work-folder.js";
+import { isUnknownVersion } from "../../base/versions/policy.js";
 import type { MemberSpec } from "../../cluster-file/spec.js";
 import type { Coordination } from "../coordination/coordination.js";
 import { coordinationOfV2, v2KeysIn, v2StoreWithout } from "../coordination/old-data.js";
@@ -35,7 +36,8 @@ export interface HostSalvage {
 /** See `World.salvageOnHost`. */
 export async function salvageOnHost(job: HostSalvage): Promise<Salvaged | undefined> {
   const { host, member, order, workplace, kept, programs } = job;
-  if (order.database === undefined || order.mends === true) return undefined;
+  // On this machine, an etcd that behaves in an unknown way is given up soon.
+  if (order.database === undefined || order.mends === true || isUnknownVersion(order.version)) return undefined;
   const folder = await workFolder();
   const data = join(folder.path, "new");
   const files = new MemberFiles(host, member, kept);

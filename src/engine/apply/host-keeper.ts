@@ -115,7 +115,9 @@ async function observeClientsAgain(run: HostRun): Promise<Pick<Observation, "cli
 
 /** The host's next observation tells that it cannot be written, and the next plan goes on without it or is refused. */
 function asChange(error: unknown, plan: Plan): unknown {
-  if (!isWriteFailure(error) || !needsLockOf(plan, error.details.where ?? "")) return error;
+  if (!(error instanceof QuorateError)) return error;
+  const isInTheWay = isWriteFailure(error) && needsLockOf(plan, error.details.where ?? "");
+  if (!isInTheWay && error.code !== "E_DISK_HANGS") return error;
   return new QuorateError("E_CHANGED", `a host cannot be written any more; ${error.message}`, error.details);
 }
 

@@ -11,6 +11,7 @@ import { progressOf } from "../observe/recovery-record.js";
 import type { Plan } from "../plan/plan.js";
 import { quickStop } from "../plan/rules/restore-exchange.js";
 import type { Step } from "../steps/kinds.js";
+import type { Holds } from "./holds.js";
 import { runUnobserved, type HostStageContext } from "./perform-stage.js";
 import { withOutcome } from "./restore-member.js";
 import { withdrawRecovery } from "./withdraw-recovery.js";
@@ -24,6 +25,7 @@ export interface FailedRun {
   /** The hosts and the operator's record at the start of the run. */
   readonly observation: Observation;
   readonly formed: Formed | undefined;
+  readonly holds: Holds | undefined;
   /** Gives the plan of `restore --undo`, if there is one. */
   readonly planUndo: (() => Promise<Plan | undefined>) | undefined;
 }
@@ -92,7 +94,7 @@ function oldDataOfRecovery(run: FailedRun, context: HostStageContext): OldData |
 
 /** @returns undefined unless this run has begun a restore, and the old cluster is worth returning to */
 async function oldDataOfRestore(
-  { plan, planUndo }: FailedRun,
+  { plan, planUndo, holds }: FailedRun,
   context: HostStageContext,
 ): Promise<OldData | undefined> {
   const before = Object.values(plan.before.members);
@@ -101,8 +103,11 @@ async function oldDataOfRestore(
   const undo = mayHaveServed || before.some(({ serving }) => serving === "yes") ? await planUndo?.() : undefined;
   const asFound = (step: Step): Step =>
     step.kind === "return-data" ? { ...step, starts: startsAgain(step.member, plan, context) } : step;
-  async function putBack({ stages }: Plan): Promise<void> {
-    for (const { steps } of stages) await Promise.all(steps.map((step) => runUnobserved(asFound(step), context)));
+  async function putBack(undoing: Plan): Promise<void> {
+    for (const [index, { steps }] of undoing.stages.entries()) {
+      await holds?.before(undoing, index);
+      await Promise.all(steps.map((step) => runUnobserved(asFound(step), context)));
+    }
   }
   return undo && { mayHaveServed, putBack: () => putBack(undo) };
 }

@@ -44,13 +44,24 @@ function agreementDeviations(answers: readonly Answer[], answered: readonly stri
   return [
     ...(clusters.size > 1 ? [deviates(undefined, "one cluster", `the IDs ${[...clusters].join(", ")}`)] : []),
     ...leaderless.map(({ name }) => transient(deviates(name, "to know a leader", "none"))),
-    ...(leaderless.length === 0 && leaders.size > 1
-      ? [transient(deviates(undefined, "one leader", `the leaders ${[...leaders].join(", ")}`))]
-      : []),
+    ...(leaderless.length === 0 && leaders.size > 1 ? leaderDeviations(answers, [...leaders]) : []),
     ...(leaderless.length === 0 && leaders.size === 1 && isMissed
       ? [transient(deviates(undefined, "a leader that answers", `${leader} leads and did not answer`))]
       : []),
   ];
+}
+
+/** A member whose disk hangs stays in its term, and so names the leader of that time. */
+function leaderDeviations(answers: readonly Answer[], leaders: readonly string[]): Deviation[] {
+  const term = highest(answers.map(({ status }) => status.raftTerm));
+  const present = answers.filter(({ status }) => status.raftTerm === term);
+  const [leader, rival] = new Set(present.map(({ status }) => status.leaderId));
+  if (rival !== undefined) return [transient(deviates(undefined, "one leader", `the leaders ${leaders.join(", ")}`))];
+  return answers
+    .filter(({ status }) => status.leaderId !== leader)
+    .map(({ name, status }) =>
+      transient(deviates(name, `to follow the leader of term ${term}`, `it is still in term ${status.raftTerm}`)),
+    );
 }
 
 function lagDeviations(name: string, status: MemberStatus, answers: readonly Answer[]): Deviation[] {

@@ -17,7 +17,14 @@ import { moveFacts } from "./move-facts.js";
 import { newNodeFacts } from "./new-node.js";
 import { nodeFacts } from "./node-facts.js";
 import { tlsRefusalOf } from "./failed-request.js";
-import { reachableHost, type EndpointObservation, type Observation, servingIn, highest } from "./observation.js";
+import {
+  reachableHost,
+  type EndpointObservation,
+  type Observation,
+  servingIn,
+  highest,
+  leadsNow,
+} from "./observation.js";
 import { includesAll, joinCas } from "./trusted-cas.js";
 import { acceptedIn, readMarker } from "./member-marker.js";
 import { afterRestore, restoreFacts } from "./restore-facts.js";
@@ -289,7 +296,7 @@ export function endpointFacts(
   return {
     peer: serving === "yes" ? "yes" : "unknown",
     serving,
-    leader: status !== undefined && status.leaderId === status.memberId,
+    leader: status !== undefined && leadsNow(status, all),
     learner: status?.isLearner ?? false,
     version: status?.version ?? "",
     storage: status?.storageVersion ?? "",

@@ -13,6 +13,7 @@ const fieldsOf: Readonly<Record<HostPart, readonly (keyof Reachable)[]>> = {
     "stopEffects",
     "dataAge",
     "dataUsers",
+    "hungDisk",
     "databaseBytes",
     "listeners",
     "freePorts",

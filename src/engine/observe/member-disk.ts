@@ -20,3 +20,12 @@ export interface MemberDisk {
 
 /** By the member's name. A member whose disks were not read has no entry. */
 export type DisksByMember = Readonly<Record<string, readonly MemberDisk[] | undefined>>;
+
+/** A thread of the member's etcd has waited for it for 3 s. */
+export interface HungDisk {
+  /** As by `fsfreeze`, which programs for snapshots use. */
+  readonly isFrozen: boolean;
+  readonly file?: string | undefined;
+  /** Absent where the file is neither the WAL nor the database, or may be on either of two disks. */
+  readonly mount?: string | undefined;
+}

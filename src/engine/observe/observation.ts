@@ -84,6 +84,14 @@ export const endpointsIn = ({ members }: Endpoints, observation: Pick<Observatio
 export const servingIn = (etcd: Observation["etcd"]): (ServingEndpoint & { readonly name: string })[] =>
   Object.entries(etcd).flatMap(([name, endpoint]) => (endpoint.state === "serving" ? [{ name, ...endpoint }] : []));
 
+/** A leader whose disk hangs never learns that the others have elected a new one, so only the newest term counts. */
+export function leadsNow(own: ServingEndpoint["status"], etcd: Observation["etcd"]): boolean {
+  const claims = ({ leaderId, memberId }: typeof own): boolean => leaderId === memberId;
+  const isSuccessor = ({ status }: ServingEndpoint): boolean =>
+    claims(status) && status.clusterId === own.clusterId && status.raftTerm > own.raftTerm;
+  return claims(own) && !servingIn(etcd).some(isSuccessor);
+}
+
 /** The highest of several Raft indexes; 0 when there is none. */
 export const highest = (indexes: readonly bigint[]): bigint =>
   indexes.reduce((most, one) => (one > most ? one : most), 0n);

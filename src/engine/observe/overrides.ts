@@ -60,14 +60,14 @@ export interface WantedUnit {
 export const hidden = "[redacted]";
 
 export function overridesOf(member: MemberSpec, host: Reachable, unit: WantedUnit): Overrides {
-  const { ownStart } = host;
+  const { ownStart, systemd } = host;
   if (ownStart === undefined) return { next: [], commandFrom: undefined, running: [], changesAtRestart: false };
   const dropIns = ownStart.dropIns.filter(({ path }) => unit.setAside?.includes(path) !== true);
   const texts = dropIns.map(({ text }) => text.reveal());
   const textOf = (path: string): string | undefined => ownStart.environmentFiles[path]?.reveal();
   const wanted = settingsInText(unit.text);
   const layers = texts.map((_, index) =>
-    settingsOfUnit({ name: member.unit, text: unit.text, dropIns: texts.slice(0, index + 1), textOf }),
+    settingsOfUnit({ name: member.unit, text: unit.text, dropIns: texts.slice(0, index + 1), textOf, systemd }),
   );
   const sections = texts.map((text) => serviceSection([text]));
   const command = sections.findLastIndex((section) => section["ExecStart"] !== undefined);

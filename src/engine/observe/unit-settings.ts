@@ -2,6 +2,7 @@
 import { posix } from "node:path";
 import {
   environmentFilesOf,
+  onSystemd,
   serviceSection,
   specifiersOf,
   splitWords,
@@ -26,6 +27,7 @@ export interface UnitFiles {
   readonly dropIns: readonly string[];
   /** Text of an environment file of a drop-in; undefined when it is not known. */
   readonly textOf: (path: string) => string | undefined;
+  readonly systemd?: number | undefined;
 }
 
 /** The value of a bootstrap flag that comes from quorate's own file, whose content depends on the member list. */
@@ -48,11 +50,11 @@ export const isOfCommand = (name: string): boolean => name === "program" || name
 /** Only etcd's own arguments can be read as flags. A script in its place may pass on any. */
 export const startsEtcd = (settings: UnitSettings): boolean => posix.basename(settings["program"] ?? "") === "etcd";
 
-export function settingsOfUnit({ name, text, dropIns, textOf }: UnitFiles): UnitSettings {
+export function settingsOfUnit({ name, text, dropIns, textOf, systemd }: UnitFiles): UnitSettings {
   const own = serviceSection([text]);
-  const section = serviceSection([text, ...dropIns], specifiersOf(name));
+  const section = onSystemd(serviceSection([text, ...dropIns], specifiersOf(name)), systemd);
   const ownFiles = environmentFilesOf(own);
-  const command = commandOf(section, (path) => (ownFiles.includes(path) ? ownText(path) : textOf(path)));
+  const command = commandOf(section, (path) => (ownFiles.includes(path) ? ownText(path) : textOf(path)), systemd);
   const settings: Record<string, string> = { ...settingsOfCommand(command), ...variablesOf(command) };
   for (const directive of directives) {
     const value = section[directive]?.at(-1);
@@ -96,13 +98,17 @@ export function lastingCommand(settings: UnitSettings): UnitSettings {
   return { ...Object.fromEntries(lasting), ...(gates.length > 0 && { "--feature-gates": gates.toSorted().join(",") }) };
 }
 
-/** systemd applies UnsetEnvironment= last. An empty variable has the same effect on etcd and on the command line. */
-function commandOf(section: ServiceSection, textOf: UnitFiles["textOf"]): Command {
+/**
+ * systemd applies UnsetEnvironment= last; from 262 on, even after it has put the variables into the command line. An
+ * empty variable has the same effect as none.
+ */
+function commandOf(section: ServiceSection, textOf: UnitFiles["textOf"], systemd = Infinity): Command {
   const names = (section["UnsetEnvironment"] ?? []).flatMap(splitWords).filter((word) => !word.includes("="));
   const emptied = names.map((name) => `${name}=`).join("\n");
   const last = "/\0";
   const withLast = { ...section, EnvironmentFile: [...(section["EnvironmentFile"] ?? []), last] };
-  return startedBy(withLast, (path) => (path === last ? emptied : textOf(path)));
+  const started = startedBy(withLast, (path) => (path === last ? emptied : textOf(path)));
+  return systemd < 262 ? started : { ...started, arguments: startedBy(section, textOf).arguments };
 }
 
 export function settingsOfCommand(command: Command): UnitSettings {

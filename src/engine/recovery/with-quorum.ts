@@ -9,6 +9,7 @@ import { adviceFor, platformKeeps } from "../../platforms/of-cluster.js";
 import { describeDamage } from "../copies/copy.js";
 import { judgeCopies } from "../copies/judge-copies.js";
 import { factsAbout } from "../observe/facts.js";
+import { hungDisksIn } from "../observe/hung-disk.js";
 import { isVoter, quorumOf } from "../observe/quorum.js";
 import { triage, type Triage } from "../triage/triage.js";
 import { stoppedMembers, unclear, type Diagnosis } from "./diagnosis.js";
@@ -23,7 +24,10 @@ export function withQuorum(situation: Situation, survivors: readonly Survivor[],
   const silent = voters.filter(([, { serving }]) => serving !== "yes").map(([name]) => name);
   if (voters.length - silent.length < quorumOf(voters.length)) {
     const message = `a member has a leader, so the cluster works, although ${silent.join(", ")} cannot be reached from here`;
-    return unclear(found, { code: "E_QUORUM_ALIVE", member: undefined, message, passing: true });
+    const objection = { code: "E_QUORUM_ALIVE", member: undefined, message } as const;
+    if (hungDisksIn(situation.spec, situation.observation).length > 0)
+      return unclear("Too few voters serve.", objection);
+    return unclear(found, { ...objection, passing: true });
   }
   if (split)
     return unclear(found, {

@@ -1,7 +1,14 @@
 /** The answers of one member as its state. */
 import { EtcdError } from "../../adapters/etcd/cluster.js";
 import { quotaOf } from "../../engine/observe/database.js";
-import { highest, lagOf, servingIn, type ServingEndpoint } from "../../engine/observe/observation.js";
+import {
+  highest,
+  leadsNow,
+  lagOf,
+  servingIn,
+  type Observation,
+  type ServingEndpoint,
+} from "../../engine/observe/observation.js";
 import { nameOfId } from "../../engine/diagnosis/verdict/alarms.js";
 import type { Answers } from "../../engine/diagnosis/evidence/of-observation.js";
 import type { MemberVerdict } from "../../engine/observe/verdict.js";
@@ -34,7 +41,7 @@ export function memberState(
     why,
     healthy: state === "healthy",
     ...(state === "read-only" && { readOnly: true }),
-    role: roleOf(endpoint),
+    role: roleOf(endpoint, observation),
     follows: leaderId === "0" ? undefined : nameOfId(spec, observation, leaderId),
     versionVerdict: verdictOn(version),
     latencyMs: read instanceof EtcdError ? undefined : read && Math.round(read.tookMilliseconds * 100) / 100,
@@ -48,10 +55,10 @@ export function memberState(
 }
 
 /** Behind a proxy, each status may be another member's. */
-function roleOf({ status, isProxy }: ServingEndpoint): MemberState["role"] {
+function roleOf({ status, isProxy }: ServingEndpoint, { etcd }: Observation): MemberState["role"] {
   if (isProxy === true) return "unknown";
   if (status.isLearner) return "learner";
-  return status.leaderId === status.memberId ? "leader" : "follower";
+  return leadsNow(status, etcd) ? "leader" : "follower";
 }
 
 /** Remembered, since judging a version costs more than the rest of a member's state. */

@@ -45,6 +45,8 @@ export interface ClientUnit {
   readonly files: readonly HostText[];
   /** In systemd's order, with patterns expanded. One that does not exist has no text. */
   readonly environmentTexts: readonly HostText[];
+  /** The version that reads them. */
+  readonly systemd?: number | undefined;
   /** The files have changed since systemd has loaded them, so they do not show the next start. */
   readonly needsReload: boolean;
   readonly user: string;

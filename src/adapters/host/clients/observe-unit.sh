@@ -11,6 +11,7 @@
 . ../places/static-pod/pods.sh
 . ../places/static-pod/readyz.sh
 . ../places/systemd/dependents.sh
+. ../places/systemd/needs-reload.sh
 . ./process.sh
 . ./unit-files.sh
 
@@ -26,7 +27,8 @@ properties=Id,LoadState,ActiveState,SubState,Job,MainPID,InvocationID,NRestarts,
 properties=$properties,User,Group,SupplementaryGroups,$dependent_properties
 shown=$(systemctl show --property="$properties" -- "$unit") || fail "systemd does not show $unit"
 section unit
-printf '%s\n' "$shown"
+print_with_own_reload "$unit" "$shown"
+systemctl show --property=Version
 
 # shown_value PROPERTY
 shown_value() {

@@ -61,6 +61,7 @@ function unitIn(sections: Sections, client: ListedClient): ClientProcess {
   const unit: ClientUnit = {
     files: textsIn(sections, "unit-file"),
     environmentTexts: textsIn(sections, "environment-file"),
+    systemd: Number(/\d+/.exec(fields["Version"] ?? "")?.[0]) || undefined,
     needsReload: fields["NeedDaemonReload"] === "yes",
     user: fields["User"] || "root",
     closedDirectory: sections.all("closed")[0]?.words.join(" "),

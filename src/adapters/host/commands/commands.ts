@@ -180,6 +180,8 @@ function commandFor(
     case "disable":
     case "start":
     case "stop":
+    case "hold":
+    case "release":
     case "try-stop":
     case "revive":
     case "stop-control-plane":

@@ -18,6 +18,8 @@ type SupervisorAction = ActionOf<
   | "disable"
   | "start"
   | "stop"
+  | "hold"
+  | "release"
   | "try-stop"
   | "revive"
   | "forget-starts"
@@ -48,6 +50,10 @@ export function supervisorCommand(
       return commandOf(controls.start(action, context));
     case "stop":
       return commandOf(controls.stop(action, context));
+    case "hold":
+      return commandOf(controls.hold?.(action));
+    case "release":
+      return commandOf(controls.release?.(action));
     case "try-stop":
       return commandOf(controls.tryStop?.(action));
     case "revive":

@@ -6,7 +6,9 @@ import { QuorateError } from "../../../base/errors/errors.js";
 import type { HostQuestion, ProcessFact, Reachable, UnitFact } from "../host.js";
 import { quote, quoteAccount, quotePath } from "../quote.js";
 import { shellScript } from "../shell-script.js";
+import { isHold } from "../places/systemd/hold.js";
 import { fieldsOf, Sections, type Section } from "./observe-sections.js";
+import { systemdIn } from "./observe-systemd.js";
 
 /** @throws QuorateError E_HOST_VALUE when `program` is not the name of a program */
 export function processesScript({ program }: HostQuestion): string[] {
@@ -64,7 +66,7 @@ export function unitsOf(sections: Sections): Record<string, UnitFact> {
       const name = value("Id").replace(/\.service$/, "");
       const loaded = value("LoadState");
       if (name === "" || loaded === "" || loaded === "not-found") return [];
-      return [[name, unitFact(value)]];
+      return [[name, { ...unitFact(value), systemd: systemdIn(sections) }]];
     }),
   );
 }
@@ -75,7 +77,7 @@ function unitFact(value: (key: string) => string): UnitFact {
     path: value("FragmentPath"),
     dropIns: value("DropInPaths")
       .split(" ")
-      .filter((path) => path.startsWith("/")),
+      .filter((path) => path.startsWith("/") && !isHold(path)),
     enabled: /^(enabled|enabled-runtime|static|generated|indirect|alias)$/.test(value("UnitFileState")),
     user: value("User") === "" ? "root" : value("User"),
     group: value("Group"),

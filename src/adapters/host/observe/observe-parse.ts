@@ -11,6 +11,8 @@ import { addressesOf, listenersOf } from "./observe-network.js";
 import { besideDataIn } from "./observe-notes.js";
 import { diskPaths, statPaths } from "./observe-script.js";
 import { fieldsOf, Sections, sectionsOf } from "./observe-sections.js";
+import { hungDiskIn } from "./observe-hung-disk.js";
+import { systemdIn } from "./observe-systemd.js";
 import { binaryVersionIn, processesIn, unitsOf } from "./observe-other-etcds.js";
 import { supervisorOf } from "../places/supervisors.js";
 
@@ -43,7 +45,6 @@ export function parseObservation(
       found: output.subarray(0, 200).toString("utf8"),
     });
   }
-  const systemd = Number.parseInt((system["systemd"] ?? "").replace(/^systemd /, ""), 10);
   const statLines = [...sections.lines("stats"), ...sections.lines("followed")];
   const stats = statsOf(statLines, sections.perPath("link", statPaths(question)));
   const [born = ""] = sections.lines("born");
@@ -54,7 +55,7 @@ export function parseObservation(
     reach: "reachable",
     arch: architectures[arch] ?? arch,
     machineId: (system["machine"] ?? "") === "" ? "" : `${system["machine"]} ${system["boot"] ?? ""}`,
-    systemd: Number.isSafeInteger(systemd) ? systemd : undefined,
+    systemd: systemdIn(sections),
     root: system["uid"] === "0",
     openssl: system["openssl"] === "yes",
     ...(system["logs-input"] === "yes" && { logsInput: true }),
@@ -80,6 +81,7 @@ export function parseObservation(
     ...(question.noteDirectories && { besideData: besideDataIn(sections, question.noteDirectories) }),
     ...(question.contents && { contents: contentsIn(sections, question.contents.paths) }),
     ...claimsIn(sections),
+    ...hungDiskIn(sections),
     listeners,
     ...(sections.has("listeners") && freePorts.length > 0 && { freePorts }),
     lock: sections.has("lock") ? parseHolder(sections.text("lock") ?? "") : undefined,

@@ -44,7 +44,7 @@ export function observeScript(question: HostQuestion, nonce: string): string {
     ...of("process", part("linked-folders", [quoteProtectedFolders(), ...places.map(quotePath)])),
     ...ofWhole(part("disks", [quoteAccount(user), ...diskPaths(question).map(quotePath)])),
     ...of("process", ...supervisorOf(question).observationScripts(question).map(textOfCall)),
-    ...of("process", textOfCall(dataUsersScript(question))),
+    ...of("process", textOfCall(dataUsersScript(question)), part("hung-disk", [])),
     ...of("data", part("data", [quotePath(data), quotePath(walFolder(question)), Number(wal !== undefined)])),
     ...(question.program === undefined ? [] : [part("data-ids", [quotePath(data)])]),
     ...(question.noteDirectories === undefined

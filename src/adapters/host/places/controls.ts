@@ -38,6 +38,9 @@ export interface Controls {
   disable(action: ActionOf<"disable">, context: ControlContext): Control | undefined;
   start(action: ActionOf<"start">, context: ControlContext): Control;
   stop(action: ActionOf<"stop">, context: ControlContext): Control;
+  /** Both are absent where a stop lasts by itself. */
+  hold?(action: ActionOf<"hold">): Control;
+  release?(action: ActionOf<"release">): Control;
   /** Absent where nothing but quorate decides whether the member stops and starts. */
   tryStop?(action: ActionOf<"try-stop">): Control;
   /** Absent where the supervisor always does that by itself. */

@@ -15,7 +15,8 @@
 # Arguments: NONCE
 # Output: `NONCE ready PID`, with "gzip" where that works, and for each frame the script's output and
 #   `\nNONCE ID STATUS\n`, where STATUS is its exit code or "skip". On standard error `NONCE 0`, and for each frame
-#   `NONCE 0` at once, which measures the round trip, then the script's errors and `NONCE ID`
+#   `NONCE 0` at once, which measures the round trip, then the script's errors and `NONCE ID`; `NONCE hangs` if a
+#   disk keeps a script from ending
 # Exit codes: 0 the input has ended; 1 a script was cut short
 
 nonce=$1
@@ -43,6 +44,11 @@ echo "$nonce 0" >&2
 echo "$nonce ready $$ $gzip_word"
 
 . ./lib/read-payload.sh
+. ./lib/watch-disks.sh
+
+disk_watcher=
+[ -r /proc/self/stat ] && disk_watcher=$(watch_disks "$nonce" &)
+trap "end_watch 2>/dev/null" EXIT
 
 run_on_input() {
   (eval "$frame_script")

@@ -35,6 +35,7 @@ export function openSshShell(name: string, target: SshTarget, options: SshOption
   const running = inPlainLocale(options);
   const { child, completeEnding } = openSshSession(target, options, remoteCommand(nonce, target.become, enter));
   return new Shell(child, {
+    name,
     nonce,
     links: { up: new Link(), down: new Link() },
     password: options.sudoPassword,

@@ -32,6 +32,7 @@ function openShellHere(name: string, { become }: SshTarget, options: SshOptions)
   // In its own session, so that Ctrl-C reaches only quorate. The current directory may be data that is moved.
   const child = spawn("sh", ["-c", remoteCommand(nonce, become)], { detached: true, stdio: "pipe", cwd: "/" });
   return new Shell(child, {
+    name,
     nonce,
     password: options.sudoPassword,
     waitForReady: become === "sudo-password",

@@ -1,4 +1,5 @@
 /** What a member's host shows. Types only. Rates are from two readings, `intervalMs` apart. */
+import type { HungDisk } from "../../observe/member-disk.js";
 
 export type HostEvidence = ReachedHost | { readonly state: "unreachable"; readonly why: string };
 
@@ -26,6 +27,7 @@ export interface ReachedHost {
   readonly disk?: DiskEvidence | undefined;
   /** That of the write-ahead log, where it is another. */
   readonly walDisk?: DiskEvidence | undefined;
+  readonly hungDisk?: HungDisk | undefined;
   /** TCP ports of the member at which something listens, each with its process where that is known. */
   readonly listeners?: readonly ListenerEvidence[];
   /** Those of its ports that were looked at, and at which nothing listens. */
@@ -69,6 +71,8 @@ export interface SupervisorEvidence {
   readonly unit?: string | undefined;
   /** The member has no pod, since its StatefulSet waits for the pods before it. */
   readonly isHeldBack?: boolean | undefined;
+  /** The drop-in by which a repair keeps the unit from starting. */
+  readonly hold?: string | undefined;
   /** With whom a unit starts etcd itself: USER or USER:GROUP. */
   readonly user?: string | undefined;
   readonly state: "stopped" | "starting" | "running" | "failed" | "unknown";

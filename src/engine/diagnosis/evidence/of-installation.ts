@@ -6,6 +6,7 @@ import { syntaxErrorIn } from "../../../base/files/yaml.js";
 import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
 import { placeOf } from "../../../cluster-file/target.js";
 import { showsNoStart } from "../../observe/new-member.js";
+import { hungDiskOf } from "../../observe/hung-disk.js";
 import { runsNoProcess } from "../../observe/observation.js";
 import { presentData } from "../../observe/present-data.js";
 import { dataFolders, trustPaths } from "../../observe/question.js";
@@ -80,10 +81,11 @@ function hostOf(spec: Spec, member: MemberSpec, host: Reachable): ReachedHost {
     state: "reached",
     ...(disk !== undefined && { disk: diskOf(disk, undefined) }),
     ...(walDisk !== undefined && walDisk.mount !== disk?.mount && { walDisk: diskOf(walDisk, undefined) }),
+    hungDisk: hungDiskOf(host, member.paths),
     clockSkewMs: host.clockSkew,
     // An observation does not tell a process that runs from one that is paused.
     process: { state: runsNoProcess(host) ? "absent" : "unknown" },
-    supervisor: { kind: restarters[placeOf(spec, member).kind], state: service.state, log: [] },
+    supervisor: { kind: restarters[placeOf(spec, member).kind], state: service.state, hold: service.hold, log: [] },
     listeners: listeners.map(({ port, pid, command }) => ({
       port,
       ...(pid !== undefined && { pid }),

@@ -26,6 +26,7 @@ import {
   type Sighting,
 } from "./of-observed.js";
 import { freeSpace, mendAlike, unwritableDisk, waysAround } from "./space/sick-disks.js";
+import { heldByRepair } from "./held-by-repair.js";
 import { stoppedOnRequest } from "./stopped-on-request.js";
 import { unfinishedMove } from "./unfinished-move.js";
 
@@ -226,6 +227,7 @@ export const hostJudges: readonly Judge[] = [
   unfinished("restore", "restore", "continue it with `quorate restore`, or undo it"),
   unfinished("recovery", "recover", "continue it with `quorate recover`"),
   unfinishedMove,
+  heldByRepair,
   processFailed,
   stoppedOnRequest,
   notRunning,

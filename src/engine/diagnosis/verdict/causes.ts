@@ -10,6 +10,7 @@ import { findingsIn, isOutage, withoutConsequences } from "../rank.js";
 
 /** Why members cannot be asked, or cannot reach each other. */
 const ofConnections = [
+  "disk-hangs",
   "no-client-certificate",
   "ssh-login",
   "ca-expired",

@@ -128,7 +128,8 @@ function environmentFileEdits(given: ClientTexts): string[] {
   const { client, texts } = given;
   const position = texts.environmentFiles.findLastIndex(({ path }) => path === client.paths.settings);
   const ours = connectionVariables(given);
-  const overrides = ({ text }: HostText): boolean => ours.some((name) => name in environmentFileOf(text));
+  const overrides = ({ text }: HostText): boolean =>
+    ours.some((name) => name in environmentFileOf(text, texts.systemd));
   if (position >= 0 && !texts.environmentFiles.slice(position + 1).some(overrides)) return [];
   const file = lastWith(texts.files, /^\s*(?:EnvironmentFile|ExecStart)\s*=/m);
   return [inFile(file, `add this line at the end of [Service]: EnvironmentFile=${client.paths.settings}`)];

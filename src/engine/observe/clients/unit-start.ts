@@ -2,6 +2,7 @@
 import { posix } from "node:path";
 import type { ClientUnit, HostText } from "../../../adapters/host/host.js";
 import {
+  onSystemd,
   serviceSection,
   specifiersOf,
   startedBy,
@@ -21,20 +22,26 @@ export interface UnitTexts {
   readonly files: readonly HostText[];
   readonly environmentFiles: readonly HostText[];
   readonly scripts: readonly HostText[];
+  readonly systemd?: number | undefined;
 }
 
-export const textsOfUnit = ({ files, environmentTexts }: ClientUnit, scripts: readonly HostText[]): UnitTexts => ({
+export const textsOfUnit = (
+  { files, environmentTexts, systemd }: ClientUnit,
+  scripts: readonly HostText[],
+): UnitTexts => ({
   files,
   environmentFiles: environmentTexts,
   scripts,
+  systemd,
 });
 
 const hooks = ["ExecStartPre", "ExecStartPost", "ExecStop", "ExecStopPost"];
 
-function sectionOf({ unit = "" }: ListedClient, { files, environmentFiles }: UnitTexts): ServiceSection {
+function sectionOf({ unit = "" }: ListedClient, { files, environmentFiles, systemd }: UnitTexts): ServiceSection {
   const texts = files.map(({ text }) => text);
+  const section = onSystemd(serviceSection(texts, specifiersOf(unit)), systemd);
   // systemd has expanded the patterns and specifiers in these paths.
-  return { ...serviceSection(texts, specifiersOf(unit)), EnvironmentFile: environmentFiles.map(({ path }) => path) };
+  return { ...section, EnvironmentFile: environmentFiles.map(({ path }) => path) };
 }
 
 function commandsOf(client: ListedClient, texts: UnitTexts, directives: readonly string[]): Command[] {

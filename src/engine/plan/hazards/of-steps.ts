@@ -2,6 +2,7 @@
 import type { HazardContext } from "../hazards.js";
 import type { Plan, Problem } from "../plan.js";
 import { firstLogHazards } from "./first-log.js";
+import { hungDiskHazards } from "./hung-disks.js";
 import { loggedInputHazards } from "./logged-input.js";
 import { releaseHazards } from "./machine.js";
 import { moveHazards } from "./move-target.js";
@@ -9,6 +10,7 @@ import { unmetNeeds } from "./needs.js";
 import { reconfigHazards } from "./reconfig.js";
 import { startScriptHazards } from "./start-scripts.js";
 import { stopHazards } from "./stop-effects.js";
+import { unknownVersionHazards } from "./unknown-version.js";
 import { unreadMetricsHazards } from "./unseen.js";
 
 const checks = [
@@ -16,11 +18,13 @@ const checks = [
   unmetNeeds,
   loggedInputHazards,
   stopHazards,
+  hungDiskHazards,
   firstLogHazards,
   moveHazards,
   unreadMetricsHazards,
   reconfigHazards,
   startScriptHazards,
+  unknownVersionHazards,
 ];
 
 export const hazardsOfSteps = (context: HazardContext, plan: Plan): Problem[] =>

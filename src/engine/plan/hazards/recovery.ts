@@ -9,6 +9,7 @@ import type { Diagnosis, Objection } from "../../recovery/diagnosis.js";
 import { settingsHazards } from "../etcd-settings.js";
 import type { HazardCheck, HazardContext } from "../hazards.js";
 import { refuse, type Plan, type Problem } from "../plan.js";
+import { hungDiskRefusals } from "./hung-disks.js";
 import { machineHazards } from "./machine.js";
 import { networkHazards } from "./network.js";
 import { closedHazards, ownerHazards, placeHazards, unitHazards } from "./places.js";
@@ -35,6 +36,9 @@ export const diagnosisHazards: HazardCheck = (context) => hazardsOfDiagnosis(con
 export function hazardsOfDiagnosis(context: HazardContext, beforeStarts: readonly HazardCheck[]): Problem[] {
   const { spec, request, observation, facts } = context;
   const { objections = [], record, choice, isSupposed } = request.diagnosis ?? {};
+  // A member whose disk hangs still names the leader that it last knew, and looks as if it could vote.
+  const hung = objections.some(({ code }) => code === "E_QUORUM_ALIVE") ? hungDiskRefusals(spec, observation) : [];
+  if (hung.length > 0) return hung;
   const ofAccess = accessHazards(context);
   const refusals = objections
     .filter(({ code, member }) => !ofAccess.some((problem) => problem.code === code && problem.member === member))

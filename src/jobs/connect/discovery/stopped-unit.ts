@@ -1,5 +1,5 @@
 /** What systemd would make of a unit's files and specifiers. Pure. */
-import { serviceSection } from "../../../adapters/host/places/systemd/unit-file.js";
+import { onSystemd, serviceSection } from "../../../adapters/host/places/systemd/unit-file.js";
 import type { Supervisor } from "./discovered-member.js";
 
 /** The files that have the values of `%m` and `%H` (systemd.unit(5), "Specifiers"). */
@@ -30,5 +30,5 @@ export function sectionOf(
   const [prefix = name, instance = ""] = name.split("@");
   const ofUnit = { p: prefix, i: instance, N: name, n: `${name}.service` };
   const ofHost = { t: "/run", S: "/var/lib", E: "/etc", ...hostSpecifiers(texts) };
-  return serviceSection(present, { ...ofUnit, ...ofHost });
+  return onSystemd(serviceSection(present, { ...ofUnit, ...ofHost }), unit.fact.systemd);
 }

@@ -10,6 +10,7 @@ import type {
   ReachedHost,
 } from "../../../engine/diagnosis/evidence/host-evidence.js";
 import { diskOf, limitsOf, loadOf, processOf, type Samples } from "../../../engine/diagnosis/evidence/host-rates.js";
+import { hungDiskOf } from "../../../engine/observe/hung-disk.js";
 import type { Peer } from "../../../engine/observe/peer-routes.js";
 import type { Answers, ExaminedHost, HostSubject } from "./host-subject.js";
 import { logsSince, logWindow, type LogWindow } from "./log-window.js";
@@ -85,12 +86,13 @@ function reachedHostOf(subject: HostSubject, { logs, first, second, routes }: An
     bootedAt: first?.bootedAt,
     ...(samples && loadOf(samples)),
     process: pid === undefined || samples === undefined ? unsampled : processOf(pid, samples),
-    supervisor: supervisor && { ...supervisor, log: logs?.supervisor ?? [] },
+    supervisor: supervisor && { ...supervisor, hold: observed.service.hold, log: logs?.supervisor ?? [] },
     kernelLog: logs?.kernel,
     ...(logs?.denials !== undefined && { denials: logs.denials }),
     limits: (samples && limitsOf(samples)) ?? subject.limits ?? limitsOfUnit(supervisor?.unit, logs?.memoryLimitBytes),
     disk: disk && diskOf(disk, samples),
     walDisk: walDisk === undefined || walDisk.mount === disk?.mount ? undefined : diskOf(walDisk, samples),
+    hungDisk: hungDiskOf(observed, subject.place?.paths),
     listeners: listenersOf(observed),
     freePorts: observed.freePorts,
     changes: changesOf(subject, first?.changes),

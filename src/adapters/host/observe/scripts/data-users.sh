@@ -21,8 +21,12 @@ member_has_database() {
   [ -n "${member_pid-}" ] && has_database "$member_pid"
 }
 
+# For hung-disk.sh.
+etcd_pids=${member_pid-}
+
 # etcd locks its database: while the member's process has it, no other etcd works on it.
 if [ -f "$database" ] && ! member_has_database; then
+  etcd_pids=
   section database
   stat -L -c %s -- "$database" 2>/dev/null
   for process in /proc/[0-9]*; do
@@ -33,6 +37,7 @@ if [ -f "$database" ] && ! member_has_database; then
       etcd*) ;;
       *) continue ;;
     esac
+    etcd_pids="$etcd_pids ${process#/proc/}"
     has_database "${process#/proc/}" || continue
     section data-user "${process#/proc/}"
     cat "$process/cgroup" 2>/dev/null

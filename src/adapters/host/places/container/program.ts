@@ -54,5 +54,5 @@ export function openShellBy(
   const child = spawn(program, args, { detached: true, stdio: "pipe", env });
   const explain = (ending: Ending): QuorateError =>
     ending.ready ? lostShell(name, ending) : failure(ending.stderr || ending.reason);
-  return new Shell(child, { nonce, explain });
+  return new Shell(child, { name, nonce, explain });
 }

@@ -1,9 +1,10 @@
-/** The scripts that stop and start somebody else's unit. Nothing else is done to it. */
+/** The scripts that stop and start somebody else's unit, and hold it during a repair. Its files stay as they are. */
 import { quote, quoteUnit } from "../../quote.js";
 import { timeoutAfter, type Controls } from "../controls.js";
-import { controls as ofUnit, dependentsFile, dependentsSeconds, revive } from "../systemd/controls.js";
+import { controls as ofUnit, dependentsFile, dependentsSeconds, holding, revive } from "../systemd/controls.js";
 
 export const controls: Controls = {
+  ...holding,
   arrange: (actions) => actions,
   reload: () => undefined,
   enable: () => undefined,

@@ -18,7 +18,18 @@ export const revive = ({ unit, dependents = [] }: ActionOf<"revive">): Control =
   args: [quoteUnit(unit), ...dependents.map(quote)],
 });
 
+export const holding: Pick<Controls, "hold" | "release"> = {
+  hold: ({ unit, isStopped }) => ({
+    intent: `keep ${unit} from starting`,
+    file: `${folder}/hold.sh`,
+    args: [quoteUnit(unit), Number(isStopped)],
+    timeoutMs: timeoutAfter(20),
+  }),
+  release: ({ unit }) => ({ intent: `let ${unit} start again`, file: `${folder}/release.sh`, args: [quoteUnit(unit)] }),
+};
+
 export const controls: Controls = {
+  ...holding,
   arrange: reloadLast,
   reload: () => ({ intent: "reload systemd's unit files", file: `${folder}/reload.sh`, args: [] }),
   enable: ({ unit }, context) => ({

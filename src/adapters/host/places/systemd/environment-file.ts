@@ -10,13 +10,15 @@ export const isCutOff = (text: string): boolean => Buffer.byteLength(text) >= mo
 const quoted = String.raw`(?:'[^']*'?|"(?:[^"\\]|\\[^])*"?)[ \t]*`;
 /** A bare CR ends a line too, unless a backslash is before it. */
 const restOfLine = String.raw`(?:[^\\\r\n]|\\[^])*`;
-const entry = new RegExp(
-  String.raw`[#;]${restOfLine}|([^ \t\r\n][^=\r\n]*)(?:=[ \t]*((?:${quoted})*)(${restOfLine}))?`,
-  "g",
-);
+const assignment = String.raw`([^ \t\r\n][^=\r\n]*)(?:=[ \t]*((?:${quoted})*)(${restOfLine}))?`;
+const newerEntry = new RegExp(String.raw`[#;][^\r\n]*|${assignment}`, "g");
+/** Before systemd 254, a backslash also continues a comment. */
+const olderEntry = new RegExp(`[#;]${restOfLine}|${assignment}`, "g");
 
-export function environmentFileOf(text: string): Record<string, string> {
+/** @param systemd the version that reads it; by default the newest */
+export function environmentFileOf(text: string, systemd = Infinity): Record<string, string> {
   const variables: Record<string, string> = {};
+  const entry = systemd < 254 ? olderEntry : newerEntry;
   for (const [, written = "", inQuotes, rest = ""] of text.matchAll(entry)) {
     const name = written.trimEnd();
     if (inQuotes !== undefined && /^[A-Za-z_]\w*$/.test(name)) variables[name] = unquoted(inQuotes) + unescaped(rest);

@@ -4,8 +4,9 @@
  */
 import type { EtcdStart, HostQuestion, Reachable } from "../../host.js";
 import { fieldsOf, type Sections } from "../../observe/observe-sections.js";
+import { systemdIn } from "../../observe/observe-systemd.js";
 import { isCutOff } from "./environment-file.js";
-import { environmentFilesOf, serviceSection, specifiersOf, startedBy } from "./unit-file.js";
+import { environmentFilesOf, onSystemd, serviceSection, specifiersOf, startedBy } from "./unit-file.js";
 
 export function foreignStartIn(sections: Sections, { service }: HostQuestion): Pick<Reachable, "foreignStart"> {
   const running = sections.has("start-own") ? undefined : runningStart(sections);
@@ -29,7 +30,7 @@ export function runningStart(sections: Sections): EtcdStart | undefined {
 function nextStart(sections: Sections, unit: string): EtcdStart | undefined {
   const units = sections.all("start-unit").map(({ body }) => body.toString("utf8"));
   const files = new Map(sections.all("start-file").map(({ words, body }) => [words.join(" "), body.toString("utf8")]));
-  const section = serviceSection(units, specifiersOf(unit));
+  const section = onSystemd(serviceSection(units, specifiersOf(unit)), systemdIn(sections));
   if (environmentFilesOf(section).some((path) => /[*?[% ]/.test(path))) return undefined;
   if (environmentFilesOf(section).some((path) => isCutOff(files.get(path) ?? ""))) return undefined;
   const started = startedBy(section, (path) => files.get(path));

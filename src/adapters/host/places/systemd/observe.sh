@@ -15,6 +15,7 @@
 . ./drop-ins.sh
 . ./foreign-start.sh
 . ./journal.sh
+. ./needs-reload.sh
 
 unit=$1
 unit_path=$2
@@ -38,7 +39,7 @@ if [ -d /run/systemd/system ]; then
   properties=$properties,ExecMainStatus,Result,DropInPaths,ConditionResult,WatchdogUSec,$dependent_properties
   unit_state=$(systemctl show --property="$properties" -- "$unit")
   section unit
-  echo "$unit_state"
+  print_with_own_reload "$unit" "$unit_state"
   if names_dependents "$unit_state"; then
     section dependents
     print_dependents "$unit" 2>/dev/null

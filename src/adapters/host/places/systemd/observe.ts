@@ -7,6 +7,7 @@ import { quotePath, quoteUnit } from "../../quote.js";
 import type { ScriptCall } from "../controls.js";
 import type { SupervisorFacts } from "../supervisor.js";
 import { foreignStartIn } from "./foreign-start.js";
+import { holdIn, isHold } from "./hold.js";
 import { ownStartIn } from "./own-start.js";
 
 /** Static pods are observed too, since one may compete with the unit. */
@@ -57,12 +58,14 @@ function secondsIn(span: string): number {
 function serviceIn(sections: Sections): ServiceFact {
   const unit = fieldsOf(sections.lines("unit"), "=");
   const restarts = Number.parseInt(unit["NRestarts"] ?? "0", 10);
-  const dropIns = (unit["DropInPaths"] ?? "").split(" ").filter((path) => path !== "");
+  const dropIns = (unit["DropInPaths"] ?? "").split(" ").filter((path) => path !== "" && !isHold(path));
+  const hold = holdIn(sections);
   return {
     installed: unit["LoadState"] !== undefined && unit["LoadState"] !== "not-found",
     enabled: unit["UnitFileState"] === "enabled" || unit["UnitFileState"] === "enabled-runtime",
     needsReload: unit["NeedDaemonReload"] === "yes",
     ...(dropIns.length > 0 && { dropIns }),
+    ...(hold !== undefined && { hold }),
     state: systemdState(unit["ActiveState"], unit["SubState"]),
     // A unit is also inactive when its start was skipped for lack of data, and then its condition has failed.
     ...(unit["ActiveState"] === "inactive" && unit["ConditionResult"] === "yes" && { wasStopped: true }),

@@ -5,6 +5,7 @@ import type { DropIn, OwnStart, Reachable } from "../../host.js";
 import type { Sections } from "../../observe/observe-sections.js";
 import { isCutOff } from "./environment-file.js";
 import { runningStart } from "./foreign-start.js";
+import { isHold } from "./hold.js";
 
 export function ownStartIn(sections: Sections): Pick<Reachable, "ownStart"> {
   const dropIns = dropInsIn(sections);
@@ -19,7 +20,7 @@ function dropInsIn(sections: Sections): DropIn[] {
   for (const { words, body } of sections.all("drop-in")) {
     const path = words.join(" ");
     const name = posix.basename(path);
-    if (!byName.has(name)) byName.set(name, { path, text: new Secret(body.toString("utf8")) });
+    if (!byName.has(name) && !isHold(path)) byName.set(name, { path, text: new Secret(body.toString("utf8")) });
   }
   return [...byName].toSorted(([one], [other]) => (one < other ? -1 : 1)).map(([, dropIn]) => dropIn);
 }

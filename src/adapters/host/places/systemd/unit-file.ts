@@ -1,8 +1,17 @@
 /** A systemd unit with its drop-ins → the command that it starts. Pure; see systemd.syntax(7), systemd.service(5). */
 import { environmentFileOf } from "./environment-file.js";
 
+const reader: unique symbol = Symbol("the version of systemd");
+
 /** The [Service] section with drop-ins applied: values by key, in order. An empty value clears those before it. */
-export type ServiceSection = Readonly<Record<string, readonly string[]>>;
+export interface ServiceSection {
+  readonly [key: string]: readonly string[];
+  readonly [reader]?: number;
+}
+
+/** The section on a host with this version of systemd, which decides how its environment files are read. */
+export const onSystemd = (section: ServiceSection, version: number | undefined): ServiceSection =>
+  version === undefined ? section : { ...section, [reader]: version };
 
 export interface Started {
   /** Words of the command line with variables replaced. Empty: the unit starts nothing. */
@@ -55,15 +64,25 @@ export const environmentFilesOf = (section: ServiceSection): string[] =>
 export function startedBy(section: ServiceSection, textOf: (path: string) => string | undefined): Started {
   const lines = section["Environment"] ?? [];
   const own = lines.flatMap((line) => splitWords(line)).flatMap(assignmentOf);
-  const files = environmentFilesOf(section).flatMap((path) => Object.entries(environmentFileOf(textOf(path) ?? "")));
+  const files = environmentFilesOf(section).flatMap((path) =>
+    Object.entries(environmentFileOf(textOf(path) ?? "", section[reader])),
+  );
   const environment = Object.fromEntries([...own, ...files]);
   const command = (section["ExecStart"] ?? []).at(-1) ?? "";
-  const words = splitWords(command.replace(/^[-@:+!|]+/, ""));
+  const { words, expands } = commandLineOf(command);
   const used = [...command.matchAll(/\$\{?([A-Za-z_]\w*)/g)].map(([, name = ""]) => name);
   const unset = new Set<string>();
   const [executable, ...rest] = words;
-  const filled = rest.flatMap((word) => expanded(word, environment, (name) => unset.add(name)));
+  const filled = expands ? rest.flatMap((word) => expanded(word, environment, (name) => unset.add(name))) : rest;
   return { arguments: executable === undefined ? [] : [executable, ...filled], environment, used, unset: [...unset] };
+}
+
+/** Applies the signs before the executable: `@` gives it a name, `:` keeps variables as text, and `|` runs a shell. */
+function commandLineOf(command: string): { readonly words: readonly string[]; readonly expands: boolean } {
+  const signs = /^[-@:+!|]*/.exec(command)?.[0] ?? "";
+  const words = splitWords(command.slice(signs.length));
+  if (signs.includes("|")) return { words: ["/bin/sh", "-c", words.join(" ")], expands: false };
+  return { words: signs.includes("@") ? words.toSpliced(1, 1) : words, expands: !signs.includes(":") };
 }
 
 function assignmentOf(word: string): [string, string][] {

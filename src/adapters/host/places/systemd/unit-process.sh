@@ -51,7 +51,8 @@ stop_direct_dependents() {
 stop_unit() {
   if ! message=$(timeout "$2" systemctl stop ${3:+"--job-mode=$3"} "$1" 2>&1) && ! unit_is_missing "$1"; then
     systemctl kill --signal=KILL "$1" 2>/dev/null
-    systemctl stop ${3:+"--job-mode=$3"} "$1" || fail "$message"
+    timeout 30 systemctl stop ${3:+"--job-mode=$3"} "$1" ||
+      fail "${message:-$1 has not ended 30 s after SIGKILL, as when its disk hangs}"
   fi
   systemctl reset-failed "$1" 2>/dev/null || :
 }

@@ -3,6 +3,7 @@ import { peerBacklog, snapshotRefused } from "../peers/warned.js";
 import { briefDelays } from "./brief-delays.js";
 import { clockDrift } from "./clock-drift.js";
 import { defragmenting } from "./defragmenting.js";
+import { diskHangs } from "./disk-hangs.js";
 import { largeReads } from "./large-reads.js";
 import { leakedConnections } from "./leaked-connections.js";
 import { leakedWatches } from "./leaked-watches.js";
@@ -19,6 +20,7 @@ import { waitingForOthers } from "./waiting-for-others.js";
 
 export const slowJudges: readonly Judge[] = [
   processPaused,
+  diskHangs,
   defragmenting,
   timeoutsTooShort,
   sharedStorage,

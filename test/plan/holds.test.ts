@@ -1,0 +1,38 @@
+import { expect, test } from "vitest";
+import { holdsBefore } from "../../src/engine/plan/holds.js";
+import type { Plan } from "../../src/engine/plan/plan.js";
+
+const stage = (...steps: (readonly [string, string])[]) => ({
+  title: "",
+  steps: steps.map(([kind, member]) => ({ kind, member })),
+});
+
+function holdsOf(goal: string, stages: ReturnType<typeof stage>[]) {
+  const before = { members: { a: { process: "up" }, b: { process: "stopped" }, c: { process: "stopped" } } };
+  const plan = { goal, before, stages } as unknown as Plan;
+  return stages.map((_, index) => holdsBefore(plan, index));
+}
+
+const restore = [
+  stage(["send-data", "a"], ["send-data", "b"]),
+  stage(["stop-member", "a"]),
+  stage(["exchange-data", "a"], ["exchange-data", "b"]),
+  stage(["start-member", "a"], ["start-member", "b"], ["start-member", "c"]),
+];
+
+test("a repair holds nobody while it prepares, and then those that it stops or whose data it replaces", () => {
+  const atTheStop = [
+    { member: "a", isStopped: false },
+    { member: "b", isStopped: true },
+  ];
+  expect(holdsOf("restored", restore)).toEqual([[], atTheStop, [], []]);
+});
+
+test("a member that is down already is held before its data is moved", () => {
+  const rebuild = [stage(["remove-member", "b"]), stage(["move-aside", "b"]), stage(["start-member", "b"])];
+  expect(holdsOf("rebuilt", rebuild)).toEqual([[], [{ member: "b", isStopped: true }], []]);
+});
+
+test("a stop on request holds nobody", () => {
+  expect(holdsOf("member-stopped", [stage(["stop-member", "a"])])).toEqual([[]]);
+});
