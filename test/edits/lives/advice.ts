@@ -27,6 +27,7 @@ const signs: Readonly<Record<Sickness["kind"], RegExp>> = {
   full: /\b(space|room|full|free)\b|E_NO_SPACE/i,
   low: /\b(space|room|full|free)\b|E_NO_SPACE/i,
   "read-only": /read.only|not writable|cannot be written/i,
+  hung: /\bhangs\b|E_DISK_HANGS/,
   off: /unreachable|be reached|not reached|not answer|E_SSH_/i,
   "drop-in": /drop.in/i,
 };

@@ -2,7 +2,7 @@
 import { Dice } from "../../heal/dice.js";
 import { editNames } from "./cluster-file.js";
 import { colleaguesCommands, handEdits, losses, seats } from "./life.js";
-import type { DiskFault, Fault, Life, Operation, Timing, Turn } from "./life.js";
+import type { DiskFault, Fault, Life, Operation, Seat, Timing, Turn } from "./life.js";
 
 const drawOperation: { readonly [Kind in Operation["kind"]]: (dice: Dice) => Operation } = {
   edit: (dice) => ({ kind: "edit", edit: dice.pick(editNames) }),
@@ -24,7 +24,16 @@ const drawOperation: { readonly [Kind in Operation["kind"]]: (dice: Dice) => Ope
 
 export const operationKinds = Object.keys(drawOperation) as readonly Operation["kind"][];
 
-export const faultKinds: readonly Fault["kind"][] = ["full", "low", "read-only", "slow", "reboot", "hand", "kill"];
+export const faultKinds: readonly Fault["kind"][] = [
+  "full",
+  "low",
+  "read-only",
+  "hung",
+  "slow",
+  "reboot",
+  "hand",
+  "kill",
+];
 
 /** Deals every card once before it deals one again, so that even one life has most of them. */
 export function dealer<Card>(dice: Dice, cards: readonly Card[]): () => Card {
@@ -46,8 +55,10 @@ function drawFault(dice: Dice, kind: Fault["kind"], operation: Operation): Fault
   const seat = isOnlyCopy ? operation.survivor : dice.pick(seats);
   if (kind === "slow" || kind === "reboot") return { kind, seat, when };
   if (kind === "hand") return { kind, seat, when, edit: dice.pick(handEdits) };
-  const stays = kind === "low" || isOnlyCopy ? "until-named" : dice.pick(["until-named", "for-good"] as const);
-  return { kind, seat, when, disk: dice.pick(["root", "root", "data"] as const), stays };
+  const stays =
+    kind === "low" || kind === "hung" || isOnlyCopy ? "until-named" : dice.pick(["until-named", "for-good"] as const);
+  const disk = kind === "hung" ? "data" : dice.pick(["root", "root", "data"] as const);
+  return { kind, seat, when, disk, stays };
 }
 
 /** A life with fewer operations is the beginning of the same life. */
@@ -60,7 +71,7 @@ export function drawnLife(seed: number, operations: number): Life {
     const fault = dice.between(0, 1) < 0.6 ? drawFault(dice, nextFault(), operation) : undefined;
     return fault === undefined ? { operation } : { operation, fault };
   });
-  return { id: String(seed), data, ...(seed % 4 === 0 && { lacksAuth: true }), turns };
+  return { id: String(seed), data, ...(seed % 4 === 0 && { lacksAuth: true }), hasDebian13: seed % 3 !== 0, turns };
 }
 
 const ofRootDisk = (kind: DiskFault["kind"], stays: DiskFault["stays"]): DiskFault => ({
@@ -73,7 +84,24 @@ const ofRootDisk = (kind: DiskFault["kind"], stays: DiskFault["stays"]): DiskFau
 
 const successor: Operation = { kind: "successor", seat: 1, name: "same" };
 
-const fixedLives: Readonly<Record<string, Pick<Life, "turns" | "toleratedFailures">>> = {
+const hung = (seat: Seat, when: Timing): DiskFault => ({
+  kind: "hung",
+  seat,
+  when,
+  disk: "data",
+  stays: "until-named",
+});
+
+const withHungDisk: readonly Turn[] = [
+  { operation: { kind: "edit", edit: "quota" }, fault: hung(0, 0.3) },
+  { operation: { kind: "backup" }, fault: hung(1, "before") },
+  { operation: { kind: "restore" }, fault: hung(2, 0.4) },
+  { operation: { kind: "stop" }, fault: hung(1, "before") },
+  { operation: { kind: "recover", survivor: 0, loss: "emptied" }, fault: hung(0, "before") },
+  { operation: { kind: "data", of: 2 }, fault: hung(2, 0.5) },
+];
+
+const fixedLives: Readonly<Record<string, Pick<Life, "turns" | "toleratedFailures"> & Partial<Life>>> = {
   /** Records from before a change of the CA must not bring the dropped CA back. */
   C1: { turns: [{ operation: { kind: "rotate-ca" } }, { operation: { kind: "colleague", command: "restore" } }] },
   /** One disk with little room must not keep a stopped cluster down. */
@@ -92,6 +120,9 @@ const fixedLives: Readonly<Record<string, Pick<Life, "turns" | "toleratedFailure
       { operation: { kind: "undo", run: "lasting" } },
     ],
   },
+  /** No command hangs with a disk, whether that has stopped before it or in its middle. */
+  hung: { data: "own-disk", hasDebian13: true, turns: withHungDisk },
+  "hung-root": { turns: withHungDisk },
   gate: {
     turns: [
       { operation: { kind: "stop" }, fault: ofRootDisk("low", "until-named") },

@@ -23,8 +23,8 @@ export type Operation =
   | { readonly kind: "colleague"; readonly command: (typeof colleaguesCommands)[number] }
   | { readonly kind: "user" | "backup" | "restore" | "rotate-ca" | "issue" | "revoke" | "stop" };
 
-/** `low` leaves 440 MiB free, and `full` nothing. */
-export const diskFaults = ["full", "low", "read-only"] as const;
+/** `low` leaves 440 MiB free, and `full` nothing. A disk that is `hung` is frozen. */
+export const diskFaults = ["full", "low", "read-only", "hung"] as const;
 
 export const handEdits = ["unit", "drop-in", "stopped", "certificate"] as const;
 
@@ -60,6 +60,8 @@ export interface Life {
   readonly data: "root-disk" | "own-disk";
   /** As a cluster of a release before 0.5.0. The others have authentication, as `init` writes it. */
   readonly lacksAuth?: true;
+  /** Its hosts run Debian 13, with systemd 257. */
+  readonly hasDebian13?: boolean;
   readonly turns: readonly Turn[];
   /** How many attempts in a row the writer may lose to restarts and elections; by default three. */
   readonly toleratedFailures?: number;
@@ -80,5 +82,5 @@ function describeFault(fault: Fault): string {
 export const describeTurn = ({ operation, fault }: Turn): string =>
   fault === undefined ? describeOperation(operation) : `${describeOperation(operation)} (${describeFault(fault)})`;
 
-export const describeLife = ({ data, lacksAuth, turns }: Life): string =>
-  `${data}${lacksAuth ? ", no authentication" : ""}: ${turns.map(describeTurn).join("; ")}`;
+export const describeLife = ({ data, lacksAuth, hasDebian13, turns }: Life): string =>
+  `${data}${lacksAuth ? ", no authentication" : ""}${hasDebian13 ? ", Debian 13" : ""}: ${turns.map(describeTurn).join("; ")}`;

@@ -57,6 +57,7 @@ export async function runLife(site: Site, life: Life, transcript: Transcript): P
     const { message, stack = message } = error as Error;
     const outcome = error instanceof Complaint ? "failed" : "error";
     transcript.note(`${outcome}: ${outcome === "failed" ? message : stack}\nfile: ${JSON.stringify(site.file)}`);
+    await site.thawDisks();
     await keepEvidence(site, transcript);
     return { outcome, complaint: `${part}: ${message}`, acts: commands.acts };
   } finally {

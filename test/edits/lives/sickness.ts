@@ -31,7 +31,7 @@ const rebootMs = 3_000;
 /** Adds a flag to the command of a unit, which may go on over several lines. */
 const withFlag = (unit: string): string => unit.replace(/^ExecStart=\S+/m, "$& --max-txn-ops=256");
 
-const isUnwritable = ({ kind }: Sickness): boolean => kind === "full" || kind === "read-only";
+const isUnwritable = ({ kind }: Sickness): boolean => kind === "full" || kind === "read-only" || kind === "hung";
 
 export class Hosts {
   readonly sicknesses = new Set<Sickness>();
@@ -82,6 +82,7 @@ export class Hosts {
     await this.settle();
     for (const host of this.#slow) limitCpu(host);
     this.#slow.clear();
+    await this.site.thawDisks();
     for (const sickness of this.site.file.members.flatMap((member) => this.sicknessesOf(member)).filter(isUnwritable)) {
       this.transcript.note(`fault: ${sickness.kind} on ${sickness.host.address} ends by itself`);
       this.sicknesses.delete(sickness);
@@ -119,6 +120,7 @@ export class Hosts {
     const disk = this.site.diskWith(host, which === "root" ? "/" : dataOf(this.site.file, member));
     if (kind === "low") await disk.leaveFree(lowBytes);
     else if (kind === "full") await disk.fill();
+    else if (kind === "hung") await disk.freeze();
     else await this.#turnReadOnly(host, disk);
     this.transcript.note(`fault: the disk at ${disk.path} of ${host.address} is ${kind}, ${stays}`);
     this.sicknesses.add(stays === "for-good" ? { kind, host, disk } : { kind, host, disk, cure: () => disk.mend() });

@@ -15,7 +15,7 @@ import { application } from "./clients.js";
 import { clusterName, disks, edited, memberAt, urlOf, type LifeFile, type Member } from "./cluster-file.js";
 import { seats, type Life, type Seat, type Turn } from "./life.js";
 
-type Traits = Pick<Life, "data" | "lacksAuth">;
+type Traits = Pick<Life, "data" | "lacksAuth" | "hasDebian13"> & { readonly disksCanHang?: boolean };
 
 export type Desk = "operator" | "colleague";
 
@@ -37,6 +37,7 @@ export class Site {
   file: LifeFile;
   /** Only one data directory of a life can be the mount point of that disk. */
   hasUsedWholeDisk = false;
+  readonly #disksCanHang: boolean;
   readonly #disks = new Map<LabHost, Disk[]>();
 
   private constructor(
@@ -44,6 +45,7 @@ export class Site {
     private readonly build: string,
     life: Traits,
   ) {
+    this.#disksCanHang = life.disksCanHang === true;
     const members = seats.map((seat) => memberAt(`etcd-${seat}`, lab.hosts[seat]!.address));
     this.file = edited(
       { name: clusterName, etcd: { version: usualVersion }, members },
@@ -62,14 +64,16 @@ export class Site {
   /** No host runs yet. */
   static of(life: Life, build: string): Promise<Site> {
     const spares = life.turns.reduce((sum, turn) => sum + sparesFor(turn), 0);
-    return Site.withSpares(spares, life, build);
+    const disksCanHang = life.turns.some(({ fault }) => fault?.kind === "hung");
+    return Site.withSpares(spares, { ...life, disksCanHang }, build);
   }
 
   static async withSpares(spares: number, life: Traits, build: string): Promise<Site> {
     const length = seats.length + spares;
     // No address is the beginning of another one.
     const hosts = Array.from({ length }, (_, at) => ({ name: `h${at}`, address: `10.64.3.${100 + at}` }));
-    return new Site(await createLab({ hosts, startsOff: true, quickSsh: true }), build, life);
+    const hasDebian13 = (): boolean => life.hasDebian13 === true;
+    return new Site(await createLab({ hosts, hasDebian13, startsOff: true, quickSsh: true }), build, life);
   }
 
   /** The hosts that have been switched on at some time. */
@@ -81,7 +85,7 @@ export class Site {
     const host = this.lab.hosts[this.#disks.size];
     if (host === undefined) throw new Error("the life has no spare host left");
     this.#disks.set(host, []);
-    this.#disks.set(host, await Disk.mountOn(host, Object.values(disks)));
+    this.#disks.set(host, await Disk.mountOn(host, Object.values(disks), this.#disksCanHang));
     await host.boot();
     return host;
   }
@@ -157,7 +161,12 @@ export class Site {
     return `cd ${this.directoryOf("operator")} && ${enter} node ${this.build}/dist/cli/main.js status`;
   }
 
+  async thawDisks(): Promise<void> {
+    for (const disk of [...this.#disks.values()].flat()) await disk.thaw();
+  }
+
   async destroy(): Promise<void> {
+    await this.thawDisks();
     for (const disk of [...this.#disks.values()].flat()) disk.stopFilling();
     await this.lab.destroy();
   }
