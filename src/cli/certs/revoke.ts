@@ -35,6 +35,8 @@ export async function run(
   );
   const unrevoked = result.problems.filter(({ code }) => code === "E_REVOKE_NEEDED" || code === "E_STILL_CONNECTED");
   session.warn(...unrevoked.flatMap((problem) => ["", ...problemLines(problem, session.layout)]));
+  if (result.outcome === "done" && unrevoked.length === 0)
+    session.print("", "The revocation is in force: every member has the CRL that lists it.");
   const restarts = result.plan.stages.some(({ steps }) => steps.some(startsMember));
   if (reason !== "key-compromise" && hasEnded(result) && !restarts)
     session.note("Open connections stay. To end them, add `--reason key-compromise`.");
