@@ -18,7 +18,7 @@ import { isRepair, refused, type Plan } from "../plan/plan.js";
 import { endpointKeeper } from "./endpoint-keeper.js";
 import type { Emit, Failure, Listener, Outcome } from "./events.js";
 import { causeNow } from "./explain-failure.js";
-import { Holds } from "./holds.js";
+import { holdsOf } from "./holds.js";
 import { hostKeeper } from "./host-keeper.js";
 import { Journal } from "./journal.js";
 import type { Keeper, RunLock } from "./keeper.js";
@@ -245,7 +245,7 @@ async function runStages(plan: Plan, stageContext: StageContext, silence: Silenc
     reportRestoredQuorum(stageContext);
     return formatQuorum(observedQuorum(stageContext.watcher.facts()));
   };
-  const holds = hasHosts(stageContext) ? new Holds(stageContext) : undefined;
+  const holds = holdsOf(plan, stageContext);
   try {
     for (const [index, stage] of plan.stages.entries()) {
       if (signal?.aborted === true) {
@@ -256,20 +256,20 @@ async function runStages(plan: Plan, stageContext: StageContext, silence: Silenc
       stageContext.emit({ type: "stage-started", stage: index, title: stage.title });
       const before = unconfirmed.length;
       await silence.during(stage, async () => {
-        await holds?.before(plan, index);
+        if (holds !== undefined) await holds.before(plan, index);
         await performStage(index, stage, stageContext, unconfirmed);
         if (unconfirmed.length <= before || stage === plan.stages.at(-1)) await confirmAll();
       });
       stageContext.emit({ type: "stage-done", stage: index, quorum: await quorumNow() });
       stagesDone += 1;
     }
-    await holds?.after(plan, true);
+    await holds?.after(true);
     return { outcome: "done", failure: undefined, stagesDone };
   } catch (error) {
     if (!(error instanceof QuorateError)) throw error;
     await emitRest(unconfirmed, new Map(), stageContext);
     const { error: last, ...wayBack } = await putBack(plan, stagesDone, error, stageContext, { ...run, holds });
-    await holds?.after(plan, wayBack.undone === true);
+    await holds?.after(wayBack.undone === true);
     last.putInWords((remedies) => adviceFor(stageContext.spec, ...remedies));
     return { outcome: "failed", failure: failureOf(last), stagesDone, ...wayBack };
   }

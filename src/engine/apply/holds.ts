@@ -3,10 +3,17 @@ import { supervisorOf } from "../../adapters/host/places/supervisors.js";
 import type { HostAction } from "../../adapters/host/host.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { everyone, memberNamed } from "../../cluster-file/spec.js";
+import { hasHosts } from "../../world/upkeep-world.js";
 import { goals } from "../plan/goals/goals.js";
 import { holdsBefore, holdsMembers } from "../plan/holds.js";
 import type { Plan } from "../plan/plan.js";
-import type { HostStageContext } from "./perform-stage.js";
+import type { HostStageContext, StageContext } from "./perform-stage.js";
+
+/** @returns undefined for a run that neither holds a member nor has to remove what an earlier one has left */
+export function holdsOf(plan: Plan, context: StageContext): Holds | undefined {
+  const isNeeded = holdsMembers(plan) || goals[plan.goal].clearsHosts === true;
+  return isNeeded && hasHosts(context) ? new Holds(context) : undefined;
+}
 
 export class Holds {
   /** Those that this run has held, or an earlier one. A start releases a member, and a second release does nothing. */
@@ -33,8 +40,7 @@ export class Holds {
   }
 
   /** @param isOver the plan is done or undone. Otherwise a stopped member stays held for the next run. */
-  async after(plan: Plan, isOver: boolean): Promise<void> {
-    if (!holdsMembers(plan) && goals[plan.goal].clearsHosts !== true) return;
+  async after(isOver: boolean): Promise<void> {
     const releasing = [...this.#names].map(async (name) => {
       if (!isOver && !(await this.#runs(name))) return;
       await this.#act(name, { do: "release", unit: this.#unitOf(name) }, "a drop-in may still keep it from starting");

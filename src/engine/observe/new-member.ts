@@ -1,14 +1,16 @@
 /** A host's journal outlives `destroy`, and the next cluster's unit has the same name. Pure. */
 import type { Reachable } from "../../adapters/host/host.js";
+import { supervisorOf } from "../../adapters/host/places/supervisors.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import { placeOf } from "../../cluster-file/target.js";
 import { runsNoProcess } from "./observation.js";
 import { runsByOwnUnit } from "./observe-source.js";
 
 /** quorate has written its unit or is to write it, and no marker says that it has served. Its log may be another's. */
 export function isNewMember(spec: Spec, member: MemberSpec, host: Reachable): boolean {
   const { marker, texts, foreignStart, service } = host;
-  if (marker !== undefined || placeOf(spec, member).kind !== "systemd") return false;
+  const supervisor = supervisorOf(spec);
+  const hasOwnUnit = supervisor.startsAtBoot && supervisor.logSource(member).kind === "unit";
+  if (marker !== undefined || !hasOwnUnit) return false;
   const isToInstall = texts[member.paths.unit] === undefined && (foreignStart ?? service.pid) === undefined;
   return isToInstall || runsByOwnUnit(member, host);
 }

@@ -12,16 +12,17 @@
 
 unit=$1
 is_stopped=$2
+umask 022
 
 # write_hold PATH
 write_hold() {
-  mkdir -p -m 0755 -- "${1%/*/*}" "${1%/*}" &&
+  mkdir -p -- "${1%/*}" &&
     printf '%s\n' \
       "# A repair of quorate has stopped this member. Nothing starts it until the repair ends, or is undone." \
       "# If the repair was interrupted, run it again. To start the member without that, remove this file:" \
       "#   rm $1 && systemctl daemon-reload" \
       "[Unit]" "ConditionPathExists=!$1" >"$1.new" &&
-    chmod 0644 -- "$1.new" && sync -- "$1.new" && mv -f -- "$1.new" "$1" && sync -- "${1%/*}"
+    sync -- "$1.new" && mv -f -- "$1.new" "$1" && sync -- "${1%/*}"
 }
 
 unit_is_missing "$unit" && exit 0

@@ -15,7 +15,7 @@ watch_disks() {
     programs=$(grep -ls ") [A-Z] [0-9]* $own_group " /proc/[0-9]*/stat | cut -d / -f 3)
     # shellcheck disable=SC2086 # split into PIDs on purpose
     waiting=$(print_still_blocked "$waiting" $programs) && [ -n "$waiting" ] || rounds=0
-    # shellcheck disable=SC2086
+    # shellcheck disable=SC2086 # as above
     [ "$rounds" -gt 0 ] || waiting=$(print_blocked_threads $programs)
     rounds=$((rounds + 1))
     # To flush a whole file system may take minutes, during which other threads do the work.
