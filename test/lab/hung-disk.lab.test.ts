@@ -83,7 +83,7 @@ test("the leader's hung disk is named, nothing is begun on its host, and the adv
 
     const hosts = lab.hosts.flatMap(({ address }) => ["--ssh", `root@${address}`]);
     const withoutFile = await operator.quorate(["doctor", "--json", ...hosts], { cwd: lab.folder });
-    const [first] = JSON.parse(withoutFile.stdout).findings;
+    const [first] = JSON.parse(withoutFile.stdout).diagnosis.findings;
     expect(first).toMatchObject({ id: "disk-hangs", members: [hung] });
     const [thaw] = first.steps[0].commands;
     await lab.host(hung).must(thaw.join(" "));
