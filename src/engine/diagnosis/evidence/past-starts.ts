@@ -29,7 +29,7 @@ export function pastStartsIn(lines: readonly string[]): PastStart[] {
     .flatMap(({ own, before, ...outcome }) => {
       // 3.4 states each setting in a line of its own.
       const stating = own.slice(0, linesAfter).filter((line, at) => at === 0 || /: [a-zA-Z ]+ = /.test(line));
-      const logged = loggedStartIn([...before, ...stating], ({ level, program }) => level !== "" || program === "etcd");
+      const logged = loggedStartIn([...before, ...stating]);
       if (logged === undefined) return [];
       const ofPeers = tlsIn(
         "peer-",

@@ -17,13 +17,9 @@ import { SyslogClock } from "./syslog-clock.js";
 /**
  * A start that has ended before etcd opened its data counts only if no other is in the log.
  * @param lines oldest first
- * @param isOfEtcd by default a line with a level, which those of a script lack, whatever they say
  */
-export function loggedStartIn(
-  lines: Iterable<string>,
-  isOfEtcd: (line: LogLine) => boolean = ({ level }) => level !== "",
-): LoggedStart | undefined {
-  const starts = linesByStart(lines, isOfEtcd).map(startOf);
+export function loggedStartIn(lines: Iterable<string>): LoggedStart | undefined {
+  const starts = linesByStart(lines).map(startOf);
   const version = starts.findLast((start) => start.version !== undefined)?.version;
   const last =
     starts.findLast(({ stated }) => "data-dir" in stated) ??
@@ -32,7 +28,10 @@ export function loggedStartIn(
   return last && { ...last, version };
 }
 
-function linesByStart(lines: Iterable<string>, isOfEtcd: (line: LogLine) => boolean): LogLine[][] {
+/** The lines of a script have no level, whatever they say. In the journal, those of etcd 3.4 have none either. */
+const isOfEtcd = ({ level, program }: LogLine): boolean => level !== "" || program === "etcd";
+
+function linesByStart(lines: Iterable<string>): LogLine[][] {
   const reader = new LineReader(new SyslogClock(undefined, () => undefined));
   const starts: LogLine[][] = [];
   let reached: number = phase.running;
