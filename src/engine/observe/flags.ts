@@ -32,7 +32,7 @@ export const unknown = "\0";
 /** Boolean flags, which need no value, besides those that `settingKind` knows. */
 const switches = new Set(
   words(`client-cert-auth peer-client-cert-auth auto-tls peer-auto-tls force-new-cluster unsafe-no-fsync enable-pprof
-   peer-skip-client-san-verification experimental-peer-skip-client-san-verification experimental-enable-v2v3 version
+   peer-skip-client-san-verification experimental-peer-skip-client-san-verification version
    discovery-insecure-transport discovery-insecure-skip-tls-verify strict-reconfig-check`),
 );
 

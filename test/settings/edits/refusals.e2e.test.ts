@@ -1,10 +1,12 @@
 /** What the trial of edits believes of etcd, against the real programs, each on the data of a member that has served. */
-import { spawn } from "node:child_process";
+import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
+import { everyFlag } from "../../../src/cluster-file/flags/lines.js";
+import { isSwitch } from "../../../src/engine/observe/flags.js";
 import { hasMistakes } from "../../../src/engine/observe/settings/edits/try-edits.js";
 import { etcdFolder, minorVersions } from "../../support/etcd-binaries.js";
 import { freePorts } from "../../support/free-ports.js";
@@ -39,7 +41,16 @@ const isAccepted = (version: string, texts: Record<string, string>): boolean =>
 
 const ofFlags = [
   ...["--snapshot-count=0x10", "--snapshot-count=10k", "--quota-backend-bytes=8GB", "--pre-vote=T", "--pre-vote=yes"],
-  ...["--pre-vote true", "--name", "-name a", "---name=a", "--enable-v2", "--max-learners=2", "--metrics=much"],
+  ...[
+    "--pre-vote true",
+    "--experimental-enable-v2v3=",
+    "--name",
+    "-name a",
+    "---name=a",
+    "--enable-v2",
+    "--max-learners=2",
+    "--metrics=much",
+  ],
   ...[
     "--log-level=INFO",
     "--logger=zap --log-level=loud",
@@ -87,6 +98,20 @@ describe.each(minorVersions)("etcd %s", (version) => {
     const env = Object.fromEntries(variables?.map((one) => one.split("=")) ?? []) as Record<string, string>;
     expect(isAccepted(version, { [unit]: text })).toBe(await serves(version, all, env));
   });
+
+  test("takes a boolean for exactly the flags that quorate takes for switches", () => {
+    const differing = everyFlag.filter((flag) => {
+      // The word after it ends etcd before it starts anything.
+      const { stderr, stdout } = spawnSync(join(etcdFolder(version), "etcd"), [`--${flag}=maybe`, "no-flag"], {
+        env: {},
+        cwd: directory,
+        timeout: 20_000,
+      });
+      const said = `${String(stderr)}${String(stdout)}`;
+      return !said.includes("not defined") && said.includes("invalid boolean value") !== isSwitch(flag);
+    });
+    expect(differing).toEqual([]);
+  }, 300_000);
 
   test.each(ofFile)("and the trial agree about %j in a file", async (added) => {
     const text = `${usual.map((pair) => pair.join(": ")).join("\n")}\nheartbeat-interval: 20\nelection-timeout: 100\n${added}\n`;

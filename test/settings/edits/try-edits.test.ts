@@ -244,3 +244,11 @@ it.each([undefined, 32_768])(
     ]);
   },
 );
+
+it("a value with which the same version has served is no mistake, whatever quorate believes of its flag", () => {
+  const settings = { ...goodSettings, "pre-vote": "maybe" };
+  const flags = Object.entries(settings).map(([flag, value]) => `--${flag}=${value}`);
+  const texts = { [unit]: `[Service]\nExecStart=/usr/bin/etcd ${flags.join(" ")}\n` };
+  expect(tryEdits(trialOf(texts))?.mistakes).toMatchObject([{ kind: "value" }]);
+  expect(tryEdits(trialOf(texts, { starts: [startWith(settings)] }))).toBeUndefined();
+});

@@ -44,10 +44,14 @@ function lineOf({ flags, word }: Mistake, next: NextStart): Written["line"] | un
 }
 
 /** quorate's knowledge of etcd gives way to a start of the same version that has served with that setting. */
-function isRefuted({ kind, flags: [flag], word }: Mistake, next: NextStart, { trial, served }: Aim): boolean {
+function isRefuted({ kind, flags, word }: Mistake, next: NextStart, { trial, served }: Aim): boolean {
+  const [flag] = flags;
   const witnesses = [...served, ...(trial.serving === undefined ? [] : [trial.serving])];
   const alike = witnesses.filter(({ version }) => version === trial.version);
   if (kind === "name") return alike.some(({ settings }) => (/^-+([^=]*)/.exec(word ?? "")?.[1] ?? "") in settings);
+  const hasServedAlike = ({ settings }: (typeof alike)[number]): boolean =>
+    flags.every((one) => one in next.settings && settings[one] === next.settings[one]);
+  if (kind === "value" && alike.some(hasServedAlike)) return true;
   const { serving } = trial;
   if (serving === undefined || !alike.includes(serving) || flag === undefined || kind === "conflict") return false;
   return (
