@@ -34,6 +34,8 @@ export class ShellHost implements Host {
   private shell: Shell | undefined;
   private lockedBy: Shell | undefined;
   private lockFailure: Reachable["lockFailure"];
+  /** Its lock has been asked for. What only observes, as `serve` does, must see at once that the host is back. */
+  private isOfRun = false;
   private hungUntil: number | undefined;
   private underWay = 0;
   private isAbandoned = false;
@@ -73,6 +75,7 @@ export class ShellHost implements Host {
   lock(holder: LockHolder, steal = false): Promise<LockHolder | undefined> {
     return this.count(async () => {
       this.lockedBy = undefined;
+      this.isOfRun = true;
       const shell = this.connected();
       const command = { intent: "take the lock", script: lockScript(this.options.state, holder, steal) };
       const answer = await shell.run(command);
@@ -171,9 +174,9 @@ export class ShellHost implements Host {
     return this.shell;
   }
 
-  /** Every further command would wait as long, so for a while the host counts as unreachable, with that reason. */
+  /** Every further command would wait as long, so for a while a run takes the host for unreachable, with that reason. */
   private hasJustHung(): boolean {
-    if (this.shell?.ended?.code !== "E_DISK_HANGS") return false;
+    if (!this.isOfRun || this.shell?.hasHung !== true) return false;
     this.hungUntil ??= performance.now() + hungMs;
     if (performance.now() < this.hungUntil) return true;
     this.hungUntil = undefined;

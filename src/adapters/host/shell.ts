@@ -94,6 +94,8 @@ const bytesPerMillisecond = 16;
 export class Shell {
   /** Why the shell ended; undefined while it can be used. */
   ended: QuorateError | undefined;
+  /** It has ended because a command did not, although the connection stood. */
+  hasHung = false;
   /** Process ID of the shell on its host; undefined until the shell is ready. */
   pid: number | undefined;
   private readonly output: OutputReader;
@@ -324,6 +326,7 @@ export class Shell {
 
   private async finish(how: Pick<Ending, "reason" | "status" | "cause">, error?: QuorateError): Promise<void> {
     this.stopWatching();
+    this.hasHung = error !== undefined || (this.pid !== undefined && how.reason === "silence");
     const facts = { ready: this.pid !== undefined, chatter: this.output.chatter, stderr: this.errors.pending.trim() };
     this.child.stdin.destroy();
     if (this.child.pid !== undefined && this.child.exitCode === null && this.child.signalCode === null)

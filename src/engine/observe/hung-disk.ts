@@ -32,14 +32,15 @@ function mountWith(
   ofData: string | undefined,
   ofWal: string | undefined,
 ): string | undefined {
-  if (file === undefined) return ofData === ofWal ? ofData : undefined;
+  if (file === undefined) return undefined;
   if (/\/member\/snap(\/|$)/.test(file)) return ofData;
   return /\.wal$|\/\d\.tmp$/.test(file) ? ofWal : undefined;
 }
 
-export function hungDiskText(name: string, { isFrozen, file = "its data", mount }: HungDisk): string {
+export function hungDiskText(name: string, { isFrozen, file, mount }: HungDisk): string {
   const place = mount === undefined ? `with ${file}` : `at ${mount}`;
-  return `the disk of ${name} ${place} hangs${isFrozen ? ", since its file system is frozen" : ""}`;
+  const disk = file === undefined ? `a disk of ${name}` : `the disk of ${name} ${place}`;
+  return `${disk} hangs${isFrozen ? ", since its file system is frozen" : ""}`;
 }
 
 /** The member goes on by itself once the disk answers. Until then, nothing can be repaired on its host. */

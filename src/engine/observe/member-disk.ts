@@ -26,6 +26,6 @@ export interface HungDisk {
   /** As by `fsfreeze`, which programs for snapshots use. */
   readonly isFrozen: boolean;
   readonly file?: string | undefined;
-  /** Absent where the file is neither the WAL nor the database, or may be on either of two disks. */
+  /** Absent where the file is not known, or is neither the WAL nor the database. */
   readonly mount?: string | undefined;
 }

@@ -122,6 +122,7 @@ const fixedLives: Readonly<Record<string, Pick<Life, "turns" | "toleratedFailure
   },
   /** No command hangs with a disk, whether that has stopped before it or in its middle. */
   hung: { data: "own-disk", hasDebian13: true, turns: withHungDisk },
+  "hung-move": { data: "own-disk", hasDebian13: true, turns: withHungDisk.slice(-1) },
   "hung-root": { turns: withHungDisk },
   gate: {
     turns: [
