@@ -14,7 +14,7 @@ export function kubeadmJourney(etcd: string, afterStart?: (node: () => OnTheHost
 
   beforeAll(async () => {
     lab = await createKubeadmLab(etcd, tutorialHosts.slice(0, 1));
-    here = await OnTheHost.of(lab.host("etcd-host0"));
+    here = await OnTheHost.of(lab.host("etcd-host0"), etcd);
   }, 1_800_000);
   afterAll(() => lab?.destroy());
 

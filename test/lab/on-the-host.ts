@@ -11,18 +11,20 @@ export class OnTheHost {
   private constructor(
     readonly host: LabHost,
     private readonly command: string,
+    private readonly programs: string,
   ) {}
 
-  static async of(host: LabHost): Promise<OnTheHost> {
-    const command = await installQuorate(host);
+  /** @param version of the etcd on the operator's PATH */
+  static async of(host: LabHost, version = "3.5.30"): Promise<OnTheHost> {
+    const command = await installQuorate(host, { version });
     await host.must("mkdir -m 777 /empty");
-    return new OnTheHost(host, command);
+    return new OnTheHost(host, command, `/opt/quorate/${version}`);
   }
 
   #line(words: string, user: string): string {
     const home = user === "root" ? "/root" : `/home/${user}`;
     const become = `setpriv --reuid ${user} --regid ${user} --init-groups`;
-    return `${become} env HOME=${home} COLUMNS=10000 PATH=$PATH:${programs} ${this.command} ${words} </dev/null`;
+    return `${become} env HOME=${home} COLUMNS=10000 PATH=$PATH:${this.programs} ${this.command} ${words} </dev/null`;
   }
 
   quorate(words: string, user = "root"): Promise<Ended> {
@@ -47,7 +49,7 @@ kill -9 $pid`;
   }
 
   etcdctl(words: string): Promise<Ended> {
-    return this.host.exec(`${programs}/etcdctl ${words}`);
+    return this.host.exec(`${this.programs}/etcdctl ${words}`);
   }
 
   async untilServing(flags: string): Promise<void> {

@@ -15,11 +15,11 @@ export async function libatomicOfNode(): Promise<string> {
 }
 
 /** Copies Node, quorate and, by default, etcd 3.5.30 to /opt/quorate. @returns the command that runs quorate there */
-export async function installQuorate(host: LabHost, { withEtcd = true } = {}): Promise<string> {
+export async function installQuorate(host: LabHost, { withEtcd = true, version = "3.5.30" } = {}): Promise<string> {
   const folder = join(host.root, "opt/quorate");
   await mkdir(folder);
   const ofPackage = ["dist", "schema", "package.json"].map((name) => join(project, name));
-  const programs = [process.execPath, ...ofPackage, ...(withEtcd ? [etcdFolder("3.5.30")] : [])];
+  const programs = [process.execPath, ...ofPackage, ...(withEtcd ? [etcdFolder(version)] : [])];
   await must(["cp", "-rL", ...programs, folder]);
   await must(["cp", "-L", await libatomicOfNode(), join(host.root, "usr/lib")]);
   await host.must("chmod -R a+rX /opt/quorate");

@@ -11,11 +11,12 @@ import type { Problem } from "../plan.js";
 
 type Seen = Pick<HazardContext, "spec" | "observation">;
 
-/** Errors that mean that a machine, or the network to it, is down. */
+/** Errors that mean that a machine, its disk or the network to it is down. */
 const down = new Set<ErrorCode>([
   "E_HOST_UNREACHABLE",
   "E_HOST_LOST",
   "E_HOST_SILENT",
+  "E_DISK_HANGS",
   "E_SSH_REFUSED",
   "E_SSH_TIMEOUT",
   "E_SSH_NO_ROUTE",
