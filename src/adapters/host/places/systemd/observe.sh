@@ -7,10 +7,11 @@
 #   STREAMS          1 to print the lines of the log that are about Raft streams
 #   SETTINGS         1 to print the settings that systemd has loaded for the unit
 # Output: the sections unit, *dependents, process, log, streams, start-*, drop-in* and held; nothing without systemd
-# Exit codes: none; the next part follows
+# Exit codes: 1 systemd does not answer; otherwise the next part follows
 
 . ../../observe/scripts/lib/describe-process.sh
 . ../../observe/scripts/lib/unit-settings.sh
+. ../../scripts/lib/fail.sh
 . ./dependents.sh
 . ./drop-ins.sh
 . ./foreign-start.sh
@@ -37,7 +38,9 @@ unit_has_failed() {
 if [ -d /run/systemd/system ]; then
   properties=InvocationID,LoadState,ActiveState,SubState,UnitFileState,MainPID,NeedDaemonReload,NRestarts
   properties=$properties,ExecMainStatus,Result,DropInPaths,ConditionResult,WatchdogUSec,$dependent_properties
-  unit_state=$(systemctl show --property="$properties" -- "$unit")
+  # systemd itself waits when a unit's condition reads a directory on a disk that hangs. Each call would take 90 s.
+  unit_state=$(timeout 25 systemctl show --property="$properties" -- "$unit") ||
+    [ $? != 124 ] || fail "systemd has not answered for 25 s, as when a disk hangs"
   section unit
   print_with_own_reload "$unit" "$unit_state"
   if names_dependents "$unit_state"; then
