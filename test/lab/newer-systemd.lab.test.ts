@@ -66,3 +66,10 @@ test.each(["etcd-host0", newer])("an environment file is read as the systemd of 
   const version = Number.parseInt(await host.must("systemctl show --value -p Version"), 10);
   expect(environmentFileOf(text, version)).toEqual({ A: read.trim() });
 });
+
+test("a host whose systemd does not answer is given up, and named", async () => {
+  const { init } = lab.host(newer);
+  process.kill(init, "SIGSTOP");
+  const ended = await operator.quorate(["plan"]).finally(() => process.kill(init, "SIGCONT"));
+  expect(said(ended).replaceAll(/\s+/g, " ")).toContain("systemd has not answered");
+}, 300_000);

@@ -16,7 +16,10 @@ export function hungDiskOf({ hungDisk, disks }: Reachable, paths: DataPaths | un
   if (hungDisk === undefined) return undefined;
   const ofData = disks[paths?.data ?? ""]?.mount;
   const ofWal = disks[paths?.walDir ?? ""]?.mount ?? ofData;
-  return { ...hungDisk, mount: mountWith(hungDisk.file, ofData, ofWal) };
+  const mount = mountWith(hungDisk.file, ofData, ofWal);
+  // While a move is pending, the paths are not those that the member uses.
+  const isOnMount = mount === "/" || hungDisk.file?.startsWith(`${mount}/`) === true;
+  return { ...hungDisk, mount: isOnMount ? mount : undefined };
 }
 
 /** The members of the spec whose disks hang, by name. */
