@@ -55,11 +55,8 @@ describe.each([
   let etcdctl: (args: readonly string[]) => Promise<Ended>;
   let files: string[];
 
-  async function quorate(code: number, ...words: string[]): Promise<string> {
-    const ended = await operator.quorate([...words, ...target], { env: { COLUMNS: "10000" } });
-    expect(ended.code, said(ended)).toBe(code);
-    return said(ended);
-  }
+  const quorate = (code: number, ...words: string[]) =>
+    operator.exits(code, [...words, ...target], { env: { COLUMNS: "10000" } });
 
   async function expectWhole(): Promise<void> {
     expect(said(await etcdctl(["endpoint", "health", "--cluster"])).match(/is healthy/g)).toHaveLength(3);

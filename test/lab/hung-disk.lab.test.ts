@@ -12,11 +12,7 @@ let lab: Lab;
 let operator: Operator;
 let disk = "";
 
-async function quorate(code: number, ...words: string[]): Promise<string> {
-  const ended = await operator.quorate(words);
-  expect(ended.code, said(ended)).toBe(code);
-  return said(ended).replaceAll(/\s+/g, " ");
-}
+const quorate = async (code: number, ...words: string[]) => (await operator.exits(code, words)).replaceAll(/\s+/g, " ");
 
 async function whileFrozen(work: () => Promise<void>): Promise<void> {
   await must(["fsfreeze", "--freeze", disk]);

@@ -12,11 +12,7 @@ const units = "/etc/systemd/system";
 let lab: Lab;
 let operator: Operator;
 
-async function quorate(code: number, ...words: string[]): Promise<string> {
-  const ended = await operator.quorate(words);
-  expect(ended.code, said(ended)).toBe(code);
-  return said(ended);
-}
+const quorate = (code: number, ...words: string[]) => operator.exits(code, words);
 
 const shown = async (host: LabHost, property: string): Promise<string> =>
   (await host.must(`systemctl show --value -p ${property} etcd`)).trim();

@@ -4,7 +4,7 @@ import { heldUnit, releasedUnit } from "../../src/engine/observe/held-unit.js";
 import { members, nothingToDo } from "./change.js";
 import type { LabHost } from "./host.js";
 import { createLab, type Lab } from "./lab.js";
-import { Operator, said } from "./operator.js";
+import { Operator } from "./operator.js";
 
 const unit = "/etc/systemd/system/etcd.service";
 const data = "/var/lib/etcd";
@@ -15,11 +15,7 @@ let operator: Operator;
 let newer: LabHost;
 let older: LabHost;
 
-async function quorate(code: number, ...words: string[]): Promise<string> {
-  const ended = await operator.quorate(words);
-  expect(ended.code, said(ended)).toBe(code);
-  return said(ended);
-}
+const quorate = (code: number, ...words: string[]) => operator.exits(code, words);
 
 const shown = async (host: LabHost, property: string): Promise<string> =>
   (await host.must(`systemctl show --value -p ${property} etcd`)).trim();

@@ -10,11 +10,7 @@ const dropIns = "/etc/systemd/system/etcd.service.d";
 let lab: Lab;
 let operator: Operator;
 
-async function quorate(code: number, ...words: string[]): Promise<string> {
-  const ended = await operator.quorate(words);
-  expect(ended.code, said(ended)).toBe(code);
-  return said(ended);
-}
+const quorate = (code: number, ...words: string[]) => operator.exits(code, words);
 
 beforeAll(async () => {
   lab = await createLab({ hasDebian13: (host) => host === newer });

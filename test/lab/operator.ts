@@ -1,4 +1,5 @@
 /** An operator in a lab: a folder with a cluster file, in which quorate's commands run. */
+import assert from "node:assert/strict";
 import { mkdtempSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import type { ChildProcess } from "node:child_process";
@@ -71,6 +72,13 @@ export class Operator {
   /** Run `quorate ARGS`. An upgrade with two rolls takes two minutes on a busy machine. */
   quorate(args: readonly string[], options: ExecuteOptions = {}): Promise<Ended> {
     return this.#run([...this.command, ...args], options);
+  }
+
+  /** Run `quorate ARGS`. @returns all that it printed @throws when it has another exit code */
+  async exits(code: number, args: readonly string[], options: ExecuteOptions = {}): Promise<string> {
+    const ended = await this.quorate(args, options);
+    assert.equal(ended.code, code, said(ended));
+    return said(ended);
   }
 
   /** Run `quorate ARGS`, which is killed at the n-th boundary of its steps and then has the exit code 255. */

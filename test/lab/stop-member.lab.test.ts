@@ -3,17 +3,13 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { leadBy, members, nothingToDo, underLoad } from "./change.js";
 import type { LabHost } from "./host.js";
 import { createLab, type Lab } from "./lab.js";
-import { Operator, said } from "./operator.js";
+import { Operator } from "./operator.js";
 
 let lab: Lab;
 let operator: Operator;
 let host: LabHost;
 
-async function quorate(code: number, ...words: string[]): Promise<string> {
-  const ended = await operator.quorate(words);
-  expect(ended.code, said(ended)).toBe(code);
-  return said(ended).replaceAll(/\s+/g, " ");
-}
+const quorate = async (code: number, ...words: string[]) => (await operator.exits(code, words)).replaceAll(/\s+/g, " ");
 
 const stateOf = async (unit: string, on: LabHost = host): Promise<string> =>
   (await on.exec(`systemctl is-active ${unit}`)).stdout.trim();
