@@ -255,7 +255,7 @@ describe("a failure", () => {
     const machine = world.machine("b");
     failAt(machine, "stage-copy", "Input/output error");
     const { report } = await attempt(world, { spec: everything });
-    expect(report?.failure?.message).toContain(`The data is still in ${old}, and b was started on it again`);
+    expect(report?.failure?.message).toContain(`The data is still in ${old}, and b was told to start on it again`);
     expect(machine.supervisor.process?.place.data).toBe(old);
     machine.beforeAction = undefined;
     world.clock.advance(60_000);

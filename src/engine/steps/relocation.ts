@@ -107,7 +107,7 @@ export async function relocate(
     if (!(error instanceof QuorateError)) throw error;
     await discard(record, member, context);
     const failure = await failureOf(host.act([...writeUnit(releasedUnit(present)), ...resume]));
-    const started = resume.length > 0 && failure === undefined ? `, and ${member} was started on it again` : "";
+    const started = resume.length > 0 && failure === undefined ? `, and ${member} was told to start on it again` : "";
     throw new QuorateError(error.code, `${error.message}. The data is still in ${from.data}${started}`, error.details);
   }
 
