@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { holdsBefore } from "../../src/engine/plan/holds.js";
+import { heldForGood, holdsBefore } from "../../src/engine/plan/holds.js";
 import type { Plan } from "../../src/engine/plan/plan.js";
 
 const stage = (...steps: (readonly [string, string])[]) => ({
@@ -35,4 +35,13 @@ test("a member that is down already is held before its data is moved", () => {
 
 test("a stop on request holds nobody", () => {
   expect(holdsOf("member-stopped", [stage(["stop-member", "a"])])).toEqual([[]]);
+});
+
+test("a member stays held after the repair if that has disabled it, and has not started it again", () => {
+  const stages = [
+    stage(["disable-member", "a"], ["disable-member", "b"], ["stop-member", "c"]),
+    stage(["move-aside", "a"], ["move-aside", "b"]),
+    stage(["start-member", "b"]),
+  ];
+  expect(heldForGood({ stages } as unknown as Plan)).toEqual(["a"]);
 });

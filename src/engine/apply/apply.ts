@@ -263,7 +263,7 @@ async function runStages(plan: Plan, stageContext: StageContext, silence: Silenc
       stageContext.emit({ type: "stage-done", stage: index, quorum: await quorumNow() });
       stagesDone += 1;
     }
-    await holds?.after(true);
+    await holds?.afterDone(plan);
     return { outcome: "done", failure: undefined, stagesDone };
   } catch (error) {
     if (!(error instanceof QuorateError)) throw error;

@@ -5,7 +5,7 @@ import { QuorateError } from "../../base/errors/errors.js";
 import { everyone, memberNamed } from "../../cluster-file/spec.js";
 import { hasHosts } from "../../world/upkeep-world.js";
 import { goals } from "../plan/goals/goals.js";
-import { holdsBefore, holdsMembers } from "../plan/holds.js";
+import { heldForGood, holdsBefore, holdsMembers } from "../plan/holds.js";
 import type { Plan } from "../plan/plan.js";
 import type { HostStageContext, StageContext } from "./perform-stage.js";
 
@@ -37,6 +37,12 @@ export class Holds {
       return this.#act(member, action, "something else may start it during the repair");
     });
     await Promise.all(holding);
+  }
+
+  /** A member that the repair has taken out of service stays held until quorate starts it. */
+  async afterDone(plan: Plan): Promise<void> {
+    for (const name of holdsMembers(plan) ? heldForGood(plan) : []) this.#names.delete(name);
+    await this.after(true);
   }
 
   /** @param isOver the plan is done or undone. Otherwise a stopped member stays held for the next run. */

@@ -25,6 +25,13 @@ export function holdsBefore(plan: Planned, index: number): Hold[] {
   return [...new Set([...stopping, ...stopped])].map((member) => ({ member, isStopped: !stopping.includes(member) }));
 }
 
+/** Members that the plan disables and never starts. A disabled unit still starts when another unit wants it. */
+export function heldForGood(plan: Pick<Plan, "stages">): string[] {
+  const steps = plan.stages.flatMap((stage) => stage.steps).filter((step) => kindOf(step).process !== undefined);
+  const lastSteps = new Map(steps.map((step) => [step.member, step]));
+  return membersIn([...lastSteps.values()].filter(({ kind }) => kind === "disable-member"));
+}
+
 const membersIn = (steps: readonly Step[]): string[] => steps.map(({ member }) => member);
 
 const stops = (step: Step): boolean => kindOf(step).process === "stops";

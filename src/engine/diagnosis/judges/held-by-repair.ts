@@ -7,7 +7,7 @@ import { absence, effectIn } from "./of-observed.js";
 export const heldByRepair: Judge = {
   id: "held-by-repair",
   texts: ["zz-quorate-hold.conf"],
-  cause: "a repair has stopped the member and has not ended, so its drop-in keeps the unit from starting",
+  cause: "a repair has stopped the member and has not started it again, so its drop-in keeps the unit from starting",
   remedy: "run the repair again, which removes the drop-in",
   isCertain: true,
   restoreIsUseless: true,

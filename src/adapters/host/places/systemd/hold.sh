@@ -18,8 +18,8 @@ umask 022
 write_hold() {
   mkdir -p -- "${1%/*}" &&
     printf '%s\n' \
-      "# A repair of quorate has stopped this member. Nothing starts it until the repair ends, or is undone." \
-      "# If the repair was interrupted, run it again. To start the member without that, remove this file:" \
+      "# A repair of quorate has stopped this member. Nothing starts it until quorate does, or undoes the repair." \
+      "# To bring it back, run the repair again. To start the member without that, remove this file:" \
       "#   rm $1 && systemctl daemon-reload" \
       "[Unit]" "ConditionPathExists=!$1" >"$1.new" &&
     sync -- "$1.new" && mv -f -- "$1.new" "$1" && sync -- "${1%/*}"
