@@ -2,15 +2,8 @@
 import { posix } from "node:path";
 import { QuorateError } from "../../../base/errors/errors.js";
 import { versionOfImage } from "../../../base/versions/image.js";
-import type { EtcdRunners, Host, HostQuestion, PathStat, Reachable, ProcessFact } from "../../../adapters/host/host.js";
-import {
-  dataFolderOf,
-  walFolderOf,
-  type DiscoveredMember,
-  type Reading,
-  type Chosen,
-  type Supervisor,
-} from "./discovered-member.js";
+import type { EtcdRunners, Host, HostQuestion, PathStat, Reachable } from "../../../adapters/host/host.js";
+import { dataFolderOf, walFolderOf, type DiscoveredMember, type Reading, type Chosen } from "./discovered-member.js";
 import type { Flags } from "../../../engine/observe/flags.js";
 import { readingOf } from "./reading.js";
 import { specifierFiles } from "./stopped-unit.js";
@@ -19,8 +12,9 @@ import { manifestCopies } from "../../../engine/observe/static-pod.js";
 import { stoppedManifest } from "../../../adapters/host/places/supervisors.js";
 import { kubeadmPaths } from "../../../cluster-file/kubeadm.js";
 import { isThrowAwayUnit } from "../../../cluster-file/throw-away-unit.js";
-import { isStaticPod, k3sData, kubeadmCertificates, manifestOn, stillWorks } from "./pods.js";
+import { isStaticPod, k3sData, kubeadmCertificates, stillWorks } from "./pods.js";
 import { startIn } from "../../../engine/observe/member-start.js";
+import { choose } from "./choose-etcd.js";
 import { containerInUnit, type InUnit } from "./containers/in-unit.js";
 import { definitionOn, type DefinitionTexts } from "./definitions.js";
 import { findRunners } from "./runners.js";
@@ -260,48 +254,4 @@ export async function observeBare(
     );
   const processes = observed.processes?.filter(({ unit }) => !isThrowAwayUnit(unit));
   return processes === undefined ? observed : { ...observed, processes };
-}
-
-/**
- * @param unit named by the operator; undefined: the only etcd that runs, or else the unit `etcd`
- * @throws QuorateError E_ADOPT_NONE, E_ADOPT_SEVERAL
- */
-export function choose(host: string, observed: Reachable, unit: string | undefined, usual: string): Chosen {
-  const { processes = [], units = {} } = observed;
-  const manifest = unit === undefined ? manifestOn(observed) : undefined;
-  // A node of the control plane may also run pods of the cluster that have an etcd of their own.
-  const candidates = processes.filter(
-    (one) => manifest === undefined || isStaticPod(one) || !/kubepods/.test(one.controlGroup),
-  );
-  const ofUnit = unit === undefined ? candidates : processes.filter((process) => process.unit === unit);
-  const [process, another] = ofUnit;
-  if (process !== undefined && another !== undefined)
-    throw new QuorateError("E_ADOPT_SEVERAL", `${ofUnit.length} etcd run on ${host}`, {
-      where: host,
-      found: ofUnit.map((each) => `pid ${each.pid} in ${each.unit ?? each.controlGroup}`).join(", "),
-      expected: "one, or its unit named with --unit",
-    });
-  if (process !== undefined) return { supervisor: stateOwnerOf(process, units, manifest), process };
-  if (manifest !== undefined) return { supervisor: { kind: "static-pod", path: manifest }, process: undefined };
-  const name = unit ?? usual;
-  const fact = units[name];
-  if (fact !== undefined) return { supervisor: { kind: "unit", name, fact }, process: undefined };
-  if (observed.stats[k3sData] !== undefined) {
-    const message = "k3s owns this etcd: it runs inside the process of k3s, which manages members and restores itself";
-    throw new QuorateError("E_ADOPT_KEEPER", message, { where: host, next: stillWorks });
-  }
-  throw new QuorateError("E_ADOPT_NONE", `no etcd runs on ${host}, and there is no unit ${name}`, {
-    where: host,
-    ...(processes.length > 0 && {
-      found: `etcd in ${processes.map((each) => each.unit ?? each.controlGroup).join(", ")}`,
-    }),
-  });
-}
-
-function stateOwnerOf(process: ProcessFact, units: Reachable["units"], manifest: string = manifestPath): Supervisor {
-  const { unit, controlGroup, contained = false } = process;
-  const fact = unit === undefined ? undefined : units?.[unit];
-  if (unit !== undefined && fact !== undefined && !contained) return { kind: "unit", name: unit, fact };
-  if (/kubepods/.test(controlGroup)) return { kind: "static-pod", path: manifest };
-  return { kind: contained || /docker|containerd|libpod|crio|podman/.test(controlGroup) ? "container" : "none" };
 }

@@ -3,7 +3,8 @@ import type { EtcdRunners, Host, ProcessFact, Reachable } from "../../../adapter
 import { QuorateError } from "../../../base/errors/errors.js";
 import type { Chosen } from "../discovery/discovered-member.js";
 import { isStaticPod, manifestOn, etcdDataIn, usualRancherData, type RancherData } from "../discovery/pods.js";
-import { choose, observeFirst, searchHost } from "../discovery/read-host.js";
+import { choose } from "../discovery/choose-etcd.js";
+import { observeFirst, searchHost } from "../discovery/read-host.js";
 import type { Target } from "../discovery/target.js";
 import {
   isOfMember,

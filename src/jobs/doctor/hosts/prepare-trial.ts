@@ -97,7 +97,8 @@ class Asking {
     const places: SeenPlace[] = [];
     for (const directories of placesToSee(trial, nextStartAfter(trial, [])).slice(0, mostPlaces)) {
       const paths = this.#onHost(trial, [directories.data, directories.wal ?? directories.data]);
-      const [data, wal] = [paths.get(directories.data), directories.wal && paths.get(directories.wal)];
+      const data = paths.get(directories.data);
+      const wal = directories.wal && paths.get(directories.wal);
       if (data === undefined || (wal === undefined) !== (directories.wal === undefined)) continue;
       const observed = await this.#observe({ data, wal });
       places.push({ directories, data: observed.data, databaseBytes: observed.databaseBytes });

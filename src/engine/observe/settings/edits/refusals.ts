@@ -118,7 +118,8 @@ function lacks(next: NextStart): Mistake[] {
 
 function timing(next: NextStart): Mistake[] {
   const valueOf = (flag: string, usual: number): number => (isUnset(next, flag) ? usual : Number(next.settings[flag]));
-  const [heartbeat, election] = [valueOf("heartbeat-interval", 100), valueOf("election-timeout", 1_000)];
+  const heartbeat = valueOf("heartbeat-interval", 100);
+  const election = valueOf("election-timeout", 1_000);
   if (!(election < 5 * heartbeat || election > 50_000 || heartbeat === 0)) return [];
   const what = "election-timeout must be at least 5 times heartbeat-interval, and at most 50000";
   return [{ kind: "value", what, flags: ["election-timeout", "heartbeat-interval"] }];

@@ -68,7 +68,8 @@ function ofStrayWord(word: string, next: NextStart): Change[] {
     const words = [...line.text.matchAll(/\S+/g)];
     return words.flatMap(({ 0: text, index }, at): Change[] => {
       if (text !== word || word.length > 3) return [];
-      const [before, after] = [words[at - 1], words[at + 1]];
+      const before = words[at - 1];
+      const after = words[at + 1];
       // The word alone may be a part of others, so it is told by its neighbour.
       const lead = /^-[\w-]*/.exec(after?.[0] ?? "")?.[0];
       return [
@@ -98,7 +99,8 @@ function setting(written: Written, value: string): Change {
 
 /** What a line has besides its only setting; undefined when it has more. */
 function frameOf({ line, name, value }: Written): { readonly before: string; readonly after: string } | undefined {
-  const [before, after] = [line.text.slice(0, name.start), line.text.slice(Math.max(name.end, value.end))];
+  const before = line.text.slice(0, name.start);
+  const after = line.text.slice(Math.max(name.end, value.end));
   const isAlone = /^\s*(?:- +|export +|Environment=)?(["']?)\0\1\s*(?:\\|#.*)?$/.test(`${before}\0${after}`);
   return isAlone ? { before, after } : undefined;
 }

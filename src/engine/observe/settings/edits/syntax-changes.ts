@@ -134,7 +134,8 @@ function directives(line: Line, { files }: NextStart): Change[] {
   const [, name = "", value = ""] = line.form === "unit" ? (/^\s*([^\s=]+)=-?(.*)$/.exec(line.text) ?? []) : [];
   const meant = name.startsWith("ExecSt") && name.length > 9 ? undefined : nearest(name, knownDirectives);
   if (name.length < 8 || meant === undefined) return [];
-  const [start, end] = [line.text.indexOf(name), line.text.length];
+  const start = line.text.indexOf(name);
+  const end = line.text.length;
   const near = files.filter(({ path, form }) => form === "variables" && distance(path, value) <= 2);
   return [
     replacing(line, start, start + name.length, meant),
@@ -167,7 +168,9 @@ function indents(all: readonly Line[]): Change[] {
   if (lines[0]?.form !== "configuration" && lines[0]?.form !== "manifest") return [];
   const indentOf = (line: Line | undefined): string => /^\s*/.exec(line?.text ?? "")?.[0] ?? "";
   return lines.flatMap((line, index) => {
-    const [before, own, after] = [indentOf(lines[index - 1]), indentOf(line), indentOf(lines[index + 1])];
+    const before = indentOf(lines[index - 1]);
+    const own = indentOf(line);
+    const after = indentOf(lines[index + 1]);
     if (own === before && own === after) return [];
     const opens = lines[index - 1]?.text.endsWith(":") === true;
     const widths = new Set([before.length, after.length, 0, ...(opens ? [before.length + 2] : [])]);

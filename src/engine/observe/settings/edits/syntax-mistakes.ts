@@ -118,7 +118,8 @@ function mistypedKeys({ written, configuration }: NextStart, text: string): Mist
   );
   return keys.flatMap((key): Mistake[] => {
     const { flag = "", line } = key;
-    const [value, type] = [valueOf(key) ?? undefined, yamlTypeOf(flag)];
+    const value = valueOf(key) ?? undefined;
+    const type = yamlTypeOf(flag);
     const isLast = keys.findLast((other) => other.flag === flag) === key;
     // Newer versions also take a duration with its unit.
     const mayBeText = settingKind(flag) === "duration" && typeof value === "string";
