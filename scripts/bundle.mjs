@@ -17,9 +17,14 @@ const commonJs = {
   comments: { legal: true, annotation: false, jsdoc: false },
 };
 
-/** Each loaded file costs time, so what every command needs is in one, and what most need for a cluster in another. */
+/**
+ * Each loaded file costs time, so what every command needs is in one, and what most need for a cluster in another. What
+ * turns on Node's cache comes before them, and a command that only prints text needs nothing of a cluster.
+ */
 const groups = [
-  { name: "start", test: /\/cli\/program\.ts$/, priority: 1 },
+  { name: "compile-cache", test: /\/cli\/compile-cache\.ts$/, priority: 3 },
+  { name: "start", test: /\/cli\/program\.ts$/, priority: 2 },
+  { name: "text", test: /\/render\/wrap\.ts$/, priority: 1 },
   { name: "cluster", test: /\/cli\/world\.ts$/ },
 ];
 

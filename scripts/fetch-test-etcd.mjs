@@ -86,7 +86,7 @@ async function fetchCfssl() {
   const folder = join(cache, "cfssl");
   if (prints(join(folder, "cfssl"), ["version"], "Version:")) return undefined;
   const [{ cacheRoot }, { openApt }, { thisArch }] = [
-    await built("cache.js"),
+    await built("../../base/files/cache-root.js"),
     await built("apt.js"),
     await built("arch.js"),
   ];

@@ -1,5 +1,6 @@
 #!/usr/bin/env node
 /** Runs the command line. */
+import { useCompileCache } from "./compile-cache.js";
 import { keepThreadPoolAwake } from "./thread-pool.js";
 
 // npm only warns of an old Node, and a timer keeps the Node that it was installed with. The executable has 24.
@@ -9,6 +10,7 @@ if (Number.parseInt(process.versions.node, 10) < 24) {
   process.exit(1);
 }
 
+useCompileCache(process.env);
 keepThreadPoolAwake();
 
 async function main(): Promise<never> {

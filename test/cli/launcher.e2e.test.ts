@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterEach, beforeEach, expect, it } from "vitest";
+import { testCache } from "../../scripts/test-cache.mjs";
 import { LocalOperator } from "./quorate.js";
 
 const main = fileURLToPath(new URL("../../dist/cli/main.js", import.meta.url));
@@ -34,6 +35,32 @@ it("finds the files of its package", () => {
   expect(execFileSync(main, ["explain", "E_USAGE"], { cwd: folder, env, encoding: "utf8" })).toMatch(
     /^E_USAGE: .*\n\n\S/,
   );
+});
+
+it("lets Node cache the code that every command needs", () => {
+  const cache = mkdtempSync(join(testCache, "cache-"));
+  try {
+    const run = (): string =>
+      spawnSync(main, ["--version"], {
+        env: { ...env, QUORATE_CACHE: cache, NODE_DEBUG_NATIVE: "COMPILE_CACHE" },
+        encoding: "utf8",
+      }).stderr;
+    run();
+    expect(run()).toMatch(/code\/start-\S+ was accepted/);
+  } finally {
+    rmSync(cache, { recursive: true });
+  }
+});
+
+it("loads nothing of a cluster to explain a code", () => {
+  const listing = `data:text/javascript,import m from "node:module";
+    process.on("exit", () => console.error(Object.keys(m._cache).join(" ")))`;
+  const { stderr } = spawnSync(process.execPath, ["--import", listing, main, "explain", "E_USAGE"], {
+    env,
+    encoding: "utf8",
+  });
+  expect(stderr).toContain("/code/start-");
+  expect(stderr).not.toContain("/code/cluster-");
 });
 
 it("needs no module beside its bundle, as in the executable, also for a text that is not ASCII", () => {

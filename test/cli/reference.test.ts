@@ -24,7 +24,7 @@ when it is given twice with different values.
 | \`QUORATE_FIND\` | \`off\`: never [look for etcd on this machine](connections.md#this-machine) |
 | \`QUORATE_PASSWORD_FILE\` | file with the password of etcd's user |
 | \`XDG_STATE_HOME\` | has the records of clusters without a file, in \`quorate\`; default: \`~/.local/state\` |
-| \`QUORATE_CACHE\` | directory for binaries that were fetched; default: \`quorate\` in \`XDG_CACHE_HOME\`, or \`~/.cache/quorate\` |
+| \`QUORATE_CACHE\` | directory for fetched binaries and compiled code; default: \`quorate\` in \`XDG_CACHE_HOME\`, or \`~/.cache/quorate\` |
 | \`QUORATE_SUDO_PASSWORD_FILE\` | file with the password for sudo on the hosts |
 | \`QUORATE_PASSPHRASE_FILE\` | file with the passphrase of the CA's key |
 | \`QUORATE_SIGNING_KEY_FILE\` | file with the Ed25519 key that signs backups |

@@ -3,7 +3,6 @@
  * checked at every use. A folder is complete or does not exist, even after quorate was killed.
  */
 import { chmod, mkdir, readdir, readFile, rename, stat, writeFile } from "node:fs/promises";
-import { homedir } from "node:os";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import * as z from "zod/mini";
@@ -28,15 +27,6 @@ const shape = z.object({
 });
 
 type Manifest = Omit<ReleaseFolder, "path">;
-
-/** Absolute folder: $QUORATE_CACHE, or $XDG_CACHE_HOME/quorate, or ~/.cache/quorate. */
-export function cacheRoot(environment: NodeJS.ProcessEnv): string {
-  const own = environment["QUORATE_CACHE"];
-  if (own !== undefined && own !== "") return own;
-  const xdg = environment["XDG_CACHE_HOME"];
-  const home = environment["HOME"] ?? homedir();
-  return join(xdg !== undefined && xdg.startsWith("/") ? xdg : join(home, ".cache"), "quorate");
-}
 
 /** The folder name of a release. Supplied files have an identity, so that no other request uses them. */
 export function keyOf(version: string, arch: string, identity?: string): string {

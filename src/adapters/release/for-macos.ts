@@ -1,7 +1,7 @@
 /** etcd's programs for macOS. They run only on this machine, so they are cached apart from those that hosts get. */
 import { join } from "node:path";
 import type { ReleaseSpec } from "../../cluster-file/release-spec.js";
-import { cacheRoot } from "./cache.js";
+import { cacheRoot } from "../../base/files/cache-root.js";
 import { fetchRelease, offeredVersions } from "./fetch.js";
 import type { Release } from "./release.js";
 import { officialSource } from "./sources/official.js";

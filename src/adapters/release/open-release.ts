@@ -7,7 +7,7 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
-import { cacheRoot } from "./cache.js";
+import { cacheRoot } from "../../base/files/cache-root.js";
 import { fetchRelease, newestRelease, offeredVersions } from "./fetch.js";
 import type { ReleaseSpec } from "../../cluster-file/release-spec.js";
 import { usualRelease } from "../../cluster-file/resolve/resolve.js";

@@ -3,7 +3,7 @@ import { execFile } from "node:child_process";
 import { statSync } from "node:fs";
 import { promisify } from "node:util";
 import { QuorateError } from "../../base/errors/errors.js";
-import { cacheRoot } from "../release/cache.js";
+import { cacheRoot } from "../../base/files/cache-root.js";
 
 export interface Account {
   readonly uid: number;
