@@ -13,6 +13,9 @@ import { takeTurns, type Figure } from "../measure.js";
 /** Bytes: three empty databases, and three write-ahead logs of two files of 64 MB. */
 const space = 1e9;
 
+/** Without this flag, `up` takes the disk for one that is not mounted. */
+const upWithoutData = ["up", "--yes", "--replace-data", "m3"];
+
 export const replace: Case = {
   name: "replace",
   title: "a member that has lost its disk is replaced",
@@ -35,7 +38,7 @@ export const replace: Case = {
 /** @returns milliseconds of the whole process */
 async function replaceLast(cluster: LocalCluster): Promise<number> {
   await cluster.lose("m3");
-  return (await cluster.quorate("up", "--yes")).took;
+  return (await cluster.quorate(...upWithoutData)).took;
 }
 
 async function empty(cluster: LocalCluster, runs: number): Promise<Figure> {
@@ -55,7 +58,7 @@ async function effectOnClients(runs: number): Promise<Figure[]> {
     await cluster.quorate("up", "--yes");
     for (let run = 0; run < runs * 3; run += 1) {
       await cluster.lose("m3");
-      const verdict = await underLoad(cluster, () => cluster.quorate("up", "--yes"), { launcher });
+      const verdict = await underLoad(cluster, () => cluster.quorate(...upWithoutData), { launcher });
       failed.push(verdict.failed);
       gap.ours.push(verdict.comparison?.change.longest ?? Number.NaN);
       gap.anchor.push(verdict.comparison?.control.longest ?? Number.NaN);
