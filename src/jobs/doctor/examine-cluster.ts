@@ -14,6 +14,7 @@ import { observeEndpoints, withLinks, withPublished } from "../../engine/observe
 import { judgeCluster } from "../../engine/diagnosis/verdict/judge-cluster.js";
 import { observeAnswers } from "../../engine/diagnosis/verdict/observe-answers.js";
 import type { ConnectionWorld, World } from "../../world/world.js";
+import { certificatesMeanwhile } from "./certificates-meanwhile.js";
 import { examineMembers, type ExamineOptions } from "./examine-members.js";
 import { withDetails } from "./details.js";
 import { collectedOnHosts } from "./host-members.js";
@@ -31,13 +32,16 @@ export async function examineConnection(
   for (const { client } of given.members) sampler(client.url);
   const access = accessTo(given);
   const observing = observeMembers(given, world);
+  // Only the member list tells whether a peer URL can be dialled from here.
+  const clientPorts = given.members.map(({ name, client }) => ({ name, client }));
+  const earlyCertificates = certificatesMeanwhile(clientPorts, world, observing);
   const asking = observing.then(async ({ connection, observation }) => {
     const answers = await observeAnswers(connection, world, observation);
     return { ...evidenceOf(answers, judgeCluster(answers)), access };
   });
   const sampling = observing.then(({ connection, observation }) => {
     const known = { ...evidenceOf({ spec: connection, observation }), access };
-    return examineMembers(connection, known, world, { ...options, sampler });
+    return examineMembers(connection, known, world, { ...options, sampler, earlyCertificates });
   });
   const collecting = Promise.all([asking, containersOf(given, world, { ...options, asking })]);
   const withContainers = (known: ClusterEvidence, collected: InContainers | undefined): ClusterEvidence => {
@@ -103,9 +107,11 @@ export async function examineCluster(
   const sampler = samplerOf(world, options);
   if (client !== undefined || !needsRecordedClient(spec)) for (const one of spec.members) sampler(one.client.url);
   const observing = observeApis(spec, world);
-  const sampling = observing.then(({ observation }) =>
-    examineMembers(spec, { ...evidenceOf({ spec, observation }), access }, world, { ...options, sampler }),
-  );
+  const earlyCertificates = certificatesMeanwhile(spec.members, world, observing);
+  const sampling = observing.then(({ observation }) => {
+    const known = { ...evidenceOf({ spec, observation }), access };
+    return examineMembers(spec, known, world, { ...options, sampler, earlyCertificates });
+  });
   const collecting = Promise.all([
     observing,
     observing.then(({ observation }) => askMembers(spec, world, observation)),

@@ -8,12 +8,14 @@ import type {
 } from "../../engine/diagnosis/evidence/cluster-evidence.js";
 import { latestValue } from "../../engine/diagnosis/judges/metrics.js";
 import { commandLineFlags, configurationFileOf } from "../../engine/observe/flags.js";
+import { isTimeout } from "../../engine/observe/observation.js";
 import { settingsOf } from "../../engine/observe/settings/values.js";
 import { activePeersIn, findUnheard, isTooShort, unheardIn, type Traffic } from "../../engine/observe/unheard-peers.js";
 import type { ConnectionWorld } from "../../world/world.js";
+import type { CertificateReader } from "./certificates-meanwhile.js";
 import type { Details } from "./details.js";
 import { withLoss } from "./lost-members.js";
-import { presentedCertificates } from "./read-certificates.js";
+import { portMs, presentedCertificates } from "./read-certificates.js";
 import { areHashesTrifling, readHashes, type Hashes } from "./read-hashes.js";
 import { readRewrites } from "./read-rewrites.js";
 import { readUsage } from "./read-usage.js";
@@ -28,14 +30,13 @@ export interface ExamineOptions extends SampleOptions {
 }
 
 const deadlineMs = 3_000;
-const portMs = 2_000;
 
 /** @param evidence with the status of each member of the connection */
 export async function examineMembers(
   connection: Connection,
   evidence: ClusterEvidence,
   world: ConnectionWorld,
-  options: ExamineOptions & { readonly sampler: Sampler },
+  options: ExamineOptions & { readonly sampler: Sampler; readonly earlyCertificates: CertificateReader },
 ): Promise<Details> {
   const hash = async (known: ClusterEvidence): Promise<Hashes | undefined> =>
     options.hashes === false ? undefined : readHashes(known, world, deadlineMs, options.hashesAnySize);
@@ -47,7 +48,7 @@ export async function examineMembers(
       evidence.members.map((member) =>
         member.api?.state === "unseen"
           ? withAdvertisedCertificate(evidence, member, world)
-          : withPorts(member, peerToDial(connection, evidence, member), world),
+          : withPorts(member, peerToDial(connection, evidence, member), world, options.earlyCertificates),
       ),
     ),
     Promise.all(evidence.members.map((member) => runsWithoutJoining(evidence, member, world))),
@@ -186,6 +187,7 @@ async function withPorts(
   member: MemberEvidence,
   peerUrl: string | undefined,
   world: ConnectionWorld,
+  earlyCertificates: CertificateReader,
 ): Promise<MemberEvidence> {
   const { name, api } = member;
   const url = urlOf(member);
@@ -193,7 +195,10 @@ async function withPorts(
   const endpoint = { name, client: { url }, ...(peerUrl !== undefined && { peer: { url: peerUrl } }) };
   const asked = api?.state === "serving" && api.isProxy !== true ? world.cluster.member(url) : undefined;
   const [served, v2, gateway, words] = await Promise.all([
-    presentedCertificates(endpoint, world, portMs),
+    // A member that has answered late may have missed an early handshake.
+    api?.state === "silent" && isTimeout(api)
+      ? earlyCertificates(endpoint)
+      : presentedCertificates(endpoint, world, portMs),
     asked?.httpAnswer?.("v2", portMs),
     asked?.httpAnswer?.("gateway", portMs),
     // A cluster file leads to the host, which shows more.

@@ -12,6 +12,9 @@ import { addressOf, readServedCertificates } from "../connect/served-certificate
 import { certificatesInPem } from "../../base/tls/parse.js";
 import { isSignedBy } from "../../base/tls/issuer.js";
 
+/** For a handshake, or for one request to a port. */
+export const portMs = 2_000;
+
 /** @returns undefined when no listener presents one */
 export async function presentedCertificates(
   { name, client, peer }: MemberEndpoint,

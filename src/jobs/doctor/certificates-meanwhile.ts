@@ -1,0 +1,32 @@
+/** A member that does not respond uses up the deadline of its status, and that of its certificates. So both run at once. */
+import { within } from "../../base/time/within.js";
+import type { MemberEndpoint } from "../../cluster-file/connection.js";
+import type { ServedEvidence } from "../../engine/diagnosis/evidence/api-evidence.js";
+import type { ConnectionWorld } from "../../world/world.js";
+import { portMs, presentedCertificates } from "./read-certificates.js";
+
+/** Gives the reading of these ports that has begun already, or else begins one. */
+export type CertificateReader = (endpoint: MemberEndpoint) => Promise<ServedEvidence | undefined>;
+
+const portsOf = ({ client, peer }: MemberEndpoint): string => `${client.url} ${peer?.url}`;
+
+/** Begins to read the certificates of these members if `observing` takes longer than such a reading may. */
+export function certificatesMeanwhile(
+  members: readonly MemberEndpoint[],
+  world: ConnectionWorld,
+  observing: Promise<unknown>,
+): CertificateReader {
+  const readings = new Map<string, ReturnType<CertificateReader>>();
+  const read: CertificateReader = (endpoint) => {
+    const reading = readings.get(portsOf(endpoint)) ?? presentedCertificates(endpoint, world, portMs);
+    readings.set(portsOf(endpoint), reading);
+    return reading;
+  };
+  async function readIfLate(): Promise<void> {
+    const end = await within(portMs, Promise.allSettled([observing]), "late");
+    // Whoever asks for a reading gets its error.
+    if (end === "late") await Promise.allSettled(members.map(read));
+  }
+  void readIfLate();
+  return read;
+}
