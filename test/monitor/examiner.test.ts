@@ -19,13 +19,21 @@ const evidence: ClusterEvidence = {
   verdict: { state: "degraded", summary: "a is silent", causes: [stopped], members: [] },
 };
 
+interface Scene {
+  seconds: number;
+  observed: ApiState;
+  downHosts?: string | undefined;
+  readonly startedAt: number[];
+}
+
 function examining(collect: () => Promise<ClusterEvidence> = async () => evidence) {
-  const scene = { seconds: 0, observed: stateWith(), startedAt: [] as number[] };
+  const scene: Scene = { seconds: 0, observed: stateWith(), startedAt: [] };
   const examiner = new Examiner({
     settleMs: 5_000,
     pauseMs: 30_000,
     now: () => scene.seconds * 1000,
     observed: () => scene.observed,
+    downHosts: () => scene.downHosts,
     changed: () => undefined,
     collect() {
       scene.startedAt.push(scene.seconds);
@@ -57,10 +65,31 @@ test.each([
   expect(scene.startedAt).toEqual([5, 35, 95, 215, 455, 695]);
 });
 
-test("faults that alternate do not shorten the pause", async () => {
+test("faults that alternate shorten only the first pauses", async () => {
   const { scene, until } = examining();
-  await until(70, () => (scene.observed = stateWith(scene.seconds % 20 < 10 ? "a" : "b")));
-  expect(scene.startedAt).toEqual([5, 35, 65]);
+  await until(160, () => (scene.observed = stateWith(scene.seconds % 20 < 10 ? "a" : "b")));
+  expect(scene.startedAt).toEqual([5, 15, 25, 35, 45, 65, 95, 125, 155]);
+});
+
+test("a member that its host shows to be down is examined at once, and again whenever that host changes", async () => {
+  const { scene, until } = examining();
+  scene.observed = stateWith("a");
+  await until(260, () => (scene.downHosts = scene.seconds >= 220 && scene.seconds < 225 ? "without data" : "stopped"));
+  expect(scene.startedAt).toEqual([0, 30, 90, 210, 220, 225, 255]);
+});
+
+test("a crash loop is no change of its host", async () => {
+  const { scene, until } = examining();
+  scene.observed = stateWith("a");
+  await until(220, () => (scene.downHosts = scene.seconds % 2 === 0 ? "stopped" : undefined));
+  expect(scene.startedAt).toEqual([0, 30, 90, 210]);
+});
+
+test("a host that changes all the time shortens only the first pauses", async () => {
+  const { scene, until } = examining();
+  scene.observed = stateWith("a");
+  await until(100, () => (scene.downHosts = `${scene.seconds}`));
+  expect(scene.startedAt).toEqual([0, 1, 2, 3, 30, 60, 90]);
 });
 
 test("requests are answered, but not faster than the cluster is observed", async () => {

@@ -14,12 +14,14 @@ import { messageOf } from "./problems.js";
 import type { Diagnosis, Examination } from "./state.js";
 
 export interface ExaminerOptions {
-  /** How long a trouble must stay the same before it is examined. */
+  /** How long a trouble must stay the same before it is examined, unless a host shows that its member is down. */
   readonly settleMs: number;
-  /** The shortest pause between two examinations. It doubles while the trouble stays the same. */
+  /** The shortest pause between two examinations, on average. It doubles while the trouble stays the same. */
   readonly pauseMs: number;
   /** undefined while the last observation is stale. */
   observed(): ApiState | undefined;
+  /** See `downHostsIn`. */
+  downHosts(): string | undefined;
   collect(): Promise<ClusterEvidence>;
   changed(): void;
   now?(): number;
@@ -34,6 +36,8 @@ interface Result extends Omit<Examination, "isRunning" | "error"> {
 }
 
 const mostDoublings = 3;
+/** So many examinations may follow each other without a pause, since a person at work changes one thing after another. */
+const mostInRow = 4;
 
 /** An examination is outdated when this changes. Findings are no part of it: uncertain ones come and go. */
 const troubleOf = ({ health, members, alarms }: ApiState): string =>
@@ -45,6 +49,8 @@ interface Episode {
   readonly since: number;
   /** The findings of the frequent observation in it. */
   readonly ids: Set<string>;
+  /** What the hosts of members that are down have shown last. */
+  downHosts?: string;
   /** Examinations since the last news. */
   attempts: number;
 }
@@ -65,6 +71,8 @@ export class Examiner {
   #isRequested = false;
   #current = episodeOf("", 0);
   #endedAt = -Infinity;
+  /** When the last examination would end its pause, if each had waited for that of the one before. */
+  #pausedUntil = -Infinity;
   /** The end of the last one that has a result. */
   #examinedAt = -Infinity;
 
@@ -112,8 +120,14 @@ export class Examiner {
       if (!current.ids.has(id)) current.attempts = 0;
       current.ids.add(id);
     }
+    const downHosts = this.options.downHosts();
+    if (downHosts !== undefined && downHosts !== current.downHosts) {
+      current.downHosts = downHosts;
+      current.attempts = 0;
+    }
     if (!this.#isDue(observed)) return;
     current.attempts += 1;
+    if (!this.#isRequested) this.#pausedUntil = Math.max(this.#pausedUntil, this.#now()) + this.options.pauseMs;
     this.#isRequested = false;
     this.#isRunning = true;
     this.options.changed();
@@ -132,15 +146,16 @@ export class Examiner {
 
   #isDue(observed: ApiState | undefined): boolean {
     const { settleMs, pauseMs } = this.options;
-    const { since, attempts } = this.#current;
+    const { since, attempts, downHosts } = this.#current;
     const pausedMs = this.#now() - this.#endedAt;
     if (this.#isRequested) return pausedMs >= settleMs;
-    if (observed === undefined || this.#now() - since < settleMs) return false;
+    if (observed === undefined || (downHosts === undefined && this.#now() - since < settleMs)) return false;
     const isAiling = isOutage(observed) || observed.health === "degraded";
     if (!isAiling && weightOf(this.diagnosis) === 0) return false;
+    if (attempts === 0) return this.#pausedUntil - this.#now() <= (mostInRow - 1) * pauseMs;
     // Nothing else shows when a fault is over that only an examination has found.
     const isUnconfirmed = !isAiling && weightOf(this.diagnosis) === 2 && weightOf(observed.diagnosis) < 2;
-    return pausedMs >= pauseMs * 2 ** Math.min(Math.max(0, attempts - 1), isUnconfirmed ? 1 : mostDoublings);
+    return pausedMs >= pauseMs * 2 ** Math.min(attempts - 1, isUnconfirmed ? 1 : mostDoublings);
   }
 
   /** It samples other seconds than the frequent observation, and must not hide a fault that it has missed. */

@@ -41,6 +41,7 @@ async function seeMembers(watched: Watched, { connection, world }: OpenCluster):
 export async function apiTurn(watched: Watched): Promise<void> {
   const begun = milliseconds();
   await observeState(watched);
+  watched.wake("examinations");
   const state = watched.api.value;
   if (state !== undefined && !watched.signal.aborted) await watched.healer.see(state, begun);
 }
@@ -106,6 +107,7 @@ export async function cluesTurn(watched: Watched): Promise<void> {
     const { observation } = await watched.shared.limits.surveys(() => watched.observing(gatherEvidence));
     return observation;
   });
+  watched.wake("examinations");
 }
 
 export async function nodesTurn(watched: Watched): Promise<void> {

@@ -68,7 +68,7 @@ export function watch(watched: Watched, delayMs: number): void {
   // First, since a host answers in order, and the lease must not wait for an observation.
   loop("duty", () => paces.standby, dutyTurn);
   observer("api", () => paces.api, apiTurn);
-  withFile("clues", () => paces.clues, cluesTurn);
+  withFile("clues", () => paces.api, cluesTurn);
   withFile("nodes", () => paces.clues, nodesTurn);
   withFile("metrics", () => paces.metrics, metricsTurn);
   withFile("examinations", () => paces.api, examinationTurn);

@@ -25,6 +25,7 @@ import type { Log, MonitorOptions } from "./monitor.js";
 import type { Channel } from "./notify/channels.js";
 import type { ApiState, Clues } from "../../jobs/watch/api.js";
 import type { VaultsState } from "./observe/backups.js";
+import { downHostsIn } from "../../jobs/watch/down-hosts.js";
 import { collectEvidence } from "../../jobs/watch/evidence.js";
 import type { HostsState } from "./observe/hosts.js";
 import type { MetricsState } from "../../jobs/watch/metrics.js";
@@ -108,6 +109,7 @@ export class Watched {
       settleMs: paces.api,
       pauseMs: paces.examinations,
       observed: () => this.api.fresh,
+      downHosts: () => this.spec && this.clues.fresh && downHostsIn(this.spec, this.clues.fresh),
       collect: () => shared.limits.examinations(() => this.#collect()),
       changed: () => this.wake("alerts", "healing"),
     });
