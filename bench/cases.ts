@@ -17,6 +17,7 @@ import { farRestore } from "./cases/far-restore.js";
 import { farUp } from "./cases/far-up.js";
 import { formation } from "./cases/formation.js";
 import { heal } from "./cases/heal.js";
+import { healOffer } from "./cases/heal-offer.js";
 import { health } from "./cases/health.js";
 import { help } from "./cases/help.js";
 import { hosts } from "./cases/hosts.js";
@@ -64,6 +65,7 @@ export const cases: readonly Case[] = [
   rolling,
   replace,
   heal,
+  healOffer,
   recover,
   renew,
   archive,

@@ -122,6 +122,10 @@ export class LocalCluster {
   /** Kills a member's process and removes its data. */
   async lose(member: string): Promise<void> {
     await this.kill(member);
+    this.removeData(member);
+  }
+
+  removeData(member: string): void {
     rmSync(join(this.#home(member), "data"), { recursive: true });
   }
 
