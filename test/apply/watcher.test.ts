@@ -146,6 +146,16 @@ describe("a watcher", () => {
     expect(member("b").connected).toBe("no");
   });
 
+  it("takes the connections of a local member from its log too", async () => {
+    world.etcd.logsStreams = true;
+    const session = world.session();
+    const members = world.spec.members.map((one) => ({ ...one, host: { kind: "local" } as const }));
+    watcher = new Watcher({ ...(await survey(world.spec, session)), spec: { ...world.spec, members }, world: session });
+    await startAfter(["b"]);
+    await watcher.look("b", "connections");
+    expect(member("b").connected).toBe("yes");
+  });
+
   it.each(["ssh", "local"] as const)("waits for new connections at the end only on hosts: %s", async (kind) => {
     const session = world.session();
     const surveyed = await survey(world.spec, session);

@@ -29,6 +29,17 @@ it("starts a process in a new session, with its output in a log file", async () 
   await expect.poll(() => readFile(join(trial.state, "etcd.log"), "utf8")).toBe("hello\noops\n");
 });
 
+it("gives the lines about Raft streams that the running process has logged, and none of an earlier one", async () => {
+  const line = (ts: string): string => JSON.stringify({ ts, msg: "established TCP streaming connection" });
+  await mkdir(trial.state, { recursive: true });
+  await writeFile(join(trial.state, "etcd.log"), `${line(new Date(Date.now() - 1_000).toISOString())}\n`);
+  const own = line(new Date(Date.now() + 3_600_000).toISOString());
+  await script(`echo '${own}'; echo other; exec sleep 600`);
+  await start();
+  await expect.poll(async () => (await trial.observe(host, { streams: true })).streamLog).toEqual([own]);
+  expect((await trial.observe(host)).streamLog).toBeUndefined();
+});
+
 it("does not pass quorate's environment to the process", async () => {
   process.env["QUORATE_TEST_CANARY"] = "1";
   await script("exec sleep 600");

@@ -2,7 +2,8 @@
 import { everyone, type Spec } from "../../cluster-file/spec.js";
 import type { PeerLink } from "../../adapters/etcd/cluster.js";
 import { reachableHost, type Observation } from "../observe/observation.js";
-import { linesSince, peersDialledBothWays } from "../observe/peer-streams.js";
+import { linesSince } from "../../base/files/log-lines.js";
+import { peersDialledBothWays } from "../observe/peer-streams.js";
 import { isLocalCluster } from "../../cluster-file/local-cluster.js";
 import { startIn, settingOf } from "../observe/member-start.js";
 import { keptUnitPath } from "../observe/question.js";

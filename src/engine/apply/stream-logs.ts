@@ -5,7 +5,6 @@ import { perMember } from "../observe/observe.js";
 import { questionFor } from "../observe/question.js";
 import type { World } from "../../world/world.js";
 import type { Emit } from "./events.js";
-import { isLocalCluster } from "../../cluster-file/local-cluster.js";
 
 /** Milliseconds after which a log that does not show an active connection is unlikely to. */
 const reportAfter = 2_000;
@@ -37,10 +36,9 @@ export class StreamLogs {
     this.#reported.delete(name);
   }
 
-  /** Observes the hosts of these members, less often the longer they have waited. Local members need no log. */
+  /** Observes the hosts of these members, less often the longer they have waited. */
   async read(unproven: Unproven): Promise<Observation["hosts"]> {
     const { spec, world } = this.#context;
-    if (isLocalCluster(spec)) return {};
     this.reportTimer(unproven);
     const now = world.clock.elapsed();
     const due = everyone(spec).filter(({ name }) => unproven.has(name) && now >= (this.#due.get(name) ?? now));

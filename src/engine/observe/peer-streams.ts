@@ -29,10 +29,3 @@ export function peersDialledBothWays(log: readonly string[]): string[] {
   }
   return [...dialled].filter((peer) => accepted.has(peer));
 }
-
-/** @param since milliseconds since the epoch, by the clock of the member's host. A line without a time is left out */
-export const linesSince = (log: readonly string[], since: number): string[] =>
-  log.filter((line) => {
-    const entry: Readonly<Record<string, unknown>> = { ...(jsonIn(line) as object) };
-    return typeof entry["ts"] === "string" && Date.parse(entry["ts"]) >= since;
-  });

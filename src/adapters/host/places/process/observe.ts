@@ -1,4 +1,5 @@
 /** Observes a member by its process ID file. Pure; accepts any output. */
+import { linesSince } from "../../../../base/files/log-lines.js";
 import type { HostQuestion, PathStat } from "../../host.js";
 import { logTailIn, processArguments, processIn } from "../../observe/observe-process.js";
 import type { Sections } from "../../observe/observe-sections.js";
@@ -7,7 +8,10 @@ import type { ScriptCall } from "../controls.js";
 import type { SupervisorFacts } from "../supervisor.js";
 
 export const observationScripts = (question: HostQuestion): ScriptCall[] => [
-  { file: "host/places/process/observe.sh", args: [quotePath(question.state), ...processArguments(question)] },
+  {
+    file: "host/places/process/observe.sh",
+    args: [quotePath(question.state), ...processArguments(question), Number(question.streams === true)],
+  },
 ];
 
 export function factsIn(sections: Sections, _question: HostQuestion, runScript: PathStat | undefined): SupervisorFacts {
@@ -23,6 +27,13 @@ export function factsIn(sections: Sections, _question: HostQuestion, runScript: 
       restarts: 0,
       logTail: logTailIn(sections),
     },
+    ...(sections.has("streams") && { streamLog: streamLogIn(sections) }),
     stopEffects: [],
   };
+}
+
+/** Without the time of the start, no line is known to be of this process. */
+function streamLogIn(sections: Sections): string[] {
+  const [seconds = ""] = sections.all("streams")[0]?.words ?? [];
+  return /^\d+\.\d+$/.test(seconds) ? linesSince(sections.lines("streams"), Math.floor(Number(seconds) * 1_000)) : [];
 }
