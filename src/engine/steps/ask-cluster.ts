@@ -22,7 +22,8 @@ export const callDeadline = 3_000;
  * leader updates the cluster version and the end of a downgrade only every few seconds.
  */
 const refusalTimeoutMs = 60_000;
-const pause = 200;
+/** Milliseconds between two requests: half of the time waited so far, within 10 and 200. */
+const pauseAfter = (waited: number): number => Math.min(200, Math.max(10, waited / 2));
 /** Milliseconds to wait until the followers have a new entry. A slower follower is far behind, and is skipped. */
 const replicationTimeoutMs = 10_000;
 
@@ -135,7 +136,7 @@ export async function waitUntilListed(context: StepContext, peerUrl: string): Pr
     const lists = await listsAt(world, await knownUrls(context));
     const behind = lists.some((list) => list?.members.every(({ peerUrls }) => !peerUrls.includes(peerUrl)) === true);
     if (!behind || world.clock.elapsed() - begun > replicationTimeoutMs) return;
-    await world.clock.sleep(pause);
+    await world.clock.sleep(pauseAfter(world.clock.elapsed() - begun));
   }
 }
 
@@ -167,7 +168,7 @@ export async function changeCluster(
             found: error.message,
           },
         );
-      await clock.sleep(pause);
+      await clock.sleep(pauseAfter(clock.elapsed() - begun));
     }
   }
 }
