@@ -32,7 +32,7 @@ async function finalObservation(
   const watcher = new Watcher({ spec: world.spec, world: session, versions, observation: before, ...unformed });
   const found = await observeFinally({ world: session, watcher, expected: whole, versions, before, leftDown });
   const format = ({ member, found }: Deviation): string => `${member}: ${found}`;
-  return { deviations: found.map(format), took: world.clock.elapsed() - started };
+  return { deviations: found.deviations.map(format), took: world.clock.elapsed() - started };
 }
 
 /** Replaces answers of all members, or of the one at this URL. */

@@ -8,6 +8,7 @@ import { adviceFor } from "../../platforms/of-cluster.js";
 import { hasHosts, type RunWorld, type UpkeepWorld } from "../../world/upkeep-world.js";
 import type { World } from "../../world/world.js";
 import { equal } from "../observe/facts.js";
+import type { HashComparison } from "../observe/hashes.js";
 import type { Observation } from "../observe/observation.js";
 import { formatQuorum, observedQuorum } from "../observe/quorum.js";
 import { lacksOnlyWrites } from "../conformance/problems.js";
@@ -24,7 +25,7 @@ import { Journal } from "./journal.js";
 import type { Keeper, RunLock } from "./keeper.js";
 import { ListWatch } from "./list-watch.js";
 import { holderOf } from "./lock.js";
-import { leftDownBy, observeFinally } from "./final-observation.js";
+import { leftDownBy, observeFinally, type FinalResult } from "./final-observation.js";
 import { confirm, performStage, type StageContext } from "./perform-stage.js";
 import { keepsQuorum, reportRestoredQuorum } from "./quorum-watch.js";
 import { ofDeviation, ofFailedRun, ofFailedStep, ofThrown, restOfRepair, type RestOfRepair } from "./rest-of-repair.js";
@@ -74,6 +75,8 @@ export interface Report {
   readonly failure: Failure | undefined;
   /** Deviations from the desired state after all steps; empty when the run failed or was interrupted. */
   readonly deviations: readonly Deviation[];
+  /** The comparison of the members' data with which a rebuild has ended. */
+  readonly hashes?: HashComparison;
   readonly stagesDone: number;
   /** A repair has failed, and the members have their old data again. */
   readonly undone?: true;
@@ -177,12 +180,13 @@ export async function apply(options: AnyRun): Promise<Report> {
     const { versions, expected } = options;
     const look = { world, watcher, expected, versions, before: observation, leftDown: leftDownBy(plan) };
     const finalCheck = { title: `compare the cluster with its ${isOnHosts(options) ? "file" : "goal"}`, steps: [] };
-    const checkAll = async (): Promise<Deviation[]> => {
+    const checkAll = async (): Promise<FinalResult> => {
       const ofMembers = await observeFinally(look);
       if (isOnHosts(options)) shortfalls.push(...(await lapsedClients(options, plan, watcher.facts())));
-      return [...ofMembers, ...shortfalls];
+      return { ...ofMembers, deviations: [...ofMembers.deviations, ...shortfalls] };
     };
-    const found = result.outcome === "done" ? await silence.during(finalCheck, checkAll) : [];
+    const { deviations: found, hashes }: FinalResult =
+      result.outcome === "done" ? await silence.during(finalCheck, checkAll) : { deviations: [] };
     const deviations = rest === undefined ? found : found.map((one) => ofDeviation(spec, rest, one));
     const isShort = deviations.length > 0 || plan.problems.some(({ severity }) => severity === "degraded");
     const ending: Ending = {
@@ -212,6 +216,7 @@ export async function apply(options: AnyRun): Promise<Report> {
       deviations,
       stagesDone: result.stagesDone,
       milliseconds,
+      ...(hashes && { hashes }),
       ...(result.undone && { undone: true }),
       ...(rest && outcome !== "done" && { rest }),
     };

@@ -7,12 +7,13 @@ import { isByDropIn, type Deviation } from "../conformance/deviation.js";
 import type { Evidence, Expectation, UnexpectedMember } from "../conformance/expectation.js";
 import { deviationsFrom } from "../conformance/judge.js";
 import { unexpectedMembersIn } from "../conformance/unexpected-members.js";
+import type { HashComparison } from "../observe/hashes.js";
 import { servingUrl, type Observation } from "../observe/observation.js";
 import { observe, observeEndpoint, peersIn } from "../observe/observe.js";
 import { hasHosts, type RunWorld } from "../../world/upkeep-world.js";
 import { unreadable } from "./read-back.js";
 import type { Watcher } from "./watcher.js";
-import { differingAfterRebuild, failedReads, survivorsClusterId } from "./prove-repair.js";
+import { differingIn, failedReads, hashesAfterRebuild, survivorsClusterId } from "./prove-repair.js";
 import type { Plan } from "../plan/plan.js";
 
 /** Milliseconds for elections, for connections and for members to catch up. */
@@ -34,14 +35,20 @@ export interface FinalObservation {
   readonly leftDown?: readonly string[];
 }
 
+export interface FinalResult {
+  readonly deviations: Deviation[];
+  /** Only after a rebuild that has left nothing else to wait for. */
+  readonly hashes?: HashComparison | undefined;
+}
+
 /** A rebuild repairs one member, while others may wait for their turn. Any plan may leave an unwritable host alone. */
 export const leftDownBy = ({ goal, after: { members } }: Plan): string[] =>
   Object.entries(members)
     .filter(([, { serving, isLeftAlone }]) => serving === "no" && (goal === "rebuilt" || isLeftAlone === true))
     .map(([name]) => name);
 
-/** @returns the deviations: at once when one is not transient, or else when none is left or at the timeout */
-export async function observeFinally(look: FinalObservation): Promise<Deviation[]> {
+/** @returns at once when a deviation is not transient, or else when none is left or at the timeout */
+export async function observeFinally(look: FinalObservation): Promise<FinalResult> {
   const { clock } = look.world;
   const begun = clock.elapsed();
   const until = begun + Math.max(settlingTime, look.watcher.connectTimeout);
@@ -52,13 +59,14 @@ export async function observeFinally(look: FinalObservation): Promise<Deviation[
     if (open.length === 0) {
       // Only once: a member that crashes at this read would pass the next one, without its keys.
       const failed = await unreadable(look.world.cluster, look.expected, evidence.observation);
-      if (failed === undefined) return deviations;
-      const differing = await differingAfterRebuild(look.world, look.expected, evidence.observation);
-      return deviationsFrom(look.expected, { ...evidence, unreadable: failed, differing });
+      if (failed === undefined) return { deviations };
+      const hashes = await hashesAfterRebuild(look.world, look.expected, evidence.observation);
+      const differing = differingIn(hashes, look.expected);
+      return { deviations: deviationsFrom(look.expected, { ...evidence, unreadable: failed, differing }), hashes };
     }
     const mayPass = look.watcher.awaitsProof() || open.every(({ transient }) => transient === true);
     const isAsPlanned = open.every(({ member = "" }) => look.leftDown?.includes(member) === true);
-    if (!mayPass || isAsPlanned || clock.elapsed() >= until) return deviations;
+    if (!mayPass || isAsPlanned || clock.elapsed() >= until) return { deviations };
     await clock.sleep(pauseAfter(clock.elapsed() - begun));
   }
 }

@@ -4,7 +4,7 @@ import { refusalIn } from "../../adapters/etcd/keys/error-names.js";
 import type { Connection } from "../../cluster-file/connection.js";
 import type { RunWorld } from "../../world/upkeep-world.js";
 import type { Evidence, Expectation } from "../conformance/expectation.js";
-import { compareHashes } from "../observe/hashes.js";
+import { compareHashes, type HashComparison } from "../observe/hashes.js";
 import { healthDeadline } from "../observe/health.js";
 import { endpointsIn, reachableHost, type Observation } from "../observe/observation.js";
 
@@ -25,14 +25,23 @@ export async function failedReads(
   return Object.fromEntries((await Promise.all(asking)).flat());
 }
 
-/** Returns the rebuilt member if its hash differs. A recovery and a restore compare the hashes in a step. */
-export async function differingAfterRebuild(
+/** A recovery and a restore compare the hashes in a step. */
+export async function hashesAfterRebuild(
   { cluster, clock }: RunWorld,
   { spec, goal, rebuild }: Expectation<Connection>,
   observation: Observation,
-): Promise<Evidence["differing"]> {
+): Promise<HashComparison | undefined> {
   if (goal !== "rebuilt" || rebuild === undefined) return undefined;
-  const { verdict, odd, majority } = await compareHashes(endpointsIn(spec, observation), cluster, clock);
+  return compareHashes(endpointsIn(spec, observation), cluster, clock);
+}
+
+/** Returns the rebuilt member if its hash differs. */
+export function differingIn(
+  hashes: HashComparison | undefined,
+  { rebuild }: Expectation<Connection>,
+): Evidence["differing"] {
+  if (hashes === undefined || rebuild === undefined) return undefined;
+  const { verdict, odd, majority } = hashes;
   return odd.includes(rebuild) || (verdict === "differ" && !majority) ? [rebuild] : [];
 }
 

@@ -1,5 +1,5 @@
 import { losesWrites } from "../../engine/copies/judge-copies.js";
-import { compareHashes, type HashComparison } from "../../engine/observe/hashes.js";
+import type { HashComparison } from "../../engine/observe/hashes.js";
 import type { HostSite } from "../../world/upkeep-world.js";
 import type { Context } from "../connect/context.js";
 import { carryOut, prepare } from "../run/change.js";
@@ -35,8 +35,8 @@ export const rebuild = (context: Context, options: RebuildOptions): Promise<Rebu
       async () => carryOut(context, await prepareRebuild(context, { spec, world }, options), options),
       options,
     );
-    if (result.report?.outcome !== "done") return result;
-    return { ...result, hashes: await compareHashes(spec, world.cluster, world.clock) };
+    const hashes = result.report?.outcome === "done" ? result.report.hashes : undefined;
+    return hashes === undefined ? result : { ...result, hashes };
   });
 
 export async function prepareRebuild(context: Context, site: HostSite, options: RebuildOptions): Promise<Prepared> {

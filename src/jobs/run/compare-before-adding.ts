@@ -1,4 +1,5 @@
 /** A new member copies the leader's database. A wrong value in it would then have a majority. */
+import { equal } from "../../engine/observe/facts.js";
 import { compareHashes } from "../../engine/observe/hashes.js";
 import { endpointsIn } from "../../engine/observe/observation.js";
 import { isVoter } from "../../engine/observe/quorum.js";
@@ -21,9 +22,13 @@ export async function planComparing(
   const names = refused(plan) ? [] : sourcesIn(plan);
   const members = endpointsIn(surveyed.spec, surveyed.observation).members.filter(({ name }) => names.includes(name));
   if (members.length < 2) return { surveyed, plan };
-  const compared = { ...surveyed, sources: await compareHashes({ members }, cluster, clock) };
+  const { ofOthers } = surveyed;
+  const isRead = ofOthers !== undefined && equal(namesOf(ofOthers.members), namesOf(members));
+  const compared = { ...surveyed, sources: isRead ? ofOthers : await compareHashes({ members }, cluster, clock) };
   return { surveyed: compared, plan: planOf(compared, options) };
 }
+
+const namesOf = (members: readonly { readonly name: string }[]): string[] => members.map(({ name }) => name);
 
 /** The voters that serve now, and are still members when the first one is added. */
 function sourcesIn({ before, stages }: Plan): string[] {

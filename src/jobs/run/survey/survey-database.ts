@@ -7,7 +7,7 @@ import { factsOf } from "../../../engine/observe/facts-of.js";
 import { ifEtcdFails } from "../../../adapters/etcd/cluster.js";
 import { isFragmented, isTight, type DefragThreshold } from "../../../engine/observe/database.js";
 import { endpointsIn, servingIn, servingUrl } from "../../../engine/observe/observation.js";
-import { compareHashes, type HashComparison } from "../../../engine/observe/hashes.js";
+import { compareHashes, judgeHashes, type HashComparison } from "../../../engine/observe/hashes.js";
 import { noUpkeep, type Upkeep } from "../../../engine/plan/upkeep.js";
 import { safeRevision } from "./safe-revision.js";
 import type { Survey } from "./survey.js";
@@ -49,7 +49,16 @@ export async function surveyDatabase<C extends Connection = Spec>(
   const files = options.threshold && filesOver(surveyed, options.threshold);
   return {
     ...surveyed,
-    upkeep: { ...noUpkeep, force, rebuild, ...(removedFirst && { removedFirst }), ...files, ...history, ...suspicion },
+    ...(suspicion && { ofOthers: suspicion.ofOthers }),
+    upkeep: {
+      ...noUpkeep,
+      force,
+      rebuild,
+      ...(removedFirst && { removedFirst }),
+      ...files,
+      ...history,
+      ...suspicion?.upkeep,
+    },
   };
 }
 
@@ -94,12 +103,17 @@ async function historyOf(
   return { compactTo: String(to), compacted, tight, rewrites };
 }
 
+interface Suspicion {
+  readonly upkeep: Pick<Upkeep, "condemned" | "cleared" | "doubt">;
+  readonly ofOthers: HashComparison;
+}
+
 async function suspicionOf(
   { spec, observation }: Survey<Connection>,
   world: Api,
   rebuild: string,
   force: boolean,
-): Promise<Pick<Upkeep, "condemned" | "cleared" | "doubt">> {
+): Promise<Suspicion> {
   if (!spec.members.some(({ name }) => name === rebuild))
     throw new QuorateError("E_USAGE", `the cluster has no member ${rebuild}`, {
       expected: spec.members.map(({ name }) => name).join(", "),
@@ -107,10 +121,8 @@ async function suspicionOf(
     });
   const { members } = endpointsIn(spec, observation);
   const others = members.filter(({ name }) => name !== rebuild && observation.etcd[name]?.state === "serving");
-  const [all, rest] = await Promise.all([
-    compareHashes({ members }, world.cluster, world.clock),
-    compareHashes({ members: others }, world.cluster, world.clock),
-  ]);
+  const all = await compareHashes({ members }, world.cluster, world.clock);
+  const rest = narrowedTo(others, all) ?? (await compareHashes({ members: others }, world.cluster, world.clock));
   // An alarm may name no member, or the wrong one: the leader reports every member that differs from itself.
   const cleared = all.agreeing;
   const leader = spec.members.find(
@@ -124,7 +136,17 @@ async function suspicionOf(
         ? ""
         : describeDoubt(rest);
   const isCondemned = force || hasNeverStarted({ spec, observation }, rebuild);
-  return { condemned: [...all.odd, ...(isCondemned ? [rebuild] : [])], cleared, doubt };
+  return { upkeep: { condemned: [...all.odd, ...(isCondemned ? [rebuild] : [])], cleared, doubt }, ofOthers: rest };
+}
+
+/**
+ * Each hash makes a member read its whole database, so those that were read are used again.
+ * @returns undefined if another member has answered too, since the hashes may end at its older revision
+ */
+function narrowedTo(members: readonly { readonly name: string }[], all: HashComparison): HashComparison | undefined {
+  const kept = all.members.filter((one) => members.some(({ name }) => name === one.name));
+  const isAlone = all.members.every((one) => kept.includes(one) || one.memberId === undefined);
+  return isAlone ? judgeHashes(all.revision, kept) : undefined;
 }
 
 /** A voter that its owner's script has added, and that does not get as far as joining. */

@@ -65,6 +65,8 @@ export interface Survey<C extends Connection = Spec> {
   readonly newData?: NewData | undefined;
   /** Result of the database survey, for goals that maintain the database. */
   readonly upkeep?: Upkeep | undefined;
+  /** For a rebuild: the hashes of the other members that serve. */
+  readonly ofOthers?: HashComparison | undefined;
   /** The hashes of the voters that a new member may copy; absent unless one is to be added. */
   readonly sources?: HashComparison | undefined;
   /** The names of members that do not resolve on some hosts; absent unless a step needs one. */
