@@ -1,5 +1,7 @@
-/** The real loops on fake timers: which observations make the monitor examine a cluster, and so offer Fix. */
-import { afterEach, expect, test } from "vitest";
+/** The real loops on fake timers: when the monitor examines a cluster for Fix. */
+import { afterEach, expect, test, vi } from "vitest";
+import * as doctor from "../../src/jobs/doctor/doctor.js";
+import { freshExaminationMs } from "../../src/jobs/heal/policy.js";
 import { pacesOf } from "../../src/serve/monitor/settings.js";
 import { fileWith, Site } from "../heal/site.js";
 
@@ -36,4 +38,33 @@ test("a change by hand is examined without the pause that has grown meanwhile", 
   b.powerOn();
   await site.pass(2 * paces.api);
   expect(offered()).toBe("data-missing");
+});
+
+/** @returns the digest of the plan that the page shows */
+async function shownFix(): Promise<string> {
+  await serving();
+  site.world.machine("b").loseData();
+  await site.until(() => offered() === "data-missing");
+  return (await site.during(site.monitor.prepare("one", "fix"))).digest;
+}
+
+test.each([
+  ["soon after its plan is not examined again", 0, 0],
+  ["long after its plan is examined again", freshExaminationMs, 1],
+])("a Fix that is confirmed %s", async (_, afterMs, times) => {
+  const digest = await shownFix();
+  await site.pass(afterMs);
+  const examining = vi.spyOn(doctor, "examineForRepair");
+  await site.during(site.monitor.perform("one", "fix", digest, "me"));
+  await site.until(() => site.state.health === "healthy");
+  expect(examining).toHaveBeenCalledTimes(times);
+});
+
+test("a Fix does not start when the host has died since its plan, although no observation has shown that", async () => {
+  const digest = await shownFix();
+  site.world.machine("b").powerOff();
+  await expect(site.during(site.monitor.perform("one", "fix", digest, "me"))).rejects.toMatchObject({
+    code: "E_CHANGED",
+  });
+  expect(await site.changes()).toEqual([]);
 });

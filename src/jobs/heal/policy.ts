@@ -10,7 +10,7 @@ import { dayMs, repairsIn, repairsToday, subjectOf } from "./stored.js";
 /** A backup counts as fresh for this long. */
 export const freshBackupMs = 3_600_000;
 /** An older examination is repeated before an action. */
-const freshExaminationMs = 120_000;
+export const freshExaminationMs = 120_000;
 const longestStableMs = 300_000;
 
 /** @returns undefined when there is nothing to decide */

@@ -33,6 +33,7 @@ import type { ObservedRehearsals } from "./observe/rehearsals.js";
 import { Reading } from "./observe/reading.js";
 import { openCluster, type OpenCluster } from "../../jobs/watch/open-cluster.js";
 import { fileProblemsOf, messageOf } from "./problems.js";
+import type { ShownFix } from "./runs/fix-task.js";
 import { RunList } from "./runs/run-list.js";
 import { Archiver } from "./schedule/archive.js";
 import type { Paces } from "./settings.js";
@@ -61,6 +62,8 @@ export class Watched {
   /** When the state of a member last changed. Older metrics say nothing about the present. */
   changedAt = 0;
   readonly examiner: Examiner;
+  /** The examination behind the plan of Fix that was shown last, until a run takes it. */
+  shownFix: ShownFix | undefined;
   /** The last ID that a member reported. */
   clusterId: string | undefined;
   /** Without a cluster file: the last member list, by which the others are found when the endpoints fail. */

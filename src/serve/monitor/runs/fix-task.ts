@@ -14,8 +14,11 @@ import type { Decide } from "../../../jobs/run/prepared.js";
 import type { Context } from "../../../jobs/connect/context.js";
 import type { JobEvent } from "../../../jobs/events.js";
 import { examineForRepair } from "../../../jobs/doctor/doctor.js";
+import type { Examination } from "../../../jobs/doctor/examination.js";
 import { runRepair } from "../../../jobs/doctor/run-repair.js";
+import { freshExaminationMs } from "../../../jobs/heal/policy.js";
 import type { Survey } from "../../../jobs/run/survey/survey.js";
+import type { ClusterFile } from "../cluster-files.js";
 import type { IncidentCause } from "../incident-state.js";
 import type { Acceptance, PlanView } from "../views.js";
 import type { Watched } from "../watched.js";
@@ -29,11 +32,32 @@ export const fixCommand = "quorate doctor --fix";
 // The dialog itself asks whether authentication may be switched off, so the plan is made in any case.
 const asPage = { planAgain: false, checkHealth: false, acceptNoAuth: true };
 
+export interface ShownFix {
+  readonly examined: Examined;
+  /** When that examination began. */
+  readonly at: number;
+  readonly file: ClusterFile | undefined;
+}
+
+/**
+ * As on the command line, consent needs no second examination: the job surveys and plans by itself.
+ * @returns undefined when it is old, or the members or the file have changed since
+ */
+function takeShown(watched: Watched): Examined | undefined {
+  const { shownFix: shown, changedAt, loaded } = watched;
+  watched.shownFix = undefined;
+  if (shown === undefined || shown.file !== loaded || changedAt > shown.at) return undefined;
+  return Math.abs(Date.now() - shown.at) <= freshExaminationMs ? shown.examined : undefined;
+}
+
 export function fixTask(watched: Watched, accepted: Acceptance): Task {
   return {
     async plan({ connection }) {
       const context = repairContext(watched, connection, { command: "quorate serve" });
-      const { repair, diagnosis } = await examine(context, watched.signal);
+      const begun = { at: Date.now(), file: watched.loaded };
+      const examined = await examine(context, watched.signal);
+      watched.shownFix = { ...begun, examined };
+      const { repair, diagnosis } = examined;
       if (repair.kind === "none") return withoutRepair(repair, diagnosis, connection);
       let stakes = stakesOfRepair(repair);
       const onEvent = (event: JobEvent): void => void (stakes = stakesIn(event, repair, connection) ?? stakes);
@@ -43,7 +67,7 @@ export function fixTask(watched: Watched, accepted: Acceptance): Task {
     },
     async run({ connection }, { command, file, listen, signal }, admit) {
       const context = repairContext(watched, connection, { command, text: file });
-      const { repair, diagnosis, evidence } = await examine(context, signal);
+      const { repair, diagnosis, evidence } = takeShown(watched) ?? (await examine(context, signal));
       if (repair.kind === "none") return void admit(withoutRepair(repair, diagnosis, connection));
       let plans = 0;
       let stakes = stakesOfRepair(repair);
@@ -80,7 +104,11 @@ function demandAccepted({ loses, disablesAuth }: Stakes, { acceptsLoss, acceptsN
     });
 }
 
-async function examine(context: Context, signal: AbortSignal) {
+interface Examined extends Examination {
+  readonly repair: Repair | NoRepair;
+}
+
+async function examine(context: Context, signal: AbortSignal): Promise<Examined> {
   const examination = await examineForRepair(context, { signal });
   return { ...examination, repair: repairFor(examination.diagnosis, examination.evidence) };
 }
