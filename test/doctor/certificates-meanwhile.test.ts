@@ -1,24 +1,28 @@
 /** doctor does not wait for a member's status first, and then for its certificates. */
 import { afterEach, expect, test, vi } from "vitest";
 import { EtcdError } from "../../src/adapters/etcd/cluster.js";
-import { examineCluster } from "../../src/jobs/doctor/examine-cluster.js";
+import type { Connection } from "../../src/cluster-file/connection.js";
+import { examineCluster, examineConnection } from "../../src/jobs/doctor/examine-cluster.js";
+import * as certificates from "../../src/jobs/doctor/read-certificates.js";
 import { attempt } from "../fake/attempt.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import { sampleSpec } from "../fake/sample-spec.js";
-import * as certificates from "../../src/jobs/doctor/read-certificates.js";
 
 afterEach(() => vi.restoreAllMocks());
 
-/** The member b gives its status, or this error, only once its certificates were asked for. @returns who was asked */
-async function examined(failure: EtcdError | undefined): Promise<string[]> {
+/**
+ * The member b gives its status, or this error, only once its certificates were asked for.
+ * @returns an entry for each dial of both its ports
+ */
+async function examined(failure: EtcdError | undefined, hasFile = true): Promise<string[]> {
   const world = new FakeWorld(sampleSpec({ tls: false }));
   await attempt(world);
   const session = world.session();
   const asked: string[] = [];
   const dialled = Promise.withResolvers<void>();
-  vi.spyOn(certificates, "presentedCertificates").mockImplementation(async ({ name }) => {
-    asked.push(name);
-    if (name === "b") dialled.resolve();
+  vi.spyOn(certificates, "presentedCertificates").mockImplementation(async ({ name, peer }) => {
+    if (peer !== undefined) asked.push(name);
+    if (name === "b" && peer !== undefined) dialled.resolve();
     return undefined;
   });
   const ask = session.cluster.member.bind(session.cluster);
@@ -31,7 +35,12 @@ async function examined(failure: EtcdError | undefined): Promise<string[]> {
       return ask(url).status(deadline);
     },
   }));
-  await examineCluster(world.spec, session, { sampleMs: 500 });
+  const endpoints: Connection = {
+    name: "one",
+    members: world.spec.members.map(({ name, client }) => ({ name, client: { url: client.url } })),
+  };
+  const options = { sampleMs: 500 };
+  await (hasFile ? examineCluster(world.spec, session, options) : examineConnection(endpoints, session, options));
   return asked.filter((name) => name === "b");
 }
 
@@ -39,6 +48,10 @@ test("the ports of a member that does not respond are dialled once, while its st
   expect(await examined(new EtcdError("deadline", "no answer"))).toEqual(["b"]);
 });
 
-test("those of a member that answers late are dialled again", async () => {
+test("without a cluster file, another member names its peer port meanwhile", async () => {
+  expect(await examined(new EtcdError("deadline", "no answer"), false)).toEqual(["b"]);
+});
+
+test("the ports of a member that answers late are dialled again", async () => {
   expect(await examined(undefined)).toEqual(["b", "b"]);
 });

@@ -1,6 +1,6 @@
 /** A member that does not respond uses up the deadline of its status, and that of its certificates. So both run at once. */
 import { within } from "../../base/time/within.js";
-import type { MemberEndpoint } from "../../cluster-file/connection.js";
+import { specBehind, type Connection, type MemberEndpoint } from "../../cluster-file/connection.js";
 import type { ServedEvidence } from "../../engine/diagnosis/evidence/api-evidence.js";
 import type { ConnectionWorld } from "../../world/world.js";
 import { portMs, presentedCertificates } from "./read-certificates.js";
@@ -10,9 +10,9 @@ export type CertificateReader = (endpoint: MemberEndpoint) => Promise<ServedEvid
 
 const portsOf = ({ client, peer }: MemberEndpoint): string => `${client.url} ${peer?.url}`;
 
-/** Begins to read the certificates of these members if `observing` takes longer than such a reading may. */
+/** Begins to read the certificates of the members if `observing` takes longer than such a reading may. */
 export function certificatesMeanwhile(
-  members: readonly MemberEndpoint[],
+  connection: Connection,
   world: ConnectionWorld,
   observing: Promise<unknown>,
 ): CertificateReader {
@@ -24,9 +24,22 @@ export function certificatesMeanwhile(
   };
   async function readIfLate(): Promise<void> {
     const end = await within(portMs, Promise.allSettled([observing]), "late");
+    if (end !== "late") return;
+    const members =
+      specBehind(connection) === undefined ? await withListedPeers(connection, world) : connection.members;
     // Whoever asks for a reading gets its error.
-    if (end === "late") await Promise.allSettled(members.map(read));
+    await Promise.allSettled(members.map(read));
   }
   void readIfLate();
   return read;
+}
+
+/** Only an endpoint that is a member's own URL gets a peer URL. Behind a forwarded port, that may lead elsewhere. */
+async function withListedPeers({ members }: Connection, { cluster }: ConnectionWorld): Promise<MemberEndpoint[]> {
+  const asking = members.map(async ({ client }) => cluster.member(client.url).memberList(portMs));
+  const listing = await Promise.any(asking).catch(() => undefined);
+  return members.map(({ name, client }) => {
+    const url = listing?.members.find(({ clientUrls }) => clientUrls.includes(client.url))?.peerUrls[0];
+    return { name, client, ...(url !== undefined && { peer: { url } }) };
+  });
 }

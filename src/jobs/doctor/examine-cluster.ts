@@ -32,9 +32,7 @@ export async function examineConnection(
   for (const { client } of given.members) sampler(client.url);
   const access = accessTo(given);
   const observing = observeMembers(given, world);
-  // Only the member list tells whether a peer URL can be dialled from here.
-  const clientPorts = given.members.map(({ name, client }) => ({ name, client }));
-  const earlyCertificates = certificatesMeanwhile(clientPorts, world, observing);
+  const earlyCertificates = certificatesMeanwhile(given, world, observing);
   const asking = observing.then(async ({ connection, observation }) => {
     const answers = await observeAnswers(connection, world, observation);
     return { ...evidenceOf(answers, judgeCluster(answers)), access };
@@ -107,7 +105,7 @@ export async function examineCluster(
   const sampler = samplerOf(world, options);
   if (client !== undefined || !needsRecordedClient(spec)) for (const one of spec.members) sampler(one.client.url);
   const observing = observeApis(spec, world);
-  const earlyCertificates = certificatesMeanwhile(spec.members, world, observing);
+  const earlyCertificates = certificatesMeanwhile(spec, world, observing);
   const sampling = observing.then(({ observation }) => {
     const known = { ...evidenceOf({ spec, observation }), access };
     return examineMembers(spec, known, world, { ...options, sampler, earlyCertificates });
