@@ -130,8 +130,8 @@ describe("lost data", () => {
     machine("b").loseData();
     await site.decided("waiting paused");
     await expectNoChange();
-    await site.during(site.monitor.resume!("one", "me"));
     const resumedAt = Date.now();
+    await site.during(site.monitor.resume!("one", "me"));
     await site.decided("acting rebuild");
     expect(site.entries.find(({ kind }) => kind === "acting")!.at - resumedAt).toBeGreaterThanOrEqual(graceMs);
   });
