@@ -1,8 +1,7 @@
 /** What a person may change on the host of a member that is down, which the members' answers do not show. Pure. */
-import type { HostObservation } from "../../adapters/host/host.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { disksOn } from "../../engine/observe/disk-room.js";
-import type { Clues } from "./api.js";
+import type { Clues } from "../../jobs/watch/api.js";
 
 /**
  * @returns a text that changes with these hosts; undefined when etcd runs on all, and while a run holds the lock,
@@ -11,7 +10,7 @@ import type { Clues } from "./api.js";
 export function downHostsIn({ members }: Spec, { hosts }: Pick<Clues, "hosts">): string | undefined {
   if (Object.values(hosts).some((host) => host.reach === "reachable" && host.lock !== undefined)) return undefined;
   const down = members.flatMap(({ name, paths }) => {
-    const host: HostObservation | undefined = hosts[name];
+    const host = hosts[name];
     if (host === undefined) return [];
     if (host.reach === "unreachable") return [{ name }];
     if (host.service.state === "running") return [];
