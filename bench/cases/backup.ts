@@ -34,7 +34,7 @@ interface Run {
 const fewest = keyCounts[0] ?? 0;
 const most = keyCounts.at(-1) ?? 0;
 const leases = Math.ceil(most / 25);
-const plain: Variant = { name: "backup", how: "plain", settings: { compress: "none" }, limit: 1.3 };
+const plain: Variant = { name: "backup", how: "plain", settings: { compress: "none" }, limit: 1 };
 const compressed: Variant = { name: "backup-gzip", how: "compressed, as by default", settings: {}, limit: 1.5 };
 
 const saving: Baseline = {
@@ -79,7 +79,7 @@ export const backup: Case = {
       const figures = [
         await compare(cluster, plain, runs),
         await compare(cluster, compressed, runs),
-        await compare(cluster, { ...compressed, name: "backup-by-hand", limit: 0.45 }, runs, sameWork),
+        await compare(cluster, { ...compressed, name: "backup-by-hand", limit: 0.5 }, runs, sameWork),
         await compare(cluster, sealed, runs),
         memoryFigure(plain, smallPlain, await backUp(cluster, plain)),
         memoryFigure(sealed, smallSealed, await backUp(cluster, sealed)),

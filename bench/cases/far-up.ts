@@ -1,12 +1,11 @@
 /** An operator who is far away builds a cluster on three new hosts. */
-import { Operator } from "../../test/lab/operator.js";
+import type { Operator } from "../../test/lab/operator.js";
 import { runTutorial, tutorialCertificates } from "../anchors/hosts.js";
 import type { Case } from "../cases.js";
 import { figuresOf } from "../far/figures.js";
 import { Link, type Crossing } from "../far/link.js";
 import { takeTurns } from "../measure.js";
-import { main } from "../measured-build.js";
-import { cacheBinaries, up, withLab } from "./hosts.js";
+import { cacheBinaries, operatorOf, up, withLab } from "./hosts.js";
 
 export const farUp: Case = {
   name: "far-up",
@@ -25,7 +24,7 @@ export const farUp: Case = {
           return () => runTutorial(lab, etcd, certificates);
         }),
     );
-    return figuresOf("far-up", 0.35, "`quorate up` on three new hosts ÷ the tutorial's steps as a script", taken);
+    return figuresOf("far-up", 0.35, "`quorate up` with authentication ÷ the tutorial's steps as a script", taken);
   },
 };
 
@@ -33,5 +32,5 @@ export const farUp: Case = {
 const onNewHosts = (prepare: (operator: Operator) => () => Promise<number>): Promise<Crossing> =>
   withLab(async (lab) => {
     const link = await Link.to(lab);
-    return link.measure(prepare(await Operator.of(link.far, { main })));
+    return link.measure(prepare(await operatorOf(link.far)));
   });

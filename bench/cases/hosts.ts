@@ -33,7 +33,10 @@ async function timed(operator: Operator, args: readonly string[]): Promise<numbe
 
 export const up = (operator: Operator): Promise<number> => timed(operator, ["up"]);
 
-const upOnNewHosts = (): Promise<number> => withLab(async (lab) => up(await Operator.of(lab, { main })));
+/** With authentication, as `quorate init` writes the file. */
+export const operatorOf = (lab: Lab): Promise<Operator> => Operator.of(lab, { main, more: "auth: { enabled: true }" });
+
+const upOnNewHosts = (): Promise<number> => withLab(async (lab) => up(await operatorOf(lab)));
 
 /** Fills the cache of binaries, so that no measured run has to. */
 export const cacheBinaries = (): Promise<unknown> => upOnNewHosts();
@@ -49,7 +52,8 @@ export const hosts: Case = {
     const bare = await takeTurns(runs, upOnNewHosts, () =>
       withLab(async (lab) => runTutorial(lab, (await Operator.of(lab)).etcd, tutorialCertificates(lab))),
     );
-    const what = "`quorate up` on three new hosts ÷ the tutorial's steps as a script of ssh and scp, host after host";
+    const what =
+      "`quorate up` with authentication on three new hosts ÷ the tutorial's steps as a script of ssh and scp";
     return [
       { name: "hosts-up", kind: "ratio", limit: 0.35, ...bare, what },
       ...(await withLab((lab) => unchangedHosts(lab, runs))),
@@ -58,7 +62,7 @@ export const hosts: Case = {
 };
 
 async function unchangedHosts(lab: Lab, runs: number): Promise<Figure[]> {
-  const operator = await Operator.of(lab, { main });
+  const operator = await operatorOf(lab);
   // The library that counts is that of this checkout.
   const trips = options.release === undefined ? await countedUps(operator) : [];
   await up(operator);
