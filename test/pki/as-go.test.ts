@@ -1,15 +1,17 @@
 /** Certificates on which OpenSSL and Go disagree. quorate must judge them as etcd does, and so as Go. */
+import { X509Certificate } from "node:crypto";
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { createServer } from "node:https";
 import type { AddressInfo } from "node:net";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { Connection } from "../../src/adapters/etcd/transport/connection.js";
 import { httpGet } from "../../src/adapters/etcd/transport/http-get.js";
 import { unary } from "../../src/adapters/etcd/transport/request.js";
 import { chainTo } from "../../src/adapters/pki/chain.js";
 import { leafIn, readableCertificates } from "../../src/adapters/pki/leaf-certificate.js";
 import { servedCertificate } from "../../src/adapters/pki/served.js";
+import { isIssuedBy } from "../../src/base/tls/issuer.js";
 import { covers } from "../../src/base/tls/names.js";
 import { described } from "../../src/engine/diagnosis/evidence/certificates.js";
 import { textMethod } from "../etcd/transport/text-method.js";
@@ -32,6 +34,15 @@ function underRemadeCa(options: readonly string[], days = "30"): CertificateFile
   const leaf = opensslLeaf(folder, "ca", "leaf", { ...namesItsCa, days });
   return { ...read(leaf), ca: read(remadeCa(folder, "ca", options)).cert };
 }
+
+test("the names of a certificate are read once, however often its issuer is looked for", () => {
+  const { cert, ca } = underRemadeCa([]);
+  const issuer = new X509Certificate(ca);
+  const leaf = new X509Certificate(cert);
+  const encoded = vi.spyOn(leaf, "raw", "get");
+  expect([isIssuedBy(leaf, issuer), isIssuedBy(leaf, issuer), isIssuedBy(issuer, leaf)]).toEqual([true, true, false]);
+  expect(encoded).toHaveBeenCalledOnce();
+});
 
 const remade = [
   ["another serial", true, []],

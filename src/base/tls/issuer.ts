@@ -31,7 +31,16 @@ interface Names {
   readonly isVersion1: boolean;
 }
 
-function namesOf({ raw }: X509Certificate): Names {
+/** A run asks for the names of the same few certificates hundreds of times, and reading them takes milliseconds. */
+const names = new LRUCache<string, Names, X509Certificate>({
+  max: 1_024,
+  memoMethod: (_fingerprint, _stale, { context }) => readNames(context),
+});
+
+const namesOf = (certificate: X509Certificate): Names =>
+  names.memo(certificate.fingerprint256, { context: certificate });
+
+function readNames({ raw }: X509Certificate): Names {
   // The fields that the issuer has signed (RFC 5280, 4.1). The first is the version, unless that is 1.
   const fields = childrenOf(childrenOf(fromBER(raw, { parseEmbedded: false }).result)[0]);
   const isVersion1 = fields[0] instanceof Integer;
