@@ -10,6 +10,7 @@ import { writeBoltFile } from "../../src/adapters/etcd/database/bolt-writer.js";
 import { revisionKey } from "../../src/adapters/etcd/database/mvcc.js";
 import { appendDigest } from "../../src/adapters/etcd/database/snapshot-writer.js";
 import { KeyValue } from "../../src/adapters/etcd/proto/kv.js";
+import { blocksOf } from "../../src/data/backup/blocks.js";
 import { gzipped } from "../../src/data/backup/gzip.js";
 import { openSnapshot } from "../../src/jobs/open-snapshot.js";
 
@@ -22,6 +23,16 @@ test("blocks that do not compress are stored, others are compressed, and gzip re
   expect(gunzipSync(packed).equals(Buffer.concat(content))).toBe(true);
   expect(packed.length).toBeLessThan(1.05 * mebibyte);
   expect(packed.includes(random.subarray(0, 30_000))).toBe(true);
+});
+
+test("a block that lies within one chunk is no copy, and the others are joined", async () => {
+  const first = Uint8Array.of(1, 2, 3, 4, 5);
+  const second = Uint8Array.of(6, 7, 8, 9);
+  const cut: { block: Uint8Array; last: boolean }[] = [];
+  for await (const one of blocksOf([first, new Uint8Array(), second], 3)) cut.push(one);
+  expect(cut.map(({ block, last }) => `${block.join("")} ${last}`)).toEqual(["123 false", "456 false", "789 true"]);
+  expect(cut[0]?.block.buffer).toBe(first.buffer);
+  expect(cut[2]?.block.buffer).toBe(second.buffer);
 });
 
 test("du and a restore to a directory report their progress", async () => {

@@ -11,7 +11,7 @@ const blockBytes = 1 << 20;
 const parallel = 3;
 
 /** A block that would get no smaller is only stored. */
-const compress = (block: Buffer): Promise<Buffer> => gzipBlock(block, isCompressible(block) ? 1 : 0);
+const compress = (block: Uint8Array): Promise<Buffer> => gzipBlock(block, isCompressible(block) ? 1 : 0);
 
 export async function* gzipped(content: Chunks): AsyncGenerator<Uint8Array> {
   const running: Promise<Buffer>[] = [];
