@@ -1,4 +1,5 @@
 /** Proves a backup: reads every copy back from its vault, and restores it into a throw-away etcd. */
+import { rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import type { Backup, Copy } from "../../data/backup/backup.js";
 import { fetchControlPlane } from "../../data/backup/control-plane-part.js";
@@ -47,7 +48,8 @@ export async function verifyBackup(world: BackupWorld, backup: Backup, transfer:
       await compareWithManifest(scratch.member, manifest, file);
       if (v2Keys !== undefined) await compareV2Keys(scratch.member, v2Keys, () => clock.elapsed() - begun);
     } finally {
-      await scratch.stop();
+      // Freeing a large file takes long, so both copies of the database go at once.
+      await Promise.all([scratch.stop(), rm(file, { force: true })]);
     }
     return tookMs;
   }
