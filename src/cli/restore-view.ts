@@ -1,6 +1,6 @@
 /** Prints what the restore of a whole cluster reports besides its plan and its run. */
 import type { Spec } from "../cluster-file/spec.js";
-import { longestSilenceMs } from "../engine/apply/silence.js";
+import { longestSilenceMs } from "../engine/apply/events.js";
 import type { RestoreRecord } from "../engine/observe/restore-record.js";
 import { hasEnded } from "../jobs/run/result.js";
 import { reachedLines } from "../render/archive-text.js";

@@ -1,5 +1,5 @@
 /** Says which hosts are examined while a plan is made: a live line on a terminal, and elsewhere after a long silence. */
-import { longestSilenceMs } from "../engine/apply/silence.js";
+import { longestSilenceMs } from "../engine/apply/events.js";
 import type { JobEvent } from "../jobs/events.js";
 import { cut, fitted } from "../render/wrap.js";
 import type { Session } from "./session.js";

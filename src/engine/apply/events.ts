@@ -4,6 +4,9 @@ import type { ErrorCode } from "../../base/errors/errors.js";
 import type { Plan } from "../plan/plan.js";
 import type { Instructions } from "../../base/errors/remedy.js";
 
+/** The longest time without output: below ten seconds, with room for a busy machine. */
+export const longestSilenceMs = 8_000;
+
 export interface Failure extends Partial<Instructions> {
   readonly code: ErrorCode;
   readonly message: string;

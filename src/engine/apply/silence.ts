@@ -1,10 +1,7 @@
 /** Says what a run waits for, so that it is never silent for long. */
 import type { Stage } from "../plan/plan.js";
 import { kindOf, type Step } from "../steps/kinds.js";
-import type { Emit, EventBody } from "./events.js";
-
-/** Below ten seconds, with room for a busy machine. */
-export const longestSilenceMs = 8_000;
+import { longestSilenceMs, type Emit, type EventBody } from "./events.js";
 
 /** Events that only some views show. */
 const quiet: readonly EventBody["type"][] = ["step-started", "step-progress", "step-done"];
