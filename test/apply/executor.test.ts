@@ -269,11 +269,11 @@ describe("the journal", () => {
 });
 
 describe("round trips", () => {
-  it("are few: creating a cluster takes at most eight for each host, and observing it takes one", async () => {
+  it("are few: creating a cluster takes at most seven for each host, and observing it takes one", async () => {
     const world = new FakeWorld(sampleSpec());
     const options = await ready(world);
     await applyPlan(options);
-    for (const { name } of world.machines) expect(options.world.host(name).roundTrips, name).toBeLessThanOrEqual(8);
+    for (const { name } of world.machines) expect(options.world.host(name).roundTrips, name).toBeLessThanOrEqual(7);
     const session = world.session();
     const done = world.machines.map(({ actions }) => actions);
     expect(planOf(await survey(world.spec, session)).stages).toEqual([]);

@@ -92,13 +92,15 @@ export async function waitForEffect(
   waiting: Waiting,
 ): Promise<string | undefined> {
   const { world, watcher } = waiting;
-  const { risk, process, initialDelayMs, changes } = kindOf(step);
+  const { risk, process, initialDelayMs, changes, confirmLater } = kindOf(step);
   const disturbance = kindOf(step).disturbs?.(step);
   const timeoutMs = kindOf(step).timeoutMs + stalledMsAfter(disturbance);
   const started = world.clock.elapsed();
   const initialDelay = initialDelayMs?.(step) ?? 0;
   if (initialDelay > 0) await world.clock.sleep(initialDelay);
-  let hostSeenAt = sources.includes("host") ? Number.NEGATIVE_INFINITY : started;
+  // The host of a step that is confirmed later has been observed since, and need not show the effect twice.
+  const isShownOnHost = confirmLater === true && !missing(step, watcher.facts()).includes("host");
+  let hostSeenAt = sources.includes("host") && !isShownOnHost ? Number.NEGATIVE_INFINITY : started;
   const quorumWatch = new QuorumWatch(step.member, waiting);
   const connecting = new Connecting(step.member, world, watcher, disturbance);
   let unprobedSince: number | undefined;
