@@ -78,6 +78,15 @@ test("a member that its host shows to be down is examined at once, and again whe
   expect(scene.startedAt).toEqual([0, 30, 90, 210, 220, 225, 255]);
 });
 
+test("a cause that an examination has found is no news when the frequent observation finds it too", async () => {
+  const { scene, until } = examining();
+  scene.downHosts = "stopped";
+  await until(40, () => {
+    scene.observed = { ...stateWith("a"), diagnosis: scene.seconds < 5 ? undefined : diagnose(evidence) };
+  });
+  expect(scene.startedAt).toEqual([0, 30]);
+});
+
 test("a crash loop is no change of its host", async () => {
   const { scene, until } = examining();
   scene.observed = stateWith("a");

@@ -2,6 +2,7 @@
 import { afterEach, expect, test, vi } from "vitest";
 import * as doctor from "../../src/jobs/doctor/doctor.js";
 import { freshExaminationMs } from "../../src/jobs/heal/policy.js";
+import * as evidence from "../../src/jobs/watch/evidence.js";
 import { pacesOf } from "../../src/serve/monitor/settings.js";
 import { fileWith, Site } from "../heal/site.js";
 
@@ -58,6 +59,18 @@ test.each([
   await site.during(site.monitor.perform("one", "fix", digest, "me"));
   await site.until(() => site.state.health === "healthy");
   expect(examining).toHaveBeenCalledTimes(times);
+});
+
+test("after a run the members are observed at once, and what was seen before it is not examined", async () => {
+  site = await Site.create(fileWith("mode: off"));
+  site.world.machine("b").loseData();
+  await site.serve(".serve", { pace: { api: "1h" } });
+  await site.until(() => offered() === "data-missing");
+  const { digest } = await site.during(site.monitor.prepare("one", "fix"));
+  const examining = vi.spyOn(evidence, "collectEvidence");
+  await site.during(site.monitor.perform("one", "fix", digest, "me"));
+  await site.until(() => site.state.health === "healthy");
+  expect(examining).not.toHaveBeenCalled();
 });
 
 test("a Fix does not start when the host has died since its plan, although no observation has shown that", async () => {

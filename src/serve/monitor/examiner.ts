@@ -30,6 +30,7 @@ export interface ExaminerOptions {
 interface Result extends Omit<Examination, "isRunning" | "error"> {
   /** See `troubleOf`. */
   readonly trouble: string;
+  readonly diagnosis: Diagnosis;
   readonly masked: Diagnosis;
   /** By the masked evidence, since viewers read the reasons of healing. */
   readonly repair: Repair | NoRepair;
@@ -47,7 +48,7 @@ const troubleOf = ({ health, members, alarms }: ApiState): string =>
 interface Episode {
   readonly trouble: string;
   readonly since: number;
-  /** The findings of the frequent observation in it. */
+  /** The findings in it: those of the frequent observation, and those of examinations, which may come first. */
   readonly ids: Set<string>;
   /** What the hosts of members that are down have shown last. */
   downHosts?: string;
@@ -134,6 +135,7 @@ export class Examiner {
     try {
       const evidence = withoutSecrets(await this.options.collect());
       this.#result = this.#resultOf(evidence, current === this.#current ? trouble : "");
+      for (const { id } of this.#result.diagnosis.findings) current.ids.add(id);
       this.#examinedAt = this.#now();
       this.#error = undefined;
     } catch (error) {

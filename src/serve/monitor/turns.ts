@@ -193,7 +193,8 @@ export async function runsTurn(watched: Watched): Promise<void> {
   if (ended.length > 0) watched.wake("backups");
   if (ended.some(({ events }) => events[0]?.type === "run-started")) {
     watched.examiner.outdate();
-    watched.wake("records", "hosts", "duty");
+    watched.clues.forget();
+    watched.wake("api", "records", "hosts", "duty");
   }
   if (ended.some(({ events: [first] }) => first?.type === "run-started" && replacesData.includes(first.plan?.goal)))
     forgetHashes(watched);
