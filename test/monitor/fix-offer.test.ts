@@ -51,7 +51,7 @@ async function shownFix(): Promise<string> {
 
 test.each([
   ["soon after its plan is not examined again", 0, 0],
-  ["long after its plan is examined again", freshExaminationMs, 1],
+  ["long after its plan is examined again", freshExaminationMs + 1, 1],
 ])("a Fix that is confirmed %s", async (_, afterMs, times) => {
   const digest = await shownFix();
   await site.pass(afterMs);

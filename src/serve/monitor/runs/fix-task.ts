@@ -34,8 +34,9 @@ const asPage = { planAgain: false, checkHealth: false, acceptNoAuth: true };
 
 export interface ShownFix {
   readonly examined: Examined;
-  /** When that examination began. */
-  readonly at: number;
+  /** When that examination began, and when its plan was ready. */
+  readonly begunAt: number;
+  readonly shownAt: number;
   readonly file: ClusterFile | undefined;
 }
 
@@ -46,23 +47,24 @@ export interface ShownFix {
 function takeShown(watched: Watched): Examined | undefined {
   const { shownFix: shown, changedAt, loaded } = watched;
   watched.shownFix = undefined;
-  if (shown === undefined || shown.file !== loaded || changedAt > shown.at) return undefined;
-  return Math.abs(Date.now() - shown.at) <= freshExaminationMs ? shown.examined : undefined;
+  if (shown === undefined || shown.file !== loaded || changedAt > shown.begunAt) return undefined;
+  return Math.abs(Date.now() - shown.shownAt) <= freshExaminationMs ? shown.examined : undefined;
 }
 
 export function fixTask(watched: Watched, accepted: Acceptance): Task {
   return {
     async plan({ connection }) {
       const context = repairContext(watched, connection, { command: "quorate serve" });
-      const begun = { at: Date.now(), file: watched.loaded };
+      watched.shownFix = undefined;
+      const begun = { begunAt: Date.now(), file: watched.loaded };
       const examined = await examine(context, watched.signal);
-      watched.shownFix = { ...begun, examined };
       const { repair, diagnosis } = examined;
       if (repair.kind === "none") return withoutRepair(repair, diagnosis, connection);
       let stakes = stakesOfRepair(repair);
       const onEvent = (event: JobEvent): void => void (stakes = stakesIn(event, repair, connection) ?? stakes);
       const options = { ...asPage, dryRun: true, signal: watched.signal, onEvent };
       const { plan, survey } = await runRepair(context, repair, options);
+      watched.shownFix = { ...begun, examined, shownAt: Date.now() };
       return shown(repair, plan, survey, stakes);
     },
     async run({ connection }, { command, file, listen, signal }, admit) {
