@@ -1,4 +1,5 @@
 /** The keys that exist at one revision. Values stay on the disk. */
+import { bufferOf } from "../keys/bytes.js";
 import type { BoltFile } from "./bolt-file.js";
 import { changesIn, type StoredChange } from "./mvcc.js";
 
@@ -18,8 +19,7 @@ export interface Place {
 export type KeyIndex = Map<string, Place>;
 
 /** One character per byte, so that names sort as etcd's keys do. */
-export const nameOf = (key: Uint8Array): string =>
-  Buffer.from(key.buffer, key.byteOffset, key.length).toString("latin1");
+export const nameOf = (key: Uint8Array): string => bufferOf(key).toString("latin1");
 
 export const placeOf = (file: BoltFile, { revision, kv, entry }: StoredChange): Place => ({
   file,

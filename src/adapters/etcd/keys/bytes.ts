@@ -1,11 +1,17 @@
 /** A key or value. Text is encoded as UTF-8. */
 export type Bytes = string | Uint8Array;
 
+export const noBytes: Uint8Array = new Uint8Array();
+
 const encoder = new TextEncoder();
 
 export function bytesOf(text: Bytes): Uint8Array {
   return typeof text === "string" ? encoder.encode(text) : text;
 }
+
+/** A view of the same memory. */
+export const bufferOf = (bytes: Uint8Array): Buffer =>
+  bytes instanceof Buffer ? bytes : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
 
 /**
  * The rangeEnd that selects all keys with this prefix when the prefix is the key. For an empty prefix, and for one that

@@ -1,5 +1,5 @@
 /** Requests for keys, which are sent alone or as parts of a transaction. */
-import { PutRequest, RangeRequest, type DeleteRangeRequest, type TxnRequest } from "../proto/rpc.js";
+import { RangeRequest, type DeleteRangeRequest, type PutRequest, type TxnRequest } from "../proto/rpc.js";
 import type { DeleteRangeOptions, PutOptions, RangeOptions, Txn } from "./api.js";
 import { bytesOf, type Bytes } from "./bytes.js";
 
@@ -8,7 +8,8 @@ export function rangeRequest(key: Bytes, { rangeEnd = "", ...rest }: RangeOption
 }
 
 export function putRequest(key: Bytes, value: Bytes, options: PutOptions = {}): PutRequest {
-  return { ...PutRequest.create(), ...options, key: bytesOf(key), value: bytesOf(value) };
+  const { lease = 0n, prevKv = false, ignoreValue = false, ignoreLease = false } = options;
+  return { key: bytesOf(key), value: bytesOf(value), lease, prevKv, ignoreValue, ignoreLease };
 }
 
 export function deleteRangeRequest(key: Bytes, options: DeleteRangeOptions = {}): DeleteRangeRequest {

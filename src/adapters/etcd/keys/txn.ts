@@ -1,6 +1,6 @@
 /** The parts of a transaction. */
-import { Compare, Compare_CompareResult, Compare_CompareTarget, type RequestOp } from "../proto/rpc.js";
-import { bytesOf, type Bytes } from "./bytes.js";
+import { Compare_CompareResult, Compare_CompareTarget, type Compare, type RequestOp } from "../proto/rpc.js";
+import { bytesOf, noBytes, type Bytes } from "./bytes.js";
 import type { DeleteRangeOptions, PutOptions, RangeOptions, Txn } from "./api.js";
 import { deleteRangeRequest, putRequest, rangeRequest, txnRequest } from "./requests.js";
 
@@ -19,7 +19,7 @@ function comparing(
   comparison: Comparison,
   targetUnion: Compare["targetUnion"],
 ): Compare {
-  return { ...Compare.create(), target, result: results[comparison], key: bytesOf(key), targetUnion };
+  return { target, result: results[comparison], key: bytesOf(key), targetUnion, rangeEnd: noBytes };
 }
 
 /** Comparisons. A key that does not exist has version, createRevision and modRevision 0. */

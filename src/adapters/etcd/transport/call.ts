@@ -15,6 +15,8 @@ const http2Refused = 7;
 const http2Cancel = 8;
 const endOfStream = 1;
 
+const usualHeaders = [":method", "POST", "content-type", "application/grpc", "user-agent", "quorate", "te", "trailers"];
+
 export class Call {
   readonly #connection: Connection;
   readonly #path: string;
@@ -58,8 +60,8 @@ export class Call {
     // `outcome` reports this error; an unhandled 'error' event would end the process.
     this.#stream.on("error", (error) => (this.#streamError = error));
     // When the server has ended the call, nothing more can be sent to it.
-    this.#stream.once("end", () => this.#stream?.writableEnded === false && this.#stream.end());
-    this.#stream.once("close", () => this.#release());
+    this.#stream.on("end", () => this.#stream?.writableEnded === false && this.#stream.end());
+    this.#stream.on("close", () => this.#release());
     return this.#stream;
   }
 
@@ -134,17 +136,13 @@ export class Call {
     });
   }
 
-  #headers(): Record<string, string> {
-    const left = (this.#options.deadline ?? 0) - (this.#connection.identityTime.now() - this.#startedAt);
-    return {
-      ":method": "POST",
-      ":path": this.#path,
-      "content-type": "application/grpc",
-      "user-agent": "quorate",
-      te: "trailers",
-      ...(this.#options.deadline === undefined ? {} : { "grpc-timeout": timeoutHeader(left) }),
-      ...this.#options.metadata,
-    };
+  /** Names and values in turn, which Node takes with half the work of an object. */
+  #headers(): string[] {
+    const { deadline, metadata } = this.#options;
+    const headers = [":path", this.#path, ...usualHeaders];
+    if (deadline !== undefined)
+      headers.push("grpc-timeout", timeoutHeader(deadline - (this.#connection.identityTime.now() - this.#startedAt)));
+    return metadata === undefined ? headers : headers.concat(...Object.entries(metadata));
   }
 
   #respond(headers: IncomingHttpHeaders, flags: number): void {

@@ -88,9 +88,16 @@ export class Caller {
    * it on a member that is healthy.
    * @throws EtcdError
    */
-  async authorized<Result>(options: CallOptions, send: Send<Result>, rules: LoginRules = {}): Promise<Result> {
-    const tokens = this.#tokens;
-    if (tokens === undefined) return send(options);
+  authorized<Result>(options: CallOptions, send: Send<Result>, rules: LoginRules = {}): Promise<Result> {
+    return this.#tokens === undefined ? send(options) : this.#withLogin(this.#tokens, options, send, rules);
+  }
+
+  async #withLogin<Result>(
+    tokens: Tokens,
+    options: CallOptions,
+    send: Send<Result>,
+    rules: LoginRules,
+  ): Promise<Result> {
     const time = this.connection.identityTime;
     const deadline = options.deadline ?? this.deadline;
     let end = time.now() + deadline;

@@ -1,10 +1,11 @@
 /** RPCs as ts-proto's generic definitions describe them. */
+import { BinaryWriter } from "@bufbuild/protobuf/wire";
 import { EtcdError } from "../cluster.js";
 import type { DeepPartial } from "../proto/rpc.js";
 import { grpcStatus } from "./status.js";
 
 export interface Codec<T> {
-  encode(message: T): { finish(): Uint8Array };
+  encode(message: T, writer?: BinaryWriter): { finish(): Uint8Array };
   decode(bytes: Uint8Array): T;
 }
 
@@ -31,6 +32,18 @@ export function methodOf<Request, Response>(
     request: definition.requestType,
     response: definition.responseType,
   };
+}
+
+/** A new writer allocates its buffer again each time that a message outgrows it. */
+let writer = new BinaryWriter();
+
+export function encode<T>(codec: Codec<T>, message: T): Uint8Array {
+  try {
+    return codec.encode(message, writer).finish();
+  } catch (error) {
+    writer = new BinaryWriter();
+    throw error;
+  }
 }
 
 /** @throws EtcdError with status INTERNAL when the bytes are not such a message. */

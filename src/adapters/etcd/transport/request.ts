@@ -1,9 +1,9 @@
 /** Sends one request and reads one response or a stream of responses. */
 import type { ClientHttp2Stream } from "node:http2";
-import { EtcdError } from "../cluster.js";
+import { asEtcdError, EtcdError } from "../cluster.js";
 import { Call, type CallOptions } from "./call.js";
 import type { Connection } from "./connection.js";
-import { decode, type Codec, type Method } from "./method.js";
+import { decode, encode, type Codec, type Method } from "./method.js";
 import { grpcStatus } from "./status.js";
 
 /** @throws EtcdError. Never retries. */
@@ -13,11 +13,32 @@ export async function unary<Request, Response>(
   request: Request,
   options: CallOptions,
 ): Promise<Response> {
-  const answers: Response[] = [];
-  for await (const answer of serverStream(connection, method, request, options)) answers.push(answer);
-  const [answer] = answers;
-  if (answer !== undefined && answers.length === 1) return answer;
-  throw new EtcdError("status", `the server sent ${answers.length} messages instead of one`, grpcStatus.INTERNAL);
+  const call = new Call(connection, method.path, options);
+  const stream = await call.open();
+  const unframer = new Unframer(connection.maxMessageBytes);
+  const messages: Buffer[] = [];
+  // Events cost a third of what iterating over the stream does, and writing keys takes one call for each.
+  await new Promise<void>((resolve) => {
+    stream.on("data", (chunk: Buffer) => {
+      call.heard();
+      try {
+        messages.push(...unframer.push(chunk));
+      } catch (error) {
+        call.fail(asEtcdError(error));
+      }
+    });
+    stream.on("end", resolve);
+    stream.on("close", () => {
+      // Node frees a stream only in a full collection, and with it all that its listeners refer to.
+      stream.removeAllListeners();
+      resolve();
+    });
+    stream.end(frame(encode(method.request, request)));
+  });
+  demandCompleteEnd(call, unframer);
+  const [message] = messages;
+  if (message !== undefined && messages.length === 1) return decode(method.response, message);
+  throw new EtcdError("status", `the server sent ${messages.length} messages instead of one`, grpcStatus.INTERNAL);
 }
 
 /**
@@ -32,7 +53,7 @@ export async function* serverStream<Request, Response>(
 ): AsyncGenerator<Response, void, undefined> {
   const call = new Call(connection, method.path, options);
   const stream = await call.open();
-  stream.end(frame(method.request.encode(request).finish()));
+  stream.end(frame(encode(method.request, request)));
   yield* responsesOf(call, stream, method.response, connection.maxMessageBytes);
 }
 

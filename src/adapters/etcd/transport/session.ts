@@ -74,21 +74,22 @@ export class Session {
     return now() - this.#heardAt > this.#timeouts.keepalive;
   }
 
-  request(headers: Readonly<Record<string, string>>): ClientHttp2Stream {
+  request(headers: string[]): ClientHttp2Stream {
     const stream = this.#http2.request(headers);
     this.#open += 1;
     if (this.#open === 1) {
       this.#http2.ref();
       this.#keepalive = setInterval(() => this.#keepAlive(), this.#timeouts.keepalive);
     }
-    stream.once("close", () => {
-      this.#open -= 1;
-      if (this.#open > 0) return;
-      clearInterval(this.#keepalive);
-      this.#http2.unref();
-    });
-    return stream;
+    return stream.on("close", this.#onStreamClosed);
   }
+
+  readonly #onStreamClosed = (): void => {
+    this.#open -= 1;
+    if (this.#open > 0) return;
+    clearInterval(this.#keepalive);
+    this.#http2.unref();
+  };
 
   /** HTTP/2 has one setting for all calls of a session, also for those that are open (RFC 9113, 6.9.2). */
   widenWindow(): void {
