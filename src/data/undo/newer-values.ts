@@ -9,6 +9,8 @@ import type { Subject } from "./history.js";
 /** etcd does not say when a watch has caught up, and one that is far behind slows its clients. */
 const waitMs = 1_500;
 const mostRevisions = 50_000n;
+/** Each answer to a watch that is behind covers at least so many revisions, or all (`watchBatchMaxRevs` of etcd). */
+const revisionsPerAnswer = 1_000n;
 
 /**
  * Never throws for etcd, since the answer is only a hint.
@@ -22,8 +24,9 @@ export async function keyWithNewerValue(
   try {
     const client = await member.keys();
     const signal = AbortSignal.timeout(waitMs);
-    const from = (start: bigint): Promise<Uint8Array | undefined> => search(client, subject, revision, start, signal);
     const { revision: newest } = await member.status(waitMs);
+    const from = (startRevision: bigint): Promise<Uint8Array | undefined> =>
+      search(client, subject, { revision, startRevision, newest }, signal);
     if (newest <= revision) return undefined;
     return await from(1n + (newest - revision > mostRevisions ? newest - mostRevisions : revision)).catch(
       (error: unknown) => {
@@ -40,17 +43,21 @@ export async function keyWithNewerValue(
 async function search(
   client: KeyClient,
   subject: Pick<Subject, "prefix" | "has">,
-  revision: bigint,
-  startRevision: bigint,
+  { revision, startRevision, newest }: Record<"revision" | "startRevision" | "newest", bigint>,
   signal: AbortSignal,
 ): Promise<Uint8Array | undefined> {
   const { key, rangeEnd } = prefixRange(Buffer.from(subject.prefix, "latin1"));
   const filters = [WatchCreateRequest_FilterType.NOPUT];
-  for await (const { events } of client.watch(key, { rangeEnd, startRevision, filters, prevKv: true, signal }))
-    for (const { prevKv: kv } of events) {
+  let covered = startRevision - 1n;
+  for await (const batch of client.watch(key, { rangeEnd, startRevision, filters, prevKv: true, signal })) {
+    for (const { prevKv: kv } of batch.events) {
       if (kv === undefined || kv.modRevision <= revision || kv.lease !== 0n || !subject.has(nameOf(kv.key))) continue;
       if ((await client.kv.range(kv.key, { keysOnly: true })).count === 0n) return kv.key;
       if (signal.aborted) return undefined;
     }
+    covered += revisionsPerAnswer;
+    if (batch.revision > covered) covered = batch.revision;
+    if (covered >= newest) break;
+  }
   return undefined;
 }
