@@ -5,7 +5,7 @@ import { bytesField, keyText } from "../data/keys/key-text.js";
 import { size } from "./size.js";
 import type { Style } from "./style.js";
 
-const row = (...[bytes = "", created = "", modified = "", version = "", lease = "", key = ""]: string[]): string =>
+const row = (bytes: string, created: string, modified: string, version: string, lease: string, key: string): string =>
   `${bytes.padStart(8)} ${created.padStart(10)} ${modified.padStart(10)} ${version.padStart(7)}  ${lease.padEnd(16)}  ${key}`;
 
 export const keyHeading = row("SIZE", "CREATED", "MODIFIED", "VERSION", "LEASE", "KEY");
@@ -13,13 +13,17 @@ export const keyHeading = row("SIZE", "CREATED", "MODIFIED", "VERSION", "LEASE",
 export const keyLine = (key: Uint8Array, { bytes, createRevision, modRevision, version, lease }: KeyState): string =>
   row(
     size(bytes),
-    ...[createRevision, modRevision, version].map(String),
+    String(createRevision),
+    String(modRevision),
+    String(version),
     lease === 0n ? "-" : leaseText(lease),
     keyText(key),
   );
 
-export const differenceSign = (change: KeyDifference["change"], style: Style): string =>
-  ({ added: style.green("+"), removed: style.red("-"), value: style.yellow("~"), lease: style.yellow("~") })[change];
+export const differenceSign = (change: KeyDifference["change"], style: Style): string => {
+  if (change === "added") return style.green("+");
+  return change === "removed" ? style.red("-") : style.yellow("~");
+};
 
 export function differenceLine({ key, change, before, after }: KeyDifference, style: Style): string {
   const states = [before, after].flatMap((state) => (state === undefined ? [] : [stateText(state)]));

@@ -8,7 +8,7 @@ import { exportKeys } from "../../data/keys/export-keys.js";
 import { keyText, parseKey } from "../../data/keys/key-text.js";
 import { jsonText } from "../../render/printable.js";
 import { exit, type Session } from "../session.js";
-import { printEach } from "./output.js";
+import { chunksOf, printEach } from "./output.js";
 import { living, sourceOf, withKeys, type SourceOptions } from "./source.js";
 
 export function run(session: Session, options: SourceOptions & { readonly out?: string }): Promise<number> {
@@ -16,15 +16,14 @@ export function run(session: Session, options: SourceOptions & { readonly out?: 
   const source = sourceOf(options.snapshot === undefined ? { ...options, from } : options);
   return withKeys(session, { ...options, checkHash: true }, source, async (keys) => {
     let count = 0;
-    async function* lines(): AsyncGenerator<object> {
-      for await (const line of exportKeys(keys, parseKey(prefix))) {
-        if ("keys" in line) count = Number(line.keys);
-        yield line;
-      }
-    }
-    if (out === undefined) await printEach(session, lines(), jsonText);
+    const entries = exportKeys(keys, parseKey(prefix));
+    const lineOf = (entry: object): string => {
+      if ("keys" in entry) count = Number(entry.keys);
+      return jsonText(entry);
+    };
+    if (out === undefined) await printEach(session, entries, lineOf);
     else {
-      await writeNewFile(resolve(session.terminal.cwd, out), lines());
+      await writeNewFile(resolve(session.terminal.cwd, out), chunksOf(entries, lineOf));
       session.note(`Wrote ${count} ${count === 1 ? "key" : "keys"} of revision ${keys.revision} to ${out}.`);
     }
     if (count === 0 && prefix !== "") session.warn(`! No key begins with "${keyText(parseKey(prefix))}".`);
@@ -33,7 +32,7 @@ export function run(session: Session, options: SourceOptions & { readonly out?: 
 }
 
 /** A file that is not complete is removed, so that the same command can run again. */
-async function writeNewFile(path: string, lines: AsyncIterable<object>): Promise<void> {
+async function writeNewFile(path: string, text: AsyncIterable<string>): Promise<void> {
   const file = await open(path, "wx", 0o600).catch((error: NodeJS.ErrnoException) => {
     if (error.code !== "EEXIST") throw error;
     throw new QuorateError("E_USAGE", "the file of --out exists, and an export overwrites none", {
@@ -41,9 +40,6 @@ async function writeNewFile(path: string, lines: AsyncIterable<object>): Promise
       next: "name another file, or remove this one",
     });
   });
-  async function* text(): AsyncGenerator<string> {
-    for await (const line of lines) yield `${jsonText(line)}\n`;
-  }
   try {
     await ignoreFileInGit(path);
     await pipeline(text, file.createWriteStream({ flush: true }));

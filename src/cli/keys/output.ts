@@ -8,21 +8,35 @@ import { format, type Session } from "../session.js";
 export const written = ({ terminal }: Session, data: string | Uint8Array): Promise<boolean> =>
   new Promise((resolve) => terminal.out.write(data, (error) => resolve(!error)));
 
+const chunkLength = 1 << 16;
+
+/** Joins lines, since a write costs more than most lines do. */
+export async function* chunksOf<T>(
+  items: AsyncIterable<T> | Iterable<T>,
+  lineOf: (item: T) => string,
+): AsyncGenerator<string, void> {
+  let text = "";
+  for await (const item of items) {
+    text += `${lineOf(item)}\n`;
+    if (text.length < chunkLength) continue;
+    yield text;
+    text = "";
+  }
+  yield text;
+}
+
 /** Control characters are made visible. @returns the number of items */
 export async function printEach<T>(
   session: Session,
   items: AsyncIterable<T> | Iterable<T>,
   lineOf: (item: T) => string,
 ): Promise<number> {
-  let [text, count] = ["", 0];
-  for await (const item of items) {
-    text += `${printable(lineOf(item))}\n`;
+  let count = 0;
+  const counted = (item: T): string => {
     count += 1;
-    if (text.length < 1 << 16) continue;
-    if (!(await written(session, text))) return count;
-    text = "";
-  }
-  await written(session, text);
+    return lineOf(item);
+  };
+  for await (const text of chunksOf(items, counted)) if (!(await written(session, printable(text)))) break;
   return count;
 }
 

@@ -21,6 +21,7 @@ import { contextOf } from "../world.js";
 import { printDeletionEvent } from "./deletion.js";
 import { printDifferences } from "./output.js";
 import { printSourceEvent } from "./source-events.js";
+import { keepHeapTight } from "./tight-heap.js";
 
 export interface WriteOptions extends KeyChoice, ChangeOptions, SecretOptions {
   readonly prefix?: string;
@@ -39,6 +40,7 @@ export async function followKeys(
   options: WriteOptions & VaultOptions,
   job: (context: Context, chosen: RestoreKeysOptions) => Promise<ChangeResult>,
 ): Promise<number> {
+  keepHeapTight();
   const context = contextOf(session, options);
   const { deleteExtra, dropLeases, missingOnly, overwrite, exact, names, toPrefix, prefix = "" } = options;
   const following = followChange(session, context, {

@@ -1,5 +1,6 @@
 import type { KeyValue } from "../../adapters/etcd/keys/api.js";
 import type { Bytes } from "../../adapters/etcd/keys/bytes.js";
+import { KeptBytes } from "./kept-bytes.js";
 import type { KeySet } from "./key-set.js";
 
 /** A key without its value, which may be a secret. */
@@ -30,6 +31,19 @@ export async function* keyDifferences(
   to: KeySet,
   prefix: Bytes = "",
 ): AsyncGenerator<KeyDifference, void> {
+  const kept = new KeptBytes();
+  // The key is copied, so that it does not keep a whole page of values in memory.
+  const difference = (
+    key: Uint8Array,
+    change: KeyDifference["change"],
+    before?: KeyValue,
+    after?: KeyValue,
+  ): KeyDifference => ({
+    key: kept.copy(key),
+    change,
+    before: before && stateOf(before),
+    after: after && stateOf(after),
+  });
   const later = to.list(prefix);
   const next = async (): Promise<KeyValue | undefined> => (await later.next()).value ?? undefined;
   let after = await next();
@@ -46,16 +60,3 @@ export async function* keyDifferences(
   }
   for (; after !== undefined; after = await next()) yield difference(after.key, "added", undefined, after);
 }
-
-/** The key is copied, so that it does not keep a whole page of values in memory. */
-const difference = (
-  key: Uint8Array,
-  change: KeyDifference["change"],
-  before?: KeyValue,
-  after?: KeyValue,
-): KeyDifference => ({
-  key: Buffer.from(key),
-  change,
-  before: before && stateOf(before),
-  after: after && stateOf(after),
-});

@@ -15,12 +15,9 @@ export async function* exportKeys(set: KeySet, prefix: Bytes = ""): AsyncGenerat
     if (!leases.has(lease)) yield { type: "lease", id: leaseText(lease), ttl: Number(await set.ttlOf(lease)) };
     leases.add(lease);
     keys += 1;
-    yield {
-      type: "key",
-      ...bytesField("key", key),
-      ...bytesField("value", value),
-      ...(lease !== 0n && { lease: leaseText(lease) }),
-    };
+    const entry = bytesField("value", value, bytesField("key", key, { type: "key" }));
+    if (lease !== 0n) entry["lease"] = leaseText(lease);
+    yield entry;
   }
   yield { type: "end", keys };
 }

@@ -23,7 +23,7 @@ export async function* exportLines(chunks: Chunks, source: string): AsyncGenerat
   const refuse = (why: string, next: string): QuorateError =>
     new QuorateError("E_KEYS_FILE", `${source}, line ${line}: this line ${why}`, { next });
   const finishLine = (): string => {
-    const bytes = Buffer.concat(pieces);
+    const bytes = (pieces.length === 1 ? pieces[0] : undefined) ?? Buffer.concat(pieces);
     if (!isUtf8(bytes))
       throw refuse(notUtf8, "save the file as UTF-8; write other bytes in base64, as `keyBase64` or `valueBase64`");
     pieces = [];

@@ -12,8 +12,11 @@ export function indexedKeys(
   return {
     async *list(prefix, only) {
       const start = nameOf(bytesOf(prefix));
-      const chosen = [...index].filter(([name]) => name.startsWith(start) && only?.(name) !== false);
-      for (const [, place] of chosen.sort(([one], [other]) => (one < other ? -1 : 1))) yield read(place);
+      const names = [...index.keys()].filter((name) => name.startsWith(start) && only?.(name) !== false);
+      for (const name of names.sort()) {
+        const place = index.get(name);
+        if (place !== undefined) yield read(place);
+      }
     },
     async get(key) {
       const place = index.get(nameOf(bytesOf(key)));

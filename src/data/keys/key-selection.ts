@@ -17,8 +17,7 @@ export interface SelectionChoice {
   readonly names?: readonly Bytes[] | undefined;
 }
 
-export const hasPrefix = (key: Uint8Array, prefix: Uint8Array): boolean =>
-  Buffer.compare(key.subarray(0, prefix.length), prefix) === 0;
+export const hasPrefix = (key: Uint8Array, prefix: Uint8Array): boolean => prefix.every((byte, at) => key[at] === byte);
 
 export function commonPrefix(keys: readonly Uint8Array[]): Uint8Array {
   let [prefix = new Uint8Array()] = keys;

@@ -3,6 +3,7 @@
  * shown. Keys must not share a revision: Kubernetes takes it for the version of one object, and its watches skip
  * the other events of a revision that they have seen.
  */
+import pMap from "p-map";
 import { invariant, QuorateError } from "../../base/errors/errors.js";
 import { asEtcdError, EtcdError, type Member } from "../../adapters/etcd/cluster.js";
 import type { KeyClient, KeyValue } from "../../adapters/etcd/keys/api.js";
@@ -37,6 +38,8 @@ const mostInFlight = 256;
 const mostBytesInFlight = 8 << 20;
 /** etcd's default limit for one transaction. A check that exceeds a lower limit is halved. */
 const mostComparisons = 128;
+/** Over a slow link, each check would otherwise cost a round trip. */
+const mostChecksInFlight = 16;
 
 /** @throws QuorateError E_KEYS_CHANGED, E_KEYS_WRITE; both report how many keys were written */
 export async function commitKeys(
@@ -48,7 +51,7 @@ export async function commitKeys(
   const client = await member.keys();
   const differences = waves.flat(2);
   const total = differences.reduce((sum, one) => sum + sizeOf(one), 0);
-  const grants = new Map<bigint, Promise<void>>([[0n, Promise.resolve()]]);
+  const grants = new Map<bigint, Promise<void>>();
   // The lease of a lock was live in the plan. If it has ended since, the write fails, and the holder stays dead.
   for (const { key, after } of commit.exact === true ? [] : differences)
     if (after !== undefined && lockOf({ key, lease: after.lease }) !== undefined)
@@ -61,8 +64,10 @@ export async function commitKeys(
     const { key, after } = difference;
     const kv = await source.get(key);
     invariant((kv === undefined) === (after === undefined), "the source of keys does not change");
-    if (kv !== undefined && !grants.has(kv.lease)) grants.set(kv.lease, grant(client, source, kv));
-    await grants.get(kv?.lease ?? 0n);
+    if (kv !== undefined && kv.lease !== 0n) {
+      if (!grants.has(kv.lease)) grants.set(kv.lease, grant(client, source, kv));
+      await grants.get(kv.lease);
+    }
     const operation = kv === undefined ? op.deleteRange(key) : op.put(key, kv.value, { lease: kv.lease });
     const { succeeded } = await client.kv.txn({ compare: [guardOf(difference)], success: [operation] });
     if (!succeeded) return false;
@@ -80,10 +85,11 @@ export async function commitKeys(
   }
 
   // The operator may have read the plan for minutes. What has changed meanwhile is found before the first write.
-  for (let start = 0; start < differences.length; start += mostComparisons) {
-    const failure = await checkUnchanged(client, differences.slice(start, start + mostComparisons));
+  const check = async (batch: KeyGroup): Promise<void> => {
+    const failure = await checkUnchanged(client, batch);
     if (failure !== undefined) throw errorOf(failure);
-  }
+  };
+  await pMap(batchesOf(differences), check, { concurrency: mostChecksInFlight });
   for (const wave of waves) {
     for (const group of wave) {
       const failure = await pipelined(group, write);
@@ -128,6 +134,11 @@ async function pipelined(
   return failure;
 }
 
+function* batchesOf(differences: KeyGroup): Generator<KeyGroup, void> {
+  for (let start = 0; start < differences.length; start += mostComparisons)
+    yield differences.slice(start, start + mostComparisons);
+}
+
 /** Only reads. @returns the first key that has changed, or cannot be compared */
 async function checkUnchanged(client: KeyClient, batch: KeyGroup): Promise<Failure | undefined> {
   const [first] = batch;
@@ -147,11 +158,13 @@ const guardOf = ({ key, before }: KeyDifference): ReturnType<typeof compare.modR
 /** Reads the cluster again. @returns the planned keys that differ from the source @throws QuorateError E_KEYS_READ */
 export async function unwrittenKeys(member: Member, writes: KeyWrites): Promise<string[]> {
   const { source, prefix, differences } = writes;
-  const planned = new Set(differences.map(({ key }) => keyText(key)));
   const left: string[] = [];
   const live = onlyNamed(await livingKeys(member, "the cluster", undefined, readableKey(writes)), writes);
-  for await (const { key } of keyDifferences(live, source, prefix))
+  let planned: ReadonlySet<string> | undefined;
+  for await (const { key } of keyDifferences(live, source, prefix)) {
+    planned ??= new Set(differences.map((one) => keyText(one.key)));
     if (planned.has(keyText(key))) left.push(keyText(key));
+  }
   return left;
 }
 

@@ -2,7 +2,6 @@
 import { getHeapStatistics } from "node:v8";
 import { QuorateError } from "../../base/errors/errors.js";
 import { nameOf, type KeyIndex } from "../../adapters/etcd/database/key-index.js";
-import { KeyValue } from "../../adapters/etcd/proto/kv.js";
 import { inWorkFolder } from "../../base/files/work-folder.js";
 import { bytesIn, parseEntry } from "./export-entry.js";
 import { indexedKeys } from "./indexed-keys.js";
@@ -14,7 +13,7 @@ import { Spool } from "./spool.js";
 /** Estimate of the heap that the index needs for a key, besides its name. Values stay on disk. */
 const bytesPerKey = 256;
 
-const idOf = (hex = "0"): bigint => BigInt.asIntN(64, BigInt(`0x${hex}`));
+const idOf = (hex: string | undefined): bigint => (hex === undefined ? 0n : BigInt.asIntN(64, BigInt(`0x${hex}`)));
 
 const tooManyKeys = (source: string, count: number): QuorateError =>
   new QuorateError("E_KEYS_FILE", `${source} has more keys than fit into memory: about ${count} do`, {
@@ -73,9 +72,11 @@ export const withExportedKeys = <T>(
           demandWithin(key, header?.scope);
           room -= bytesPerKey + key.length;
           if (room < 0) throw tooManyKeys(source, index.size);
-          if (index.has(nameOf(key))) throw invalid("an earlier line has the same key");
-          if (!leases.has(idOf(data.lease))) throw invalid("no earlier line has the lease of this key");
-          index.set(nameOf(key), spool.add(KeyValue.create({ key, value, lease: idOf(data.lease) })));
+          const name = nameOf(key);
+          const lease = idOf(data.lease);
+          if (index.has(name)) throw invalid("an earlier line has the same key");
+          if (!leases.has(lease)) throw invalid("no earlier line has the lease of this key");
+          index.set(name, spool.add({ key, value, lease, createRevision: 0n, modRevision: 0n, version: 0n }));
         }
       }
       if (!partial && line === 0) throw new QuorateError("E_KEYS_FILE", `${source} is empty`);

@@ -77,11 +77,12 @@ function candidateOf(found: FoundDeletion, present: ReadonlyMap<string, Value>, 
   for (const [key, removal] of removals) {
     const { value } = removal;
     if (value === undefined) continue;
-    const all = distinct([value, ...(value.others ?? [])]);
+    const all = value.others === undefined ? [value] : distinct([value, ...value.others]);
     if (all.length > 1 || !isWritten(removal)) possible.set(key, all);
     if (!isWritten(removal)) continue;
     const source = sources.get(value.source.name) ?? { ...value.source, keys: 0 };
-    sources.set(source.name, { ...source, keys: source.keys + 1 });
+    source.keys += 1;
+    sources.set(source.name, source);
     if (!hasReturned(removal) || !present.has(key)) values.set(key, value);
   }
   const deletion: Deletion = {
@@ -97,9 +98,9 @@ function candidateOf(found: FoundDeletion, present: ReadonlyMap<string, Value>, 
     mayBeOld: doubted("old"),
     unconfirmed: doubted("unconfirmed"),
     missing: keysWith((one) => !isWritten(one)),
-    rewritten: [...values]
-      .filter(([key, value]) => present.has(key) && !isSameValue(value, present.get(key)))
-      .map(([key]) => textOf(key)),
+    rewritten: [...values.keys()]
+      .filter((key) => present.has(key) && !isSameValue(values.get(key), present.get(key)))
+      .map(textOf),
     mayLackKeys,
   };
   return {

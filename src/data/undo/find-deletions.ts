@@ -45,8 +45,11 @@ export function findDeletions({ unit, steps }: Timeline, leases: ReadonlyMap<big
   /** A lease takes all its keys with it in one revision. */
   function removedIn({ changes, gapAfter, ranges = [], perhapsDeleted }: Step): Change[] {
     const removed = changes.filter(({ value }) => value === undefined);
-    const named = new Set(removed.map(({ key }) => key));
-    for (const key of perhapsDeleted?.keys() ?? []) if (!named.has(key)) removed.push({ key, value: undefined });
+    if (perhapsDeleted !== undefined) {
+      const named = new Set(removed.map(({ key }) => key));
+      for (const key of perhapsDeleted.keys()) if (!named.has(key)) removed.push({ key, value: undefined });
+    }
+    if (removed.length === 0) return removed;
     const before = removed.map(({ key }) => (perhapsDeleted?.get(key) ?? state.get(key))?.kv);
     const hasExpired = before.map((kv) => kv !== undefined && hasEnded(kv));
     if (gapAfter !== undefined) return removed.filter((_, at) => hasExpired[at] !== true);

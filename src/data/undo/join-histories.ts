@@ -1,24 +1,24 @@
 /** Makes one line of steps from the histories that count in revisions. Pure. */
-import { applyStep, stateAfter, type Change, type KeyHistory, type Step, type Value } from "./history.js";
+import { stateAfter, type Change, type KeyHistory, type Step } from "./history.js";
 
 /** Each history is followed until one begins that reaches further, or as far and comes first in the list. */
 export function joinHistories(histories: readonly KeyHistory[]): Step[] {
   const used = neededOf(histories);
   const joined: Step[] = [];
-  const state = new Map<string, Value>();
-  function add(step: Step): void {
-    joined.push(step);
-    applyStep(state, step);
-  }
   for (const [at, history] of used.entries()) {
     const before = used[at - 1];
     const start = stateAfter(history.steps.slice(0, 1));
     const changes: Change[] = Array.from(start, ([key, value]) => ({ key, value }));
-    for (const key of state.keys()) if (!start.has(key)) changes.push({ key, value: undefined });
+    for (const key of stateAfter(joined).keys()) if (!start.has(key)) changes.push({ key, value: undefined });
     const gapAfter = before !== undefined && before.last < history.first ? before.last : undefined;
-    add({ position: history.first, changes, gapAfter, isStart: before === undefined || gapAfter !== undefined });
+    joined.push({
+      position: history.first,
+      changes,
+      gapAfter,
+      isStart: before === undefined || gapAfter !== undefined,
+    });
     const until = used[at + 1]?.first ?? history.last;
-    for (const step of history.steps.slice(1)) if (step.position <= until) add(step);
+    for (const step of history.steps.slice(1)) if (step.position <= until) joined.push(step);
   }
   return joined;
 }

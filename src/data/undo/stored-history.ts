@@ -19,36 +19,41 @@ export interface HistoryReading {
 
 /** Collects changes in their order. All up to the first revision become one step. */
 class Steps {
-  readonly #byRevision = new Map<bigint, Map<string, Change>>();
+  readonly #ended: Step[] = [];
   readonly #source: HistorySource;
   readonly #first: bigint;
   readonly #reading: HistoryReading;
+  /** Of the newest step. */
+  #position: bigint;
+  #changes = new Map<string, Change>();
 
   constructor(source: HistorySource, first: bigint, reading: HistoryReading) {
     this.#source = source;
     this.#first = first;
     this.#reading = reading;
-    this.#byRevision.set(first, new Map());
+    this.#position = first;
   }
 
   add(revision: bigint, kv: KeyValue, isDeleted: boolean): void {
     const key = nameOf(kv.key);
     // A restore with a revision bump leaves a change without a key.
     if (key === "" || !this.#reading.subject.has(key)) return;
-    const position = revision < this.#first ? this.#first : revision;
-    const changes = this.#byRevision.get(position) ?? new Map<string, Change>();
-    this.#byRevision.set(position, changes);
-    if (!isDeleted) changes.set(key, { key, value: { kv: this.#reading.budget.keep(kv), source: this.#source } });
-    else if (position === this.#first) changes.delete(key);
-    else changes.set(key, { key, value: undefined });
+    if (revision > this.#position) {
+      this.#ended.push(this.#newest());
+      this.#position = revision;
+      this.#changes = new Map();
+    }
+    if (!isDeleted) this.#changes.set(key, { key, value: { kv: this.#reading.budget.keep(kv), source: this.#source } });
+    else if (this.#position === this.#first) this.#changes.delete(key);
+    else this.#changes.set(key, { key, value: undefined });
   }
 
   all(): Step[] {
-    return Array.from(this.#byRevision, ([position, changes]) => ({
-      position,
-      changes: [...changes.values()],
-      isStart: position === this.#first,
-    }));
+    return [...this.#ended, this.#newest()];
+  }
+
+  #newest(): Step {
+    return { position: this.#position, changes: [...this.#changes.values()], isStart: this.#position === this.#first };
   }
 }
 

@@ -11,8 +11,9 @@ import type { KeyHistory } from "./history.js";
  * @param present for a namespace: the cluster's keys, which stand in for all that the deletion has not touched
  */
 export function undoingKeys(chosen: readonly Candidate[], histories: readonly KeyHistory[], present?: KeySet): KeySet {
-  const all = chosen.toReversed().flatMap(({ surroundings, values }) => [...surroundings, ...values]);
-  const values = new Map(all.map(([key, { kv }]) => [key, kv]));
+  const values = new Map<string, KeyValue>();
+  for (const some of chosen.toReversed().flatMap((one) => [one.surroundings, one.values]))
+    for (const [key, { kv }] of some) values.set(key, kv);
   const names = [...values.keys()].sort();
   const ids = chosen.map(({ deletion }) => deletion.id).join(", ");
   return {

@@ -1,6 +1,7 @@
 import type { KeyValue } from "../../adapters/etcd/keys/api.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { asFailure } from "../backup/failure.js";
+import { KeptBytes } from "../keys/kept-bytes.js";
 
 const mostBytes = 2 ** 30;
 /** What the objects of one change take beside its key and value. */
@@ -8,12 +9,13 @@ const bytesPerChange = 500;
 
 /** Histories are kept in memory, so all that one search reads shares a limit. */
 export class ValueBudget {
+  readonly #kept = new KeptBytes();
   #bytes = 0;
 
   /** @returns a copy, which does not keep a page or a segment in memory @throws QuorateError E_HISTORY_SIZE */
   keep(kv: KeyValue): KeyValue {
     this.spend(kv.key.length + kv.value.length + bytesPerChange);
-    return { ...kv, key: new Uint8Array(kv.key), value: new Uint8Array(kv.value) };
+    return { ...kv, key: this.#kept.copy(kv.key), value: this.#kept.copy(kv.value) };
   }
 
   /** @throws QuorateError E_HISTORY_SIZE */
