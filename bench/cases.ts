@@ -2,6 +2,7 @@
 import { copy } from "./cases/copy.js";
 import type { Figure } from "./measure.js";
 import { backup } from "./cases/backup.js";
+import { commands } from "./cases/commands.js";
 import { defragment } from "./cases/defragment.js";
 import { doctor } from "./cases/doctor.js";
 import { doctorHosts } from "./cases/doctor-hosts.js";
@@ -21,6 +22,7 @@ import { healOffer } from "./cases/heal-offer.js";
 import { health } from "./cases/health.js";
 import { help } from "./cases/help.js";
 import { hosts } from "./cases/hosts.js";
+import { keys } from "./cases/keys.js";
 import { kubeadm } from "./cases/kubeadm.js";
 import { large } from "./cases/large.js";
 import { listing } from "./cases/listing.js";
@@ -82,6 +84,8 @@ export const cases: readonly Case[] = [
   du,
   cat,
   namespace,
+  keys,
+  ...commands,
   doctorLogs,
   hosts,
   kubeadm,

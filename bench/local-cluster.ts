@@ -150,12 +150,18 @@ export class LocalCluster {
     rmSync(this.folder, { recursive: true, force: true });
   }
 
+  /** The IDs of the members' processes. */
+  running(): number[] {
+    const recorded = this.names.filter((member) => existsSync(this.#record(member)));
+    return recorded
+      .filter((member) => isProcess(this.pid(member), `--name=${member}`))
+      .map((member) => this.pid(member));
+  }
+
   async killAll(): Promise<void> {
-    for (const member of this.names) {
-      const pid = existsSync(this.#record(member)) ? this.pid(member) : 0;
-      if (pid === 0 || !isProcess(pid, `--name=${member}`)) continue;
+    for (const pid of this.running()) {
       process.kill(pid, "SIGKILL");
-      await until(`${member} to end`, 10_000, () => startOf(pid) === undefined);
+      await until(`the process ${pid} to end`, 10_000, () => startOf(pid) === undefined);
     }
   }
 }
