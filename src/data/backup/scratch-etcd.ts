@@ -1,5 +1,4 @@
 /** Restores a snapshot file with etcd's own tool, and serves it from a real etcd on loopback. */
-import { constants } from "node:fs";
 import { cp, readFile, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { ifEtcdFails, type V2Key } from "../../adapters/etcd/cluster.js";
@@ -7,6 +6,7 @@ import { v2StoreOf } from "../../adapters/etcd/v2/store-of-keys.js";
 import { parseSnapshot, snapshotAt, snapshotFile, snapshotName } from "../../adapters/etcd/wal/raft-snapshot.js";
 import { membershipIn, parseV2Store } from "../../adapters/etcd/wal/v2-store.js";
 import { invariant } from "../../base/errors/errors.js";
+import { temporaryCopyMode } from "../../base/files/copy-mode.js";
 import { workFolder } from "../../base/files/work-folder.js";
 import type { EtcdPrograms } from "../../adapters/release/on-path.js";
 import { within } from "../../base/time/within.js";
@@ -37,7 +37,7 @@ export async function startScratchEtcd(
     const isDirectory = (await stat(snapshot).catch(() => undefined))?.isDirectory() === true;
     const database = await stat(isDirectory ? join(snapshot, "member", "snap", "db") : snapshot).catch(() => undefined);
     demandScratchRoom(folder.path, (database?.size ?? 0) + scratchWalBytes);
-    if (isDirectory) await cp(snapshot, data, { recursive: true, mode: constants.COPYFILE_FICLONE });
+    if (isDirectory) await cp(snapshot, data, { recursive: true, mode: temporaryCopyMode });
     else await restoreByTool(programs, [snapshot, "--data-dir=data", ...identity, ...restoreFlags], folder.path);
     if (v2Keys !== undefined) await addV2Keys(data, v2Keys);
     const forData = [...(isDirectory ? ["--force-new-cluster"] : []), ...(v2Keys ? ["--enable-v2"] : [])];

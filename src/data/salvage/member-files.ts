@@ -1,10 +1,11 @@
 /** Reads the data folder of a member. Changes nothing. */
-import { constants, createReadStream } from "node:fs";
-import { copyFile, writeFile } from "node:fs/promises";
+import { createReadStream } from "node:fs";
+import { copyFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { headBytes, type BoltMeta } from "../../adapters/etcd/database/bolt-meta.js";
 import { QuorateError } from "../../base/errors/errors.js";
+import { temporaryCopyMode } from "../../base/files/copy-mode.js";
 import type { LogEntry, RaftLog } from "../../adapters/etcd/wal/raft-log.js";
 import { parseSnapshot, type RaftSnapshot } from "../../adapters/etcd/wal/raft-snapshot.js";
 import { logEndBy, readLog, segmentsAmong, segmentsFrom } from "../../adapters/etcd/wal/read-log.js";
@@ -91,8 +92,9 @@ export class MemberFiles {
   async copy(name: string, to: string): Promise<void> {
     const local = this.localPath(name);
     try {
+      await rm(to, { force: true });
       if (local === undefined) await this.#fetch(name, to);
-      else await copyFile(local, to, constants.COPYFILE_FICLONE);
+      else await copyFile(local, to, temporaryCopyMode);
     } catch (error) {
       if (error instanceof QuorateError) throw error;
       const message = `the database of ${this.#member.name} cannot be copied to this machine: ${(error as Error).message}`;

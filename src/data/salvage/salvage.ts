@@ -3,7 +3,6 @@
  * The result has the keys, leases and users of the member, a higher revision and term, and a log without entries, so
  * that members who join get the whole database.
  */
-import { constants } from "node:fs";
 import { cp, readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
 import type { MemberSpec } from "../../cluster-file/spec.js";
@@ -11,6 +10,7 @@ import { QuorateError } from "../../base/errors/errors.js";
 import { ifEtcdFails, type Member } from "../../adapters/etcd/cluster.js";
 import { DamagedDatabase } from "../../adapters/etcd/database/bolt-meta.js";
 import { membershipIn, withSkippedIndexes, type V2Store } from "../../adapters/etcd/wal/v2-store.js";
+import { temporaryCopyMode } from "../../base/files/copy-mode.js";
 import { workFolder } from "../../base/files/work-folder.js";
 import type { Host } from "../../adapters/host/host.js";
 import { coordinationIn, v2KeysIn, v2StoreWithout } from "../coordination/old-data.js";
@@ -146,7 +146,7 @@ export const digestOfFile = async (file: string): Promise<string> => (await dige
 /** At its start, etcd visits every page of the database and decodes every key. */
 async function tryOut({ program, order, folder }: Gathering, made: string, revision: bigint): Promise<void> {
   const data = join(folder, "trial");
-  await cp(made, data, { recursive: true, mode: constants.COPYFILE_FICLONE }).catch((error: Error) => {
+  await cp(made, data, { recursive: true, mode: temporaryCopyMode }).catch((error: Error) => {
     throw new QuorateError("E_SCRATCH_ETCD", `the new data cannot be copied: ${error.message}`, { where: data });
   });
   const throwAway = { data, flags: quickElection, purpose: "serve the new data" };
