@@ -109,11 +109,26 @@ it("the survivor is stopped only when its new data is tried, and starts once, fo
   const steps = converge(request, facts, []).stages.flatMap((stage) => stage.steps);
   const own = steps.filter(({ member, kind }) => member === "a" && kind !== "note-recovery").map(({ kind }) => kind);
   expect(own.join(" ")).toBe(
-    "copy-data disable-member remove-others install-unit start-member check-survivor compare-data",
+    "copy-data disable-member remove-others install-unit start-member check-survivor install-unit compare-data",
   );
   expect(JSON.stringify(steps)).not.toContain("127.113.0.1");
   expect(steps.find(({ kind }) => kind === "remove-others")).toMatchObject({ ids: ["b", "c"], keep: "9", last: "2/9" });
   expect(steps.find(({ kind }) => kind === "check-survivor")).toMatchObject({ others: ["b", "c"], revision: "17" });
+});
+
+it.each([
+  ["leaves out etcd's check of the peers' hashes, which is back before one joins", {}, "false start true join join"],
+  ["keeps a check of the peers' hashes that the file asks for", { [startCheck]: "true" }, "true start join join"],
+])("the survivor's start %s", (_, settings, expected) => {
+  const { request, facts } = otherwise(lost({}, { spec: { etcd: { ...spec.etcd, settings } } }));
+  const steps = converge(request, facts, []).stages.flatMap((stage) => stage.steps);
+  const order = steps.flatMap((step) => {
+    if (step.kind === "add-member") return "join";
+    if (step.member !== "a") return [];
+    if (step.kind === "install-unit") return /initial-corrupt-check=(\w+)/.exec(step.text)?.[1] ?? "unset";
+    return step.kind === "start-member" ? "start" : [];
+  });
+  expect(order.join(" ")).toBe(expected);
 });
 
 it("in the recovery of an earlier release, units are fenced until the data is compared", () => {

@@ -1,5 +1,5 @@
 /** Without a quorum, the real start is the trial of sound data. When it fails, the old data returns, but not after a write. */
-import { readdirSync, statSync, truncateSync } from "node:fs";
+import { readdirSync, readFileSync, statSync, truncateSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
 import { ShellHost } from "../../src/adapters/host/shell-host.js";
@@ -60,6 +60,7 @@ test("a survivor whose new data does not start gets its old data back, and needs
   const recovering = (await opened()).recover({ name: "trial", onEvent: spoilingStaged(["etcd-0"]) });
   await expect(recovering).rejects.toMatchObject({ result: { outcome: "failed", undone: true } });
   expect([statSync(databaseOf("etcd-0")).ino, undoneOn("etcd-0").length]).toEqual([old, 1]);
+  expect(readFileSync(join(dirname(cluster.dataOf("etcd-0")), "run"), "utf8")).toContain("initial-corrupt-check=true");
   expect((await cluster.diagnosis()).summary).not.toContain("unfinished");
   await (await opened()).recover({ name: "trial" });
   expect([await valueOf("key"), vi.mocked(runUntil).mock.calls.length]).toEqual(["saved", 0]);

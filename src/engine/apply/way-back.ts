@@ -86,10 +86,18 @@ function oldDataOfRecovery(run: FailedRun, context: HostStageContext): OldData |
   // The survivor's record changes before its data does.
   const mayHaveServed = (context.watcher.facts().members[staging.member]?.recoveryNoted ?? 0) > progressOf(begun);
   async function putBack(staged: CopyData): Promise<void> {
+    await giveUsualUnit(staged.member, run, context);
     await withdrawRecovery(run, staged, mayHaveServed, context.world);
     await Promise.all(Object.keys(run.plan.before.members).map((name) => startAsBefore(name, run, context)));
   }
   return { mayHaveServed, putBack: () => putBack(staging) };
+}
+
+/** The survivor's first unit leaves out etcd's comparison with its peers, which the old data needs. */
+async function giveUsualUnit(name: string, { steps, plan }: FailedRun, context: HostStageContext): Promise<void> {
+  const isUnit = ({ kind, member }: Step): boolean => kind === "install-unit" && member === name;
+  const usual = plan.stages.flatMap((stage) => stage.steps).findLast(isUnit);
+  if (usual !== undefined && steps.some(isUnit)) await runUnobserved(usual, context);
 }
 
 /** @returns undefined unless this run has begun a restore, and the old cluster is worth returning to */

@@ -157,10 +157,11 @@ export function withoutStartCheck(spec: Spec): Spec {
 export const behindFence = (spec: Spec): Spec => fenced(withoutStartCheck(spec));
 
 /**
- * The unit for a start of all members at once. The check that it leaves out has no effect after the start, so the
- * process reports the configuration of the usual unit, which replaces this one without a restart.
+ * The unit for a start at which no peer could answer etcd's check: all members start at once, or there is only one.
+ * That check has no effect after the start, so the process reports the configuration of the usual unit, which replaces
+ * this one without a restart.
  */
-export function forStartTogether(spec: Spec, member: MemberSpec, version: string, arch: string): Desired {
+export function forUncheckedStart(spec: Spec, member: MemberSpec, version: string, arch: string): Desired {
   const usual = desiredOf(spec, member, version, arch);
   const { unit, config } = desiredOf(withoutStartCheck(spec), member, version, arch);
   return { ...usual, unit: { ...unit, text: unit.text.replaceAll(config, usual.config) } };

@@ -1,6 +1,7 @@
 import { diagnosisHazards } from "../hazards/recovery.js";
 import { sharedFileHazards } from "../hazards/shared-files.js";
 import { forAllMembers, leadingTo } from "../recovery.js";
+import { forUncheckedStart } from "../restoration.js";
 import { join } from "../rules/add-members.js";
 import { mark } from "../rules/mark.js";
 import {
@@ -31,6 +32,9 @@ import { forgetEndedStops } from "../rules/stop-records.js";
 
 const rejoin = [startRest, join, mark].map(forAllMembers);
 
+/** etcd would hash the whole database before it serves, and has no peer with which to compare that. */
+const startUnchecked = startAlone(forUncheckedStart);
+
 /** The cluster has a quorum again, with the data of one survivor. The request's diagnosis says which. */
 export const recovered: GoalKind<"recovered"> = {
   goal: "recovered",
@@ -42,7 +46,7 @@ export const recovered: GoalKind<"recovered"> = {
     withdraw,
     ...leadingTo("begun", "begin: from here on, the recovery has to be finished", prepareFiles, stageSurvivor),
     ...leadingTo("alone", "record the cluster of one", stopAll, exchangeSurvivor),
-    ...leadingTo("checked", "record the check", exchangeSurvivor, prepareSurvivor, startAlone, checkAlone),
+    ...leadingTo("checked", "record the check", exchangeSurvivor, prepareSurvivor, startUnchecked, checkAlone),
     ...leadingTo(
       "compared",
       "record the comparison",

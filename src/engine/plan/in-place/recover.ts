@@ -3,6 +3,7 @@ import { everyone } from "../../../cluster-file/spec.js";
 import { forAllMembers, leadingTo, reachable, type RecoveryRule } from "../recovery.js";
 import type { Rule } from "../request.js";
 import { join } from "../rules/add-members.js";
+import { desiredOf } from "../desired.js";
 import { checkAlone, exchangeSurvivor, stageSurvivor, startAlone, stopAll } from "../rules/recover-alone.js";
 import {
   compareJoined,
@@ -39,7 +40,7 @@ export const recoveryRules: readonly Rule[] = [
   withdraw,
   ...leadingTo("begun", "begin: from here on, the recovery has to be finished", stageSurvivor),
   ...leadingTo("alone", "record the cluster of one", stopEveryControlPlane, stopAll, exchangeSurvivor),
-  ...leadingTo("checked", "record the check", exchangeSurvivor, startAlone, checkAlone),
+  ...leadingTo("checked", "record the check", exchangeSurvivor, startAlone(desiredOf), checkAlone),
   ...leadingTo(
     "compared",
     "record the comparison",

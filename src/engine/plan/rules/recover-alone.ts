@@ -1,4 +1,5 @@
 /** The first part of a recovery: the new data is made and tried, all members stop, and the survivor serves alone. */
+import { digestOf } from "../../../base/files/digest.js";
 import { everyone, type MemberSpec } from "../../../cluster-file/spec.js";
 import { factsAbout, withMember, type Facts } from "../../observe/facts.js";
 import { highest } from "../../observe/observation.js";
@@ -7,9 +8,10 @@ import { isFenced, removedBy } from "../../observe/recovery-record.js";
 import { stagedPath } from "../../observe/restore-record.js";
 import { logFolder } from "../../../data/salvage/folders.js";
 import type { Step } from "../../steps/kinds.js";
-import { stateOwnerOf } from "../desired.js";
+import { stateOwnerOf, type desiredOf } from "../desired.js";
 import { noting, reachable, type RecoveryRule } from "../recovery.js";
 import type { PlanRequest, Rule } from "../request.js";
+import { forUncheckedStart } from "../restoration.js";
 import { prepare } from "./prepare.js";
 import { runAs } from "./restore-open.js";
 import { supervisorOf } from "../../../adapters/host/places/supervisors.js";
@@ -107,20 +109,30 @@ export const exchangeSurvivor: RecoveryRule = ({ spec, diagnosis }, now, record,
 };
 
 /** The units of the others stay disabled while they have their old data. */
-export const prepareSurvivor: RecoveryRule = (request, now, _record, { name }) => ({
-  title: `write the unit of ${name}`,
-  steps: prepareAll(request, now)?.steps.filter(({ member }) => member === name) ?? [],
-});
+export const prepareSurvivor: RecoveryRule = (request, now, _record, survivor) => {
+  const facts = factsAbout(now, survivor);
+  const { unit } = forUncheckedStart(request.spec, survivor, request.version, facts.arch);
+  const hasUnit = facts.unit === digestOf(unit.text) && facts.enabled === "yes";
+  const own = prepareAll(request, now)?.steps.filter(({ member }) => member === survivor.name) ?? [];
+  const steps = own.flatMap((step): Step[] => {
+    if (step.kind !== "install-unit") return [step];
+    return hasUnit ? [] : [{ ...step, ...unit }];
+  });
+  return { title: `write the unit of ${survivor.name}`, steps };
+};
 
-/** The survivor may be a member that an earlier recovery had removed. */
-export const startAlone: RecoveryRule = (request, now, record, survivor) =>
-  runAs(
-    request.spec,
-    request,
-    withMember(now, survivor.name, { data: "ours" }),
-    [survivor],
-    `start ${survivor.name} ${isFenced(record) ? "with clients kept out" : "for clients"}`,
-  );
+/** The survivor may be a member that an earlier recovery had removed. @param unitOf makes the unit for this start */
+export function startAlone(unitOf: typeof desiredOf): RecoveryRule {
+  return (request, now, record, survivor) =>
+    runAs(
+      request.spec,
+      request,
+      withMember(now, survivor.name, { data: "ours" }),
+      [survivor],
+      `start ${survivor.name} ${isFenced(record) ? "with clients kept out" : "for clients"}`,
+      unitOf,
+    );
+}
 
 export const checkAlone: RecoveryRule = (_request, now, record, { name: member, peer }) => {
   const { hash, bumpTo } = record;

@@ -7,7 +7,7 @@ import { inPlaceOf } from "../../steps/install-unit.js";
 import type { Step } from "../../steps/kinds.js";
 import { desiredOf } from "../desired.js";
 import type { Rule } from "../request.js";
-import { behindFence, forStartTogether, membersAt, recordFile, restorationOf } from "../restoration.js";
+import { behindFence, forUncheckedStart, membersAt, recordFile, restorationOf } from "../restoration.js";
 import { retire } from "./remove-members.js";
 import { preparations } from "./restore-stage.js";
 import { supervisorOf } from "../../../adapters/host/places/supervisors.js";
@@ -81,7 +81,7 @@ export const exchangeEverywhere: Rule = (request, now) => {
     const { arch, mount, data, adopted } = factsAbout(now, member);
     const { unit, owner } = fence
       ? desiredOf(hidden, memberNamed(hidden, name), version, arch)
-      : forStartTogether(spec, member, version, arch);
+      : forUncheckedStart(spec, member, version, arch);
     return {
       kind: "exchange-data",
       member: name,

@@ -8,7 +8,7 @@ import { desiredOf } from "../desired.js";
 import type { PlanRequest, Rule } from "../request.js";
 import {
   behindFence,
-  forStartTogether,
+  forUncheckedStart,
   membersAt,
   recordFile,
   restorationOf,
@@ -55,7 +55,7 @@ export function runAs(
     .filter(({ facts }) => facts.process !== "stopped")
     .map(({ member: { name, unit } }): Step => ({ kind: "stop-member", member: name, unit, graceSeconds: 1 }));
   if (stops.length > 0) return { title: "stop the members that are closed to clients", steps: stops };
-  const { settings } = (unitOf === forStartTogether ? withoutStartCheck(spec) : spec).etcd;
+  const { settings } = (unitOf === forUncheckedStart ? withoutStartCheck(spec) : spec).etcd;
   return { title, steps: settings[startCheck] === "false" ? starts : starts.slice(0, 1) };
 }
 
@@ -103,7 +103,7 @@ function isLeftToUp(request: PlanRequest, now: Facts, member: MemberSpec): boole
 
 export const openToClients: Rule = (request, now) => {
   const members = membersAt(request, now, "checked").filter((member) => !isLeftToUp(request, now, member));
-  return runAs(request.spec, request, now, members, "start the members for clients", forStartTogether);
+  return runAs(request.spec, request, now, members, "start the members for clients", forUncheckedStart);
 };
 
 export const endRestore: Rule = (request, now) => ({
