@@ -217,3 +217,15 @@ function page([name, [base, ...changes]]: [string, (typeof cases)[string]]): str
 it("each restore has the expected plan", async () => {
   await expect(Object.entries(cases).map(page).join("\n")).toMatchFileSnapshot("__golden__/restore-plans.txt");
 });
+
+it.each([
+  [{}, "100"],
+  [{ "election-timeout": "5000" }, "5000"],
+  [{ "heartbeat-interval": "50" }, undefined],
+])("with the settings %j, the throw-away etcd of a host has the election timeout %s", (settings, expected) => {
+  const { stages } = planOf(etcd({ settings })(bases.get("running") as Survey), { goal: "restored" });
+  const steps = stages.flatMap((stage) => stage.steps);
+  const timeoutIn = (text = ""): string | undefined => /election-timeout=(\d+)/.exec(text)?.[1];
+  expect(timeoutIn(steps.find((step) => step.kind === "try-host")?.unit.text)).toBe(expected);
+  expect(timeoutIn(steps.find((step) => step.kind === "exchange-data")?.file.text)).not.toBe("100");
+});

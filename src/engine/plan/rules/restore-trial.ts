@@ -33,7 +33,7 @@ function trialOf(request: PlanRequest, now: Facts, member: MemberSpec): TryHost 
     .filter(isTrustStep);
   const staged = restorationOf(request).folders[member.name]?.[0]?.staged ?? "";
   const double = doubleOf(member, staged.replace(/staged$/, "trial"), trust.length > 0);
-  const alone = { ...withTrialLog(spec), members: [double] };
+  const alone = { ...withQuickElection(withTrialLog(spec)), members: [double] };
   const { unit, bootstrap, owner } = desiredOf(alone, double, version, factsAbout(now, member).arch);
   const { state, data } = double.paths;
   const root = trustRoot(spec, double);
@@ -79,4 +79,11 @@ function withTrialLog(spec: Spec): Spec {
   if (supervisorOf(spec).knowsReadiness) return spec;
   const settings = Object.entries(spec.etcd.settings).filter(([name]) => !/^log-|log-rotation/.test(name));
   return { ...spec, etcd: { ...spec.etcd, settings: Object.fromEntries(settings) } };
+}
+
+/** With etcd's default timing, even a lone member waits up to a second for its election. The file's own is tried. */
+function withQuickElection(spec: Spec): Spec {
+  const quick = { "heartbeat-interval": "10", "election-timeout": "100" };
+  if (Object.keys(quick).some((name) => name in spec.etcd.settings)) return spec;
+  return { ...spec, etcd: { ...spec.etcd, settings: { ...spec.etcd.settings, ...quick } } };
 }
