@@ -1,7 +1,7 @@
 /** Reading only the end of a WAL gives the verdict that all of it gives. */
 import { readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { readWalIdentity } from "../../src/adapters/etcd/wal-identity.js";
 import { openLocalShell } from "../../src/adapters/host/local-host.js";
 import { ShellHost } from "../../src/adapters/host/shell-host.js";
@@ -47,17 +47,20 @@ async function readBothWays({ folder, first }: HandCluster) {
   const member = { ...sample, peer, paths: { ...sample.paths, data: first.data } };
   const files = new MemberFiles(host, member);
   const reading = { files, version: first.version, served: undefined, copy: join(folder, "copy"), isStopped: true };
+  const act = vi.spyOn(host, "act");
   const brief = await readLoneCopy({ spec: { ...sampleSpec(), members: [member] } }, reading, false);
+  const asked = act.mock.calls.flatMap(([actions]) => actions);
+  const listings = asked.filter((action) => action.do === "list-files" && action.path.endsWith("/snap")).length;
   const verdict = verdictOf(await readFiles(reading));
   expect(verdictOf(brief)).toEqual(verdict);
-  return { ...verdict, isBrief: brief.log.hasUnreadStart === true };
+  return { ...verdict, listings, isBrief: brief.log.hasUnreadStart === true };
 }
 
 test("an ordinary WAL is read from its newest segment on", async () => {
   const cluster = await HandCluster.start({ version: "3.5.30" });
   await fillOneSegment(cluster);
   await cluster.stop("SIGKILL");
-  expect(await readBothWays(cluster)).toMatchObject({ isBrief: true, damage: undefined });
+  expect(await readBothWays(cluster)).toMatchObject({ isBrief: true, damage: undefined, listings: 1 });
 });
 
 test("a write of the v2 API in an older segment is found", async () => {

@@ -73,11 +73,14 @@ async function makeIn(
   const outline = databaseIn(data);
   await copy.readOutline();
   const { consistentIndex, clusterVersion } = contentOf(outline);
-  const entries = await unappliedEntries(gathering, consistentIndex);
+  const [entries, hasNoSign] = await Promise.all([
+    unappliedEntries(gathering, consistentIndex),
+    order.setsBack === undefined || copy.hasNoMatch(signsOfPatroni),
+  ]);
   if (order.setsBack !== undefined) {
     const anySign = new RegExp(signsOfPatroni.join("|"));
     const isInEntries = entries.some((one) => anySign.test(Buffer.from(one.data).toString("latin1")));
-    if (isInEntries || !(await copy.hasNoMatch(signsOfPatroni))) return undefined;
+    if (isInEntries || !hasNoSign) return undefined;
   }
   await copy.replay(await writeV3Replay(data, order, clusterVersion, entries));
   await copy.readOutline();

@@ -42,6 +42,7 @@ export async function diagnose(situation: Situation, world: World): Promise<Diag
   const plain =
     behindFence(situation, world) ?? oldMembers(situation) ?? unfinished(situation) ?? neverFormed(situation);
   if (plain !== undefined) return { diagnosis: plain, survivors: [] };
+  if (!situation.hasQuorum) openWaysToPeers(situation, world);
   const [{ survivors, split, fork }, saved] = await Promise.all([
     surveyAll(situation, world),
     situation.hasQuorum ? 0n : savedRevision(world, situation.facts.formed),
@@ -59,6 +60,12 @@ export async function diagnose(situation: Situation, world: World): Promise<Diag
   // Every other repair starts etcd on the files as they are, so it depends on all of them.
   const needsAllFiles = diagnosis.choice === undefined && survivors.some(isReadInPart);
   return needsAllFiles ? diagnose({ ...situation, readsBriefly: false }, world) : { survivors, diagnosis };
+}
+
+/** The logins for `dialVoter` go on while the files are read. It meets their failures itself. */
+function openWaysToPeers({ spec }: Situation, world: World): void {
+  for (const { peer } of spec.members)
+    void world.peerThrough?.({ host: peer.address, port: peer.port }).catch(() => undefined);
 }
 
 async function dialVoter({ spec, facts, observation }: Situation, world: World, entry: ListedMember): Promise<Voter> {

@@ -32,10 +32,18 @@ export interface Reading {
 
 export type FilesRead = Omit<OpenSurvivor, "name" | "id"> & { readonly log: RaftLog };
 
-/** @param known its WAL, or the end of that; by default all of it is read @throws QuorateError E_HOST_*, E_SNAPSHOT */
-export async function readFiles(reading: Reading, known?: RaftLog): Promise<FilesRead> {
+/**
+ * @param known its WAL, or the end of that; by default all of it is read
+ * @param listed the result of `list`, if the caller has that
+ * @throws QuorateError E_HOST_*, E_SNAPSHOT
+ */
+export async function readFiles(
+  reading: Reading,
+  known?: RaftLog,
+  listed?: ReadonlyMap<string, number>,
+): Promise<FilesRead> {
   const { files, version, served } = reading;
-  const [log, sizes] = await Promise.all([known ?? files.readLog(), files.list()]);
+  const [log, sizes] = await Promise.all([known ?? files.readLog(), listed ?? files.list()]);
   const snapshot = await newestSnapshot(files, sizes, log);
   // From 3.7 on, the record in the log is enough.
   const needsNoFile = version !== undefined && compareVersions(version, "3.7.0") >= 0;

@@ -39,14 +39,23 @@ export async function readLoneCopy(
   leavesDatabase: boolean,
 ): Promise<FilesRead> {
   const { files } = whole;
-  const sizes = await files.list();
-  const reading = leavesDatabase ? { ...whole, outlined: await outlinedStore(whole, sizes) } : whole;
+  const listing = files.list();
+  const [sizes, outlined, logEnd] = await Promise.all([
+    listing,
+    leavesDatabase ? outlinedStore(whole, listing) : undefined,
+    files.readLogEnd(),
+  ]);
+  const reading = { ...whole, outlined };
   const orWhole = (found: FilesRead): FilesRead | Promise<FilesRead> =>
     isReadInPart(found) && !isPlain(found, sizes) ? readFiles(whole) : found;
-  const newest = await orWhole(await readFiles(reading, await files.readLogEnd()));
+  const newest = await orWhole(await readFiles(reading, logEnd, sizes));
   if (newest.log.hasUnreadStart !== true || beginsBeforeSnapshot(newest)) return newest;
-  if (newest.snapshot === undefined && (await mayHaveLostSnapshot(whole))) return readFiles(whole);
-  if (await hasNothingEarlier(spec, whole, newest)) return newest;
+  const [mayLackSnapshot, isEnough] = await Promise.all([
+    newest.snapshot === undefined && mayHaveLostSnapshot(whole),
+    hasNothingEarlier(spec, whole, newest),
+  ]);
+  if (mayLackSnapshot) return readFiles(whole);
+  if (isEnough) return newest;
   return orWhole(await readFiles(reading, await files.readLog(newest.snapshot?.index)));
 }
 
@@ -56,9 +65,10 @@ export const isReadInPart = ({ log, isUnchecked }: Pick<Survivor, "log" | "isUnc
 /** @returns undefined when the file is cut, or when its outline is damaged */
 async function outlinedStore(
   { files, copy }: MemberReading,
-  sizes: ReadonlyMap<string, number>,
+  listing: Promise<ReadonlyMap<string, number>>,
 ): Promise<OpenStore | undefined> {
   const outline = `${copy}-outline`;
+  const sizes = await listing;
   try {
     const { pages, pageBytes } = await files.writeOutline("db", outline);
     return pages * pageBytes <= (sizes.get("db") ?? 0) ? storeInOutline(outline) : undefined;

@@ -80,11 +80,12 @@ async function withSidesCompared(situation: Situation, all: readonly OpenSurvivo
 }
 
 /** A member may lack the last revision for good, which no hash shows. */
-function revisionsOf(
+async function revisionsOf(
   { spec, observation }: Situation,
   world: World,
   all: readonly Survivor[],
 ): Promise<MemberRevision[]> {
+  if (all.filter(({ store }) => store !== undefined).length < 2) return [];
   const serving = all.filter((one) => one.store?.source === "api" && !isOfOtherHistory(one)).map(({ name }) => name);
   const members = endpointsIn(spec, observation).members.filter(({ name }) => serving.includes(name));
   return compareRevisions(members, world.cluster);

@@ -27,13 +27,12 @@ export async function stage(
   const clear = [note.path, ...staged].map((path): HostAction => ({ do: "remove", path }));
   await host.act(clear);
   const trial = startIsTrial === true && data?.isSound === true ? undefined : data?.tryOut();
-  async function send(): Promise<void> {
-    const [ofData = ""] = staged;
-    if (data?.workCopy !== undefined)
-      await host.act([{ do: "take-work-copy", directory: data.workCopy.directory, staged: ofData }]);
-    await sendFiles(host, files, { staged, owner, group }, progress);
-  }
-  for (const outcome of await Promise.allSettled([trial, send()])) {
+  const [ofData = ""] = staged;
+  // The host works in the order of sending, so the files follow the database in the same round trip.
+  const taken =
+    data?.workCopy && host.act([{ do: "take-work-copy", directory: data.workCopy.directory, staged: ofData }]);
+  const sent = sendFiles(host, files, { staged, owner, group }, progress);
+  for (const outcome of await Promise.allSettled([trial, taken, sent])) {
     if (outcome.status === "fulfilled") continue;
     // The member may still run, so a failure must not leave its disk full.
     await host.act(clear).catch(() => undefined);
