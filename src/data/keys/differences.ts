@@ -1,6 +1,6 @@
 import type { KeyValue } from "../../adapters/etcd/keys/api.js";
 import type { Bytes } from "../../adapters/etcd/keys/bytes.js";
-import { KeptBytes } from "./kept-bytes.js";
+import { KeptBytes } from "../../base/files/kept-bytes.js";
 import type { KeySet } from "./key-set.js";
 
 /** A key without its value, which may be a secret. */

@@ -1,5 +1,6 @@
 /** Writes a new bbolt file from sorted entries, with full pages, as etcd's defragmentation does. */
 import { open } from "node:fs/promises";
+import { KeptBytes } from "../../../base/files/kept-bytes.js";
 import { metaChecksum } from "./bolt-meta.js";
 import type { Entry } from "./bolt-tree.js";
 import { bucketFlag, elementBytes, headerBytes, magic, pageKind } from "./pages.js";
@@ -20,6 +21,7 @@ const bytesPerWrite = 2 ** 20;
 export async function writeBoltFile(path: string, buckets: ReadonlyMap<string, Iterable<Pair>>): Promise<void> {
   const file = await open(path, "wx", 0o600);
   const waiting: Buffer[] = [Buffer.alloc(firstDataPage * pageBytes)];
+  const kept = new KeptBytes();
   let next = firstDataPage;
   let flushed = 0;
   const flush = (): Promise<void> => {
@@ -31,7 +33,8 @@ export async function writeBoltFile(path: string, buckets: ReadonlyMap<string, I
     const parents: Pair[] = [];
     for (const group of groupsOf(entries)) {
       const page = nodePage(next, kind, flags, group);
-      parents.push({ key: Buffer.from(group[0]?.key ?? []), value: Buffer.concat([page.subarray(0, 8)], headerBytes) });
+      const header = Buffer.concat([page.subarray(0, 8)], headerBytes);
+      parents.push({ key: kept.copy(group[0]?.key ?? Buffer.of()), value: kept.copy(header) });
       next += page.length / pageBytes;
       waiting.push(page);
       if ((next - flushed) * pageBytes >= bytesPerWrite) await flush();
