@@ -35,8 +35,11 @@ function pagesBelow(kv: Pick<Kv, "range">, prefix: string) {
   });
 }
 
-const namesBelow = async (kv: Pick<Kv, "range">, prefix: string) =>
-  (await Array.fromAsync(pagesBelow(kv, prefix))).flat().map(({ key }) => textOf(key));
+async function namesBelow(kv: Pick<Kv, "range">, prefix: string) {
+  const names: string[] = [];
+  for await (const page of pagesBelow(kv, prefix)) names.push(...page.map(({ key }) => textOf(key)));
+  return names;
+}
 
 test("the pages have each key of the prefix once and in order, whatever bytes the keys have", async () => {
   const unit = fc.constantFrom("\0", "\u0001", "a", "\u00fe", "\u00ff");

@@ -36,6 +36,10 @@ export function selectionOf({ prefix = "", names }: SelectionChoice): KeySelecti
   return { prefix: commonPrefix(sorted), names: sorted };
 }
 
+/** An export has only keys of its own prefix, so the cluster's others need not be read. */
+export const comparedPrefix = ({ scope, exceedsScope }: KeySet, prefix: Uint8Array): Uint8Array =>
+  scope !== undefined && exceedsScope !== true && hasPrefix(scope, prefix) ? scope : prefix;
+
 /** A user who may read only the selected keys may read this one. */
 export const readableKey = ({ prefix, names }: KeySelection): Uint8Array => names?.[0] ?? prefix;
 

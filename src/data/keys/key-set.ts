@@ -17,6 +17,8 @@ export interface KeySet {
   readonly revision: bigint;
   /** Only keys with this prefix were exported. */
   readonly scope?: Uint8Array;
+  /** It has keys outside of its scope too, since it was joined from several exports. */
+  readonly exceedsScope?: boolean;
   /** It says nothing about keys that it does not have, and may have none. */
   readonly isPartial?: boolean;
   /**

@@ -11,7 +11,7 @@ import { etcdErrorName, isTooLarge } from "../../adapters/etcd/keys/error-names.
 import { compare, op } from "../../adapters/etcd/keys/txn.js";
 import { lockOf, type ExactChoice } from "../coordination/coordination.js";
 import { keyDifferences, type KeyDifference } from "./differences.js";
-import { onlyNamed, readableKey, type KeySelection } from "./key-selection.js";
+import { comparedPrefix, onlyNamed, readableKey, type KeySelection } from "./key-selection.js";
 import type { KeySet } from "./key-set.js";
 import { keyText } from "./key-text.js";
 import { livingKeys } from "./living-keys.js";
@@ -161,7 +161,7 @@ export async function unwrittenKeys(member: Member, writes: KeyWrites): Promise<
   const left: string[] = [];
   const live = onlyNamed(await livingKeys(member, "the cluster", undefined, readableKey(writes)), writes);
   let planned: ReadonlySet<string> | undefined;
-  for await (const { key } of keyDifferences(live, source, prefix)) {
+  for await (const { key } of keyDifferences(live, source, comparedPrefix(source, prefix))) {
     planned ??= new Set(differences.map((one) => keyText(one.key)));
     if (planned.has(keyText(key))) left.push(keyText(key));
   }

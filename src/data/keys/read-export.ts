@@ -83,7 +83,9 @@ export const withExportedKeys = <T>(
       if (!partial && header === undefined) throw invalid("the first line of the export, of type `keys`, is missing");
       if (!partial && count === undefined) throw invalid("the last line of the export, of type `end`, is missing");
       if (!partial && count !== index.size) throw invalid(`expected ${count} keys, found ${index.size}`);
-      return await work({ source, revision: 0n, ...header, ...indexedKeys(index, leases) });
+      const start = nameOf(header?.scope ?? Buffer.of());
+      const exceedsScope = [...index.keys()].some((name) => !name.startsWith(start));
+      return await work({ source, revision: 0n, ...header, exceedsScope, ...indexedKeys(index, leases) });
     } finally {
       spool.close();
     }

@@ -7,6 +7,7 @@ import { lockOf } from "../../data/coordination/coordination.js";
 import type { SkippedKey } from "../../data/coordination/live-writes.js";
 import { keyDifferences, type KeyDifference } from "../../data/keys/differences.js";
 import {
+  comparedPrefix,
   hasPrefix,
   movedTo,
   onlyNamed,
@@ -59,7 +60,7 @@ export async function compareKeys(
   if (from.isPartial === true) await demandKnown(original, live);
   const all: KeyDifference[] = [];
   let extra = 0;
-  for await (const one of keyDifferences(onlyNamed(live, selection), source, prefix)) {
+  for await (const one of keyDifferences(onlyNamed(live, selection), source, comparedPrefix(source, prefix))) {
     // An export of one prefix says nothing about other keys.
     if (one.change === "removed" && !hasPrefix(one.key, scope)) continue;
     if (one.change === "removed" && source.isPartial === true) continue;

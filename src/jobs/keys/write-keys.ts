@@ -1,5 +1,5 @@
 /** Put keys of a backup or an export into a running cluster: `surveyKeys`, a plan for "keys-written", `applyKeys`. */
-import { nameOf } from "../../adapters/etcd/database/key-index.js";
+import { bufferOf } from "../../adapters/etcd/keys/bytes.js";
 import { catalogue } from "../../base/errors/catalogue.js";
 import { count } from "../../base/errors/count.js";
 import type { Connection } from "../../cluster-file/connection.js";
@@ -65,6 +65,6 @@ export const keyWriterOf = (writes: KeyWrites): KeyWriter => ({
 
 /** Kubernetes deletes a token whose ServiceAccount is missing, and the order of the keys has tokens first. */
 function accountsFirst(differences: KeyGroup): KeyGroup[] {
-  const isAccount = ({ key }: KeyGroup[number]): boolean => nameOf(key).includes("/serviceaccounts/");
+  const isAccount = ({ key }: KeyGroup[number]): boolean => bufferOf(key).includes("/serviceaccounts/");
   return [differences.filter(isAccount), differences.filter((one) => !isAccount(one))];
 }
