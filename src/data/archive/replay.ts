@@ -5,7 +5,16 @@
 import { QuorateError } from "../../base/errors/errors.js";
 import type { BoltFile } from "../../adapters/etcd/database/bolt-file.js";
 import type { Pair } from "../../adapters/etcd/database/bolt-writer.js";
-import { nameOf, placeOf, record, type KeyIndex, type Place } from "../../adapters/etcd/database/key-index.js";
+import {
+  nameOf,
+  placeOf,
+  record,
+  scannedPlace,
+  type KeyIndex,
+  type Place,
+} from "../../adapters/etcd/database/key-index.js";
+import { bytesIn } from "../../adapters/etcd/database/byte-view.js";
+import { scanChanges, type ScannedChange } from "../../adapters/etcd/database/scan-changes.js";
 import { leaseEntry, leasesIn } from "../../adapters/etcd/database/leases.js";
 import { changesIn, revisionKey, storeState } from "../../adapters/etcd/database/mvcc.js";
 import { elementBytes } from "../../adapters/etcd/database/pages.js";
@@ -32,10 +41,18 @@ export class Replay {
     this.#spool = spool;
     this.leases = leasesIn(file);
     this.revision = revision;
-    for (const change of changesIn(file)) {
-      if (change.revision > revision) break;
-      this.#record(nameOf(change.kv.key), placeOf(file, change), change.deleted);
+    const keep = (change: ScannedChange): void => {
+      const name = nameOf(bytesIn(change.bytes, change.keyAt, change.keyEnd));
+      record(this.index, name, change.deleted ? undefined : scannedPlace(file, change));
+    };
+    scanChanges(file, keep, revision - 1n);
+    // The scan leaves out the change of a revision bump, which a snapshot of that revision needs.
+    const newest: [string, Place, boolean][] = [];
+    for (const change of changesIn(file, true)) {
+      if (change.revision < revision) break;
+      if (change.revision === revision) newest.push([nameOf(change.kv.key), placeOf(file, change), change.deleted]);
     }
+    for (const change of newest.reverse()) this.#record(...change);
   }
 
   /** @throws QuorateError E_ARCHIVE_BROKEN unless the transaction continues the revision and the version of each key */

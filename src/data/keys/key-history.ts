@@ -1,6 +1,8 @@
 /** The changes of one key that a database still has. */
 import type { BoltFile } from "../../adapters/etcd/database/bolt-file.js";
-import { changesIn, storeState } from "../../adapters/etcd/database/mvcc.js";
+import { viewOf } from "../../adapters/etcd/database/byte-view.js";
+import { storeState } from "../../adapters/etcd/database/mvcc.js";
+import { scanChanges } from "../../adapters/etcd/database/scan-changes.js";
 import type { HistoryEntry } from "./history-entry.js";
 import type { OpenDatabase } from "./open-database.js";
 
@@ -13,12 +15,15 @@ export function storedHistory(file: BoltFile, key: Uint8Array, after = 0n, exist
   const { compactRevision } = storeState(file);
   const kept: HistoryEntry[] = [];
   const later: HistoryEntry[] = [];
-  for (const { revision, deleted, kv } of changesIn(file)) {
-    if (Buffer.compare(kv.key, key) !== 0) continue;
+  const name = viewOf(key);
+  scanChanges(file, (change) => {
+    if (!change.hasKey(name)) return;
+    const { revision, deleted } = change;
+    const kv = change.keyValue();
     const isCompacted = revision <= compactRevision;
     const copy = deleted ? undefined : { ...kv, key, value: Buffer.from(kv.value) };
     (isCompacted ? kept : later).push({ type: "change", revision, kv: copy, seenAt: undefined });
-  }
+  });
   return historyAfter([...kept, { type: "compacted", revision: compactRevision }, ...later], after, existed);
 }
 

@@ -1,6 +1,6 @@
 /** What a database has of each key, from one scan. Values stay on the disk. */
 import type { BoltFile } from "../../adapters/etcd/database/bolt-file.js";
-import { compareAt, viewOf } from "../../adapters/etcd/database/byte-view.js";
+import { viewOf } from "../../adapters/etcd/database/byte-view.js";
 import { scanChanges, type ScannedChange } from "../../adapters/etcd/database/scan-changes.js";
 import { NameTable } from "./name-table.js";
 
@@ -19,10 +19,9 @@ export const keyColumn = {
 export function keyTableOf(file: BoltFile, prefix: Uint8Array, upTo?: bigint): NameTable {
   const table = new NameTable(Object.keys(keyColumn).length);
   const start = viewOf(prefix);
-  const { length } = prefix;
   const record = (change: ScannedChange): void => {
     const { bytes, keyAt, keyEnd } = change;
-    if (keyEnd - keyAt < length || compareAt(bytes, keyAt, start, 0, length) !== 0) return;
+    if (!change.hasPrefix(start)) return;
     const row = table.rowOf(bytes, keyAt, keyEnd);
     const numbers = table.numbersOf(row);
     const at = table.numbersAt(row);

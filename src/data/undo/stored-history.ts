@@ -1,8 +1,10 @@
 /** The history of some keys in a database, and in the archive that follows a backup. */
 import type { BoltFile } from "../../adapters/etcd/database/bolt-file.js";
+import { viewOf } from "../../adapters/etcd/database/byte-view.js";
 import { nameOf } from "../../adapters/etcd/database/key-index.js";
 import { leasesIn } from "../../adapters/etcd/database/leases.js";
-import { changesIn, storeState } from "../../adapters/etcd/database/mvcc.js";
+import { storeState } from "../../adapters/etcd/database/mvcc.js";
+import { scanChanges } from "../../adapters/etcd/database/scan-changes.js";
 import { Event_EventType, type KeyValue } from "../../adapters/etcd/proto/kv.js";
 import type { Chain } from "../archive/chain.js";
 import { contentsIn } from "../archive/contents.js";
@@ -62,7 +64,10 @@ export function databaseHistory(file: BoltFile, source: HistorySource, reading: 
   const { compactRevision, revision: last, consistentIndex: index } = storeState(file);
   const first = compactRevision > 1n ? compactRevision : 1n;
   const steps = new Steps(source, first, reading);
-  for (const { revision, kv, deleted } of changesIn(file)) steps.add(revision, kv, deleted);
+  const prefix = viewOf(Buffer.from(reading.subject.prefix, "latin1"));
+  scanChanges(file, (change) => {
+    if (change.hasPrefix(prefix)) steps.add(change.revision, change.keyValue(), change.deleted);
+  });
   return { source, unit: "revision", first, last, steps: steps.all(), leases: leasesIn(file), index };
 }
 

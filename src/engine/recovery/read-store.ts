@@ -4,6 +4,8 @@ import { ifEtcdFails, type KvHash, type Member } from "../../adapters/etcd/clust
 import { withBoltFile, type BoltFile } from "../../adapters/etcd/database/bolt-file.js";
 import { DamagedDatabase } from "../../adapters/etcd/database/bolt-meta.js";
 import { hashKvOf } from "../../adapters/etcd/database/hash-kv.js";
+import { viewOf } from "../../adapters/etcd/database/byte-view.js";
+import { scanChanges } from "../../adapters/etcd/database/scan-changes.js";
 import { changesIn, storeState } from "../../adapters/etcd/database/mvcc.js";
 import { checkDatabase } from "../../adapters/etcd/database/scan-changes.js";
 import { storedMember } from "../../adapters/etcd/wal/member-changes.js";
@@ -96,9 +98,14 @@ function storeOf(file: BoltFile, path: string, version: string | undefined): Ope
 }
 
 function kubeSystemOf(file: BoltFile): DataIdentity["kubeSystem"] {
-  const key = Buffer.from(kubeSystemKey);
-  for (const { kv, deleted } of changesIn(file)) if (!deleted && key.equals(kv.key)) return kubeSystemIn(kv.value);
-  return "none";
+  const key = viewOf(Buffer.from(kubeSystemKey));
+  let found: DataIdentity["kubeSystem"] = "none";
+  scanChanges(file, (change) => {
+    if (change.deleted || !change.hasKey(key)) return;
+    found = kubeSystemIn(change.keyValue().value);
+    change.isLastWanted = true;
+  });
+  return found;
 }
 
 function recentWrites(file: BoltFile): StoredWrite[] {

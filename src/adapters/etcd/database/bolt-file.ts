@@ -33,6 +33,7 @@ export interface BoltFile {
   readableEntries(bucket: string, onGap: () => void): Generator<Entry, void>;
   /** The leaves of a bucket in order, for a fast scan. Each is overwritten when the next is read. */
   leaves(bucket: string, claims?: PageClaims): Generator<Leaf, void>;
+  /** Reads that follow each other in the file share a system call. */
   read(position: number, length: number): Buffer;
   /**
    * Reads every page in use. bbolt has no checksums for data, so only a hash can show a changed bit in a value.
@@ -111,11 +112,12 @@ function boltFile(descriptor: number, { mayBeCut = false, progress }: BoltOption
   };
   const source = { ...meta, page: (number: number): Slice => pageBy(read, number) };
   const buckets = (): string[] => bucketsIn(source).map(({ key }) => key.toString("latin1"));
+  let readAhead: BoltFile["read"] | undefined;
   return {
     missingBytes,
     littleEndian: meta.littleEndian,
     buckets,
-    read,
+    read: (position, length) => Buffer.from((readAhead ??= readingAhead(descriptor))(position, length)),
     entries: (bucket, backwards) => entriesOf(source, bucket, backwards),
     *readableEntries(bucket, onGap) {
       const root = rootOf(source, bucket);
@@ -126,8 +128,8 @@ function boltFile(descriptor: number, { mayBeCut = false, progress }: BoltOption
     *leaves(bucket, claims) {
       const root = rootOf(source, bucket);
       if (root === undefined) return;
-      const readAhead = readingAhead(descriptor);
-      yield* leavesBelow({ ...meta, page: (number) => pageBy(readAhead, number) }, root, false, claims);
+      const ahead = readingAhead(descriptor);
+      yield* leavesBelow({ ...meta, page: (number) => pageBy(ahead, number) }, root, false, claims);
     },
     check(except, claims = new PageClaims()) {
       for (const bucket of buckets().filter((name) => name !== except)) {

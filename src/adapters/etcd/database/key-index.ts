@@ -2,6 +2,7 @@
 import { bufferOf } from "../keys/bytes.js";
 import type { BoltFile } from "./bolt-file.js";
 import { changesIn, type StoredChange } from "./mvcc.js";
+import type { ScannedChange } from "./scan-changes.js";
 
 /** Where an encoded KeyValue is. */
 export interface Place {
@@ -29,6 +30,16 @@ export const placeOf = (file: BoltFile, { revision, kv, entry }: StoredChange): 
   order: Number(entry.key.readBigInt64BE(9)),
   lease: kv.lease,
   version: kv.version,
+});
+
+export const scannedPlace = (file: BoltFile, change: ScannedChange): Place => ({
+  file,
+  position: change.position,
+  length: change.length,
+  revision: change.revision,
+  order: change.order,
+  lease: change.isLeased ? change.keyValue().lease : 0n,
+  version: BigInt(change.version),
 });
 
 /** @param place undefined for a deletion */

@@ -1,7 +1,8 @@
 /** Visits all changes in the bucket `key` without creating an object for each, which would take most of the time. */
+import { KeyValue } from "../proto/kv.js";
 import type { BoltFile } from "./bolt-file.js";
-import { corrupt } from "./bolt-tree.js";
-import { compareAt, copyAt, viewOf } from "./byte-view.js";
+import { corrupt, decoded } from "./bolt-tree.js";
+import { bytesIn, compareAt, copyAt, viewOf } from "./byte-view.js";
 import { EncodedKeyValue } from "./encoded-key-value.js";
 import { revisionBytes, revisionKey } from "./mvcc.js";
 import { bucketFlag, elementBytes, headerBytes } from "./pages.js";
@@ -13,6 +14,35 @@ export class ScannedChange extends EncodedKeyValue {
   /** Where the encoded KeyValue is in the file, and its bytes. */
   position = 0;
   length = 0;
+  /** A visitor sets this to end the scan. */
+  isLastWanted = false;
+  /** Where its revision and the encoded KeyValue are in `bytes`. */
+  revisionAt = 0;
+  encodedAt = 0;
+
+  get revision(): bigint {
+    return this.bytes.getBigInt64(this.revisionAt);
+  }
+
+  /** Its position in the transaction. */
+  get order(): number {
+    return this.bytes.getUint32(this.revisionAt + revisionBytes - 4);
+  }
+
+  hasKey(key: DataView): boolean {
+    return this.keyEnd - this.keyAt === key.byteLength && this.hasPrefix(key);
+  }
+
+  hasPrefix(prefix: DataView): boolean {
+    const { byteLength } = prefix;
+    return this.keyEnd - this.keyAt >= byteLength && compareAt(this.bytes, this.keyAt, prefix, 0, byteLength) === 0;
+  }
+
+  /** Its key and value are overwritten like `bytes`. @throws DamagedDatabase */
+  keyValue(): KeyValue {
+    const value = bytesIn(this.bytes, this.encodedAt, this.encodedAt + this.length);
+    return decoded({ value, position: this.position }, "a key", (bytes) => KeyValue.decode(bytes));
+  }
 }
 
 /**
@@ -31,6 +61,8 @@ export function scanChanges(file: BoltFile, visit: (change: ScannedChange) => vo
     for (let at = headerBytes; at < elementsEnd; at += elementBytes) {
       const keyAt = at + page.getUint32(at + 4, littleEndian);
       const valueAt = keyAt + page.getUint32(at + 8, littleEndian);
+      change.revisionAt = keyAt;
+      change.encodedAt = valueAt;
       change.position = position + valueAt;
       change.length = page.getUint32(at + 12, littleEndian);
       change.deleted = valueAt - keyAt > revisionBytes;
@@ -43,6 +75,7 @@ export function scanChanges(file: BoltFile, visit: (change: ScannedChange) => vo
       if (isBucket || !change.parse(page, valueAt, valueAt + change.length))
         throw corrupt(change.position, "a key cannot be decoded");
       if (change.keyEnd > change.keyAt) visit(change);
+      if (change.isLastWanted) return false;
     }
     return true;
   };
