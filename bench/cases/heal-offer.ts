@@ -32,13 +32,14 @@ export const healOffer: Case = {
   needsLab: false,
   runs: 5,
   async measure(runs) {
-    const cluster = await LocalCluster.of(3);
     const killed: number[] = [];
     const changed: number[] = [];
     const lost: number[] = [];
-    try {
-      await cluster.quorate("up", "--yes");
-      for (let run = 0; run < runs; run += 1) {
+    for (let run = 0; run < runs; run += 1) {
+      // doctor suspects a lack of memory, and offers no Fix, once a member's log shows that it was killed repeatedly.
+      const cluster = await LocalCluster.of(3);
+      try {
+        await cluster.quorate("up", "--yes");
         // The faults of the runs are spread over the time between two observations.
         const phaseMs = ((run + 0.5) / runs) * paces.api;
         await withPage(cluster, async (page) => {
@@ -52,10 +53,9 @@ export const healOffer: Case = {
           await page(isHealthy);
           lost.push(await untilFix("data-missing", () => cluster.lose("m3")));
         });
-        await cluster.quorate("up", "--yes", "--replace-data", "m3");
+      } finally {
+        await cluster.discard();
       }
-    } finally {
-      await cluster.discard();
     }
     return [
       figureOf("killed", killed, "SIGKILL of a member"),
@@ -74,7 +74,6 @@ const figureOf = (name: string, ours: readonly number[], fault: string): Figure 
   what: `${fault} → the page offers Fix for that cause`,
 });
 
-/** Each run has a `quorate serve` of its own, since one that sees fault after fault begins to pause. */
 async function withPage(cluster: LocalCluster, work: (page: Page) => Promise<void>): Promise<void> {
   const [port] = await freePorts(1);
   const env = { ...process.env, QUORATE_CACHE: cache, NO_COLOR: "1" };
