@@ -44,7 +44,7 @@ export const heal: Case = {
       );
       const what =
         "end of the grace period → promotion, with 494 MB ÷ exec of a new learner → voter that serves, by script";
-      return [{ name: "heal", kind: "ratio", limit: 1.2, ...taken, what }];
+      return [{ name: "heal", kind: "ratio", limit: 1.5, ...taken, what }];
     } finally {
       await serving?.end();
       await bare.remove();

@@ -58,7 +58,7 @@ async function recoveries({ local, bare }: Filled, runs: number, count: number):
   const idle: Figure = {
     name: `recover-write-${count / 1_000}k`,
     kind: "ratio",
-    limit: isJudged ? 1.3 : Infinity,
+    limit: isJudged ? 1 : Infinity,
     ...(await takeTurns(runs, ours, byHand)),
     what: `start of recover → first write, ${count} keys ÷ copy of the data folder, --force-new-cluster, first write`,
   };

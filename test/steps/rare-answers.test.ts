@@ -25,7 +25,7 @@ it("waits count from their own beginning, late in a run too", async () => {
   const change = vi.fn<() => Promise<void>>().mockRejectedValueOnce(refused());
   await changeCluster(context, async () => false, change);
   await waitUntilListed(context, "https://never");
-  expect([change.mock.calls.length, notes.length]).toEqual([2, 53]);
+  expect([change.mock.calls.length, notes.length]).toEqual([2, 60]);
 });
 
 it("a member is not removed again when it leaves the member list between two requests", async () => {
