@@ -5,15 +5,7 @@
 import { QuorateError } from "../../base/errors/errors.js";
 import type { BoltFile } from "../../adapters/etcd/database/bolt-file.js";
 import type { Pair } from "../../adapters/etcd/database/bolt-writer.js";
-import {
-  nameOf,
-  placeOf,
-  record,
-  scannedPlace,
-  type KeyIndex,
-  type Place,
-} from "../../adapters/etcd/database/key-index.js";
-import { bytesIn } from "../../adapters/etcd/database/byte-view.js";
+import { placeOf, scannedPlace, type Place } from "../../adapters/etcd/database/key-index.js";
 import { scanChanges, type ScannedChange } from "../../adapters/etcd/database/scan-changes.js";
 import { leaseEntry, leasesIn } from "../../adapters/etcd/database/leases.js";
 import { changesIn, revisionKey, storeState } from "../../adapters/etcd/database/mvcc.js";
@@ -22,18 +14,26 @@ import { compactedMeta, sortedByKey, writeSnapshot } from "../../adapters/etcd/d
 import { Event_EventType, KeyValue } from "../../adapters/etcd/proto/kv.js";
 import { endedLeaseTtl } from "../keys/key-set.js";
 import { keyText } from "../keys/key-text.js";
+import { PlaceIndex } from "../keys/place-index.js";
 import type { Spool } from "../keys/spool.js";
 import type { Transaction } from "./transactions.js";
 
+interface Change {
+  readonly place: Place;
+  readonly deleted: boolean;
+}
+
 export class Replay {
-  readonly index: KeyIndex = new Map();
+  readonly index: PlaceIndex = new PlaceIndex();
   /** TTLs in seconds, of the snapshot and of the segments. */
   readonly leases: Map<bigint, bigint>;
   revision: bigint;
   readonly #file: BoltFile;
   readonly #spool: Spool;
-  /** The changes of the newest revision and what they replaced, and whether each is a deletion. */
-  readonly #newest = new Map<Place, boolean>();
+  /** The changes of the newest revision, in their order. */
+  #newest: Change[] = [];
+  /** The earlier values that those have replaced. */
+  #replaced: Place[] = [];
 
   /** @param revision where to start; the snapshot must contain it */
   constructor(file: BoltFile, spool: Spool, revision: bigint) {
@@ -41,18 +41,22 @@ export class Replay {
     this.#spool = spool;
     this.leases = leasesIn(file);
     this.revision = revision;
-    const keep = (change: ScannedChange): void => {
-      const name = nameOf(bytesIn(change.bytes, change.keyAt, change.keyEnd));
-      record(this.index, name, change.deleted ? undefined : scannedPlace(file, change));
-    };
+    const keep = (change: ScannedChange): void =>
+      this.index.setAt(
+        change.bytes,
+        change.keyAt,
+        change.keyEnd,
+        change.deleted ? undefined : scannedPlace(file, change),
+      );
     scanChanges(file, keep, revision - 1n);
     // The scan leaves out the change of a revision bump, which a snapshot of that revision needs.
-    const newest: [string, Place, boolean][] = [];
+    const newest: (Change & { readonly key: Uint8Array })[] = [];
     for (const change of changesIn(file, true)) {
       if (change.revision < revision) break;
-      if (change.revision === revision) newest.push([nameOf(change.kv.key), placeOf(file, change), change.deleted]);
+      if (change.revision === revision)
+        newest.push({ key: change.kv.key, place: placeOf(file, change), deleted: change.deleted });
     }
-    for (const change of newest.reverse()) this.#record(...change);
+    for (const { key, place, deleted } of newest.reverse()) this.#record(key, place, deleted);
   }
 
   /** @throws QuorateError E_ARCHIVE_BROKEN unless the transaction continues the revision and the version of each key */
@@ -60,26 +64,27 @@ export class Replay {
     if (revision !== this.revision + 1n)
       throw new QuorateError("E_ARCHIVE_BROKEN", `revision ${revision} follows revision ${this.revision}`);
     this.revision = revision;
-    this.#newest.clear();
+    this.#newest = [];
+    this.#replaced = [];
     for (const [order, { type, kv = KeyValue.create() }] of events.entries()) {
-      const [name, deleted] = [nameOf(kv.key), type === Event_EventType.DELETE];
-      const version = this.index.get(name)?.version ?? 0n;
+      const deleted = type === Event_EventType.DELETE;
+      const version = this.index.get(kv.key)?.version ?? 0n;
       if (deleted ? version === 0n : kv.version !== version + 1n)
         throw new QuorateError(
           "E_ARCHIVE_BROKEN",
           `revision ${revision} does not continue the history of ${keyText(kv.key)}`,
         );
-      this.#record(name, this.#spool.add(deleted ? KeyValue.create({ key: kv.key }) : kv, revision, order), deleted);
+      this.#record(kv.key, this.#spool.add(deleted ? KeyValue.create({ key: kv.key }) : kv, revision, order), deleted);
     }
   }
 
-  #record(name: string, place: Place, deleted: boolean): void {
-    if (place.revision === this.revision) {
-      const replaced = this.index.get(name);
-      if (replaced !== undefined) this.#newest.set(replaced, false);
-      this.#newest.set(place, deleted);
-    }
-    record(this.index, name, deleted ? undefined : place);
+  /** For a change of the newest revision. */
+  #record(key: Uint8Array, place: Place, deleted: boolean): void {
+    const replaced = this.index.get(key);
+    if (replaced !== undefined && replaced.revision < this.revision) this.#replaced.push(replaced);
+    this.#newest.push({ place, deleted });
+    // A restore with a revision bump leaves a change without a key.
+    if (key.length > 0) this.index.set(key, deleted ? undefined : place);
   }
 
   /**
@@ -90,10 +95,10 @@ export class Replay {
     const { compactRevision } = storeState(this.#file);
     const compacted = compactRevision === this.revision ? compactRevision : this.revision - 1n;
     const leases = leasesIn(this.#file);
-    for (const { lease } of this.index.values())
+    for (const { lease } of this.index.places())
       if (lease !== 0n) leases.set(lease, this.leases.get(lease) ?? endedLeaseTtl);
     await writeSnapshot(path, this.#file, {
-      key: this.#changes(),
+      key: this.#entries(),
       lease: sortedByKey(Array.from(leases, ([id, ttl]) => leaseEntry(id, ttl))),
       meta: compactedMeta(this.#file, compacted),
     });
@@ -102,18 +107,34 @@ export class Replay {
   /** The size of the keys and values that `write` writes. The file has unused ends of pages besides. */
   keyBytes(): number {
     const bytesPerEntry = elementBytes + revisionKey(this.revision, 0).length;
-    return this.#places().reduce((sum, { length }) => sum + bytesPerEntry + length, 0);
+    let bytes = 0;
+    for (const { place } of this.#changes()) bytes += bytesPerEntry + place.length;
+    return bytes;
   }
 
-  #places(): Place[] {
-    return [...this.index.values()].filter((place) => !this.#newest.has(place)).concat([...this.#newest.keys()]);
-  }
-
-  *#changes(): Generator<Pair> {
-    const places = this.#places();
-    for (const place of places.sort((one, other) => Number(one.revision - other.revision) || one.order - other.order)) {
-      const key = revisionKey(place.revision, place.order, this.#newest.get(place));
-      yield { key, value: place.file.read(place.position, place.length) };
+  /** The keys as they were before the newest revision, and then its changes. The oldest comes first. */
+  *#changes(): Generator<Change, void> {
+    const replaced = this.#replaced.toSorted(byRevision).reverse();
+    for (const place of this.index.placesByRevision()) {
+      if (place.revision === this.revision) break;
+      for (let next = replaced.at(-1); next !== undefined && byRevision(next, place) < 0; next = replaced.at(-1)) {
+        replaced.pop();
+        yield { place: next, deleted: false };
+      }
+      yield { place, deleted: false };
     }
+    for (const place of replaced.reverse()) yield { place, deleted: false };
+    yield* this.#newest;
+  }
+
+  *#entries(): Generator<Pair, void> {
+    for (const { place, deleted } of this.#changes())
+      yield {
+        key: revisionKey(place.revision, place.order, deleted),
+        value: place.file.read(place.position, place.length),
+      };
   }
 }
+
+const byRevision = (one: Place, other: Place): number =>
+  Number(one.revision - other.revision) || one.order - other.order;

@@ -2,24 +2,25 @@ import { nameOf, type Place } from "../../adapters/etcd/database/key-index.js";
 import { bytesOf } from "../../adapters/etcd/keys/bytes.js";
 import { KeyValue } from "../../adapters/etcd/proto/kv.js";
 import { endedLeaseTtl, type KeySet } from "./key-set.js";
+import type { PlaceIndex } from "./place-index.js";
 
 /** Reads keys from local files, which must stay open. @param leases TTLs in seconds by ID */
 export function indexedKeys(
-  index: ReadonlyMap<string, Place>,
+  index: PlaceIndex,
   leases: ReadonlyMap<bigint, bigint>,
 ): Omit<KeySet, "source" | "revision"> {
   const read = ({ file, position, length }: Place): KeyValue => KeyValue.decode(file.read(position, length));
   return {
     async *list(prefix, only) {
       const start = nameOf(bytesOf(prefix));
-      const names = [...index.keys()].filter((name) => name.startsWith(start) && only?.(name) !== false);
+      const names = index.names().filter((name) => name.startsWith(start) && only?.(name) !== false);
       for (const name of names.sort()) {
-        const place = index.get(name);
+        const place = index.get(Buffer.from(name, "latin1"));
         if (place !== undefined) yield read(place);
       }
     },
     async get(key) {
-      const place = index.get(nameOf(bytesOf(key)));
+      const place = index.get(bytesOf(key));
       return place && read(place);
     },
     ttlOf: async (lease) => leases.get(lease) ?? endedLeaseTtl,

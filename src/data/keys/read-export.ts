@@ -1,16 +1,17 @@
 /** Reads the JSON lines of `exportKeys`. The whole input is checked before any key is used. */
 import { getHeapStatistics } from "node:v8";
 import { QuorateError } from "../../base/errors/errors.js";
-import { nameOf, type KeyIndex } from "../../adapters/etcd/database/key-index.js";
+import { nameOf } from "../../adapters/etcd/database/key-index.js";
 import { inWorkFolder } from "../../base/files/work-folder.js";
 import { bytesIn, parseEntry } from "./export-entry.js";
 import { indexedKeys } from "./indexed-keys.js";
 import { hasPrefix } from "./key-selection.js";
 import type { KeySet } from "./key-set.js";
 import { keyText } from "./key-text.js";
+import { PlaceIndex } from "./place-index.js";
 import { Spool } from "./spool.js";
 
-/** Estimate of the heap that the index needs for a key, besides its name. Values stay on disk. */
+/** Estimate of the heap that an import needs for a key, besides its name. Values stay on disk. */
 const bytesPerKey = 256;
 
 const idOf = (hex: string | undefined): bigint => (hex === undefined ? 0n : BigInt.asIntN(64, BigInt(`0x${hex}`)));
@@ -37,7 +38,7 @@ export const withExportedKeys = <T>(
 ): Promise<T> =>
   inWorkFolder(async (folder) => {
     const spool = new Spool(folder, `reading ${source}`);
-    const index: KeyIndex = new Map();
+    const index = new PlaceIndex();
     const leases = new Map([[0n, 0n]]);
     let header: Pick<KeySet, "revision" | "scope"> | undefined;
     let count: number | undefined;
@@ -59,7 +60,7 @@ export const withExportedKeys = <T>(
         if (typeof data === "string") throw invalid(data);
         if (data.type === "keys") {
           const scope = Buffer.from(data.prefixBase64, "base64");
-          if (!partial) for (const name of index.keys()) demandWithin(Buffer.from(name, "latin1"), scope);
+          if (!partial) for (const name of index.names()) demandWithin(Buffer.from(name, "latin1"), scope);
           header = { revision: BigInt(data.revision), scope };
         } else if (data.type === "lease") leases.set(idOf(data.id), BigInt(data.ttl));
         else if (data.type === "end") count = data.keys;
@@ -72,11 +73,10 @@ export const withExportedKeys = <T>(
           demandWithin(key, header?.scope);
           room -= bytesPerKey + key.length;
           if (room < 0) throw tooManyKeys(source, index.size);
-          const name = nameOf(key);
           const lease = idOf(data.lease);
-          if (index.has(name)) throw invalid("an earlier line has the same key");
+          if (index.get(key) !== undefined) throw invalid("an earlier line has the same key");
           if (!leases.has(lease)) throw invalid("no earlier line has the lease of this key");
-          index.set(name, spool.add({ key, value, lease, createRevision: 0n, modRevision: 0n, version: 0n }));
+          index.set(key, spool.add({ key, value, lease, createRevision: 0n, modRevision: 0n, version: 0n }));
         }
       }
       if (!partial && line === 0) throw new QuorateError("E_KEYS_FILE", `${source} is empty`);
@@ -84,7 +84,7 @@ export const withExportedKeys = <T>(
       if (!partial && count === undefined) throw invalid("the last line of the export, of type `end`, is missing");
       if (!partial && count !== index.size) throw invalid(`expected ${count} keys, found ${index.size}`);
       const start = nameOf(header?.scope ?? Buffer.of());
-      const exceedsScope = [...index.keys()].some((name) => !name.startsWith(start));
+      const exceedsScope = partial && index.names().some((name) => !name.startsWith(start));
       return await work({ source, revision: 0n, ...header, exceedsScope, ...indexedKeys(index, leases) });
     } finally {
       spool.close();

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { Cluster, Member } from "../../../src/adapters/etcd/cluster.js";
 import { withBoltFile } from "../../../src/adapters/etcd/database/bolt-file.js";
 import { hashKvOf } from "../../../src/adapters/etcd/database/hash-kv.js";
-import { indexOf } from "../../../src/adapters/etcd/database/key-index.js";
+import { liveKeys } from "./live-keys.js";
 import { leasesIn } from "../../../src/adapters/etcd/database/leases.js";
 import { storeState } from "../../../src/adapters/etcd/database/mvcc.js";
 import { openCluster } from "../../../src/adapters/etcd/grpc-cluster.js";
@@ -47,7 +47,7 @@ describe.each(testedVersions)("a database file of etcd %s", (version) => {
     withBoltFile(path, (file) => {
       file.check();
       expect(storeState(file)).toMatchObject({ revision: 305n, compactRevision: 302n, consistentIndex });
-      expect([indexOf(file).size, indexOf(file, 303n).size]).toEqual([199, 200]);
+      expect([liveKeys(file).size, liveKeys(file, 303n).size]).toEqual([199, 200]);
       expect([...leasesIn(file)]).toEqual([[7n, 900n]]);
       expect([hashKvOf(file), hashKvOf(file, 303n)]).toEqual(hashes);
     });

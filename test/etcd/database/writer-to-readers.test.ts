@@ -8,7 +8,7 @@ import { afterAll, expect, test } from "vitest";
 import { openBoltFile, withBoltFile } from "../../../src/adapters/etcd/database/bolt-file.js";
 import { writeBoltFile, type Pair } from "../../../src/adapters/etcd/database/bolt-writer.js";
 import { hashKvOf } from "../../../src/adapters/etcd/database/hash-kv.js";
-import { indexOf } from "../../../src/adapters/etcd/database/key-index.js";
+import { liveKeys } from "./live-keys.js";
 import { leaseEntry, leasesIn } from "../../../src/adapters/etcd/database/leases.js";
 import { revisionKey, storeState } from "../../../src/adapters/etcd/database/mvcc.js";
 import { positionReader } from "../../../src/adapters/etcd/database/position.js";
@@ -99,7 +99,7 @@ async function expectAllToRead(shape: Shape): Promise<void> {
       expect(joined(file.entries(name, true)).equals(joined(pairs.toReversed()))).toBe(true);
     }
     expect(storeState(file)).toEqual({ ...state, consistentIndex: index, authEnabled: false });
-    expect(indexOf(file).size).toBe(shape.keys);
+    expect(liveKeys(file).size).toBe(shape.keys);
     expect(leasesIn(file).size).toBe(shape.leases);
     expect(hashKvOf(file)).toBe(crc32c(Buffer.concat([Buffer.from("key"), joined(buckets.get("key") ?? [])])));
   });

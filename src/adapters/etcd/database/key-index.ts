@@ -1,7 +1,7 @@
-/** The keys that exist at one revision. Values stay on the disk. */
+/** What an index has of a key: its name, and where its value is on the disk. */
 import { bufferOf } from "../keys/bytes.js";
 import type { BoltFile } from "./bolt-file.js";
-import { changesIn, type StoredChange } from "./mvcc.js";
+import type { StoredChange } from "./mvcc.js";
 import type { ScannedChange } from "./scan-changes.js";
 
 /** Where an encoded KeyValue is. */
@@ -15,9 +15,6 @@ export interface Place {
   readonly lease: bigint;
   readonly version: bigint;
 }
-
-/** By `nameOf` the key, in the order of the last changes. */
-export type KeyIndex = Map<string, Place>;
 
 /** One character per byte, so that names sort as etcd's keys do. */
 export const nameOf = (key: Uint8Array): string => bufferOf(key).toString("latin1");
@@ -41,20 +38,3 @@ export const scannedPlace = (file: BoltFile, change: ScannedChange): Place => ({
   lease: change.isLeased ? change.keyValue().lease : 0n,
   version: BigInt(change.version),
 });
-
-/** @param place undefined for a deletion */
-export function record(index: KeyIndex, name: string, place: Place | undefined): void {
-  index.delete(name);
-  // A restore with a revision bump leaves a change without a key.
-  if (place !== undefined && name !== "") index.set(name, place);
-}
-
-/** @param revision the newest by default; it must not be compacted @throws DamagedDatabase */
-export function indexOf(file: BoltFile, revision?: bigint): KeyIndex {
-  const index: KeyIndex = new Map();
-  for (const change of changesIn(file)) {
-    if (revision !== undefined && change.revision > revision) break;
-    record(index, nameOf(change.kv.key), change.deleted ? undefined : placeOf(file, change));
-  }
-  return index;
-}
