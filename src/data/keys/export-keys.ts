@@ -1,6 +1,10 @@
+import type { KeyValue } from "../../adapters/etcd/keys/api.js";
 import type { Bytes } from "../../adapters/etcd/keys/bytes.js";
 import { leaseText, type KeySet } from "./key-set.js";
 import { bytesField } from "./key-text.js";
+
+const mostBatchKeys = 256;
+const mostBatchBytes = 1 << 20;
 
 /**
  * The lines of an export, as values for JSON: a header, each lease before its first key, the keys, and a last line
@@ -11,13 +15,32 @@ export async function* exportKeys(set: KeySet, prefix: Bytes = ""): AsyncGenerat
   yield { format: 1, type: "keys", source: set.source, revision: String(set.revision), prefixBase64: start };
   const leases = new Set([0n]);
   let keys = 0;
-  for await (const { key, value, lease } of set.list(prefix)) {
-    if (!leases.has(lease)) yield { type: "lease", id: leaseText(lease), ttl: Number(await set.ttlOf(lease)) };
-    leases.add(lease);
-    keys += 1;
-    const entry = bytesField("value", value, bytesField("key", key, { type: "key" }));
-    if (lease !== 0n) entry["lease"] = leaseText(lease);
-    yield entry;
+  for await (const batch of batchesOf(set.list(prefix))) {
+    const unknown = new Set(batch.map(({ lease }) => lease).filter((lease) => !leases.has(lease)));
+    const ttls = new Map(await Promise.all(Array.from(unknown, async (id) => [id, await set.ttlOf(id)] as const)));
+    for (const { key, value, lease } of batch) {
+      if (!leases.has(lease)) yield { type: "lease", id: leaseText(lease), ttl: Number(ttls.get(lease)) };
+      leases.add(lease);
+      const entry = bytesField("value", value, bytesField("key", key, { type: "key" }));
+      if (lease !== 0n) entry["lease"] = leaseText(lease);
+      yield entry;
+    }
+    keys += batch.length;
   }
   yield { type: "end", keys };
+}
+
+/** Each TTL is a request to a running cluster, and those of a batch are asked at once. */
+async function* batchesOf(kvs: AsyncIterable<KeyValue>): AsyncGenerator<readonly KeyValue[], void> {
+  let batch: KeyValue[] = [];
+  let bytes = 0;
+  for await (const kv of kvs) {
+    batch.push(kv);
+    bytes += kv.value.length;
+    if (batch.length < mostBatchKeys && bytes < mostBatchBytes) continue;
+    yield batch;
+    batch = [];
+    bytes = 0;
+  }
+  yield batch;
 }

@@ -1,4 +1,5 @@
 /** Reads what `whySkipped` must know of the source and of the running cluster. */
+import pMap from "p-map";
 import { asEtcdError, type Member } from "../../adapters/etcd/cluster.js";
 import { refusalIn } from "../../adapters/etcd/keys/error-names.js";
 import { QuorateError } from "../../base/errors/errors.js";
@@ -109,14 +110,17 @@ const copyOf = ({ key, value, lease }: JudgedKey): JudgedKey => ({
   lease,
 });
 
+const mostLeasesAsked = 256;
+
 async function endedAmong(leases: ReadonlySet<bigint>, { member, live }: ComparedSets): Promise<Set<bigint>> {
   const { lease } = await member.keys();
   const ended = new Set<bigint>();
-  for (const id of leases) {
+  async function ask(id: bigint): Promise<void> {
     const { TTL } = await lease.timeToLive(id).catch((error: unknown) => {
       throw new QuorateError("E_KEYS_READ", `${live.source}: ${asEtcdError(error).message}`);
     });
     if (TTL < 0n) ended.add(id);
   }
+  await pMap(leases, ask, { concurrency: mostLeasesAsked });
   return ended;
 }
