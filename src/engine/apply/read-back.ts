@@ -21,7 +21,11 @@ export async function unreadable(
     spec.members.map(async (member): Promise<[string, string][]> => {
       const endpoint = etcd[member.name];
       if (endpoint?.state !== "serving" || endpoint.status.isLearner) return [];
-      const read = await cluster.member(servingUrl({ etcd }, member)).readKeys?.(reading).catch(asEtcdError);
+      const storedBytes = endpoint.status.dbSizeInUse;
+      const read = await cluster
+        .member(servingUrl({ etcd }, member))
+        .readKeys?.({ ...reading, storedBytes })
+        .catch(asEtcdError);
       // Restored data has the users of its backup, and a start needs no login that may read keys.
       return read instanceof EtcdError && refusalIn(read.message) === undefined ? [[member.name, read.message]] : [];
     }),

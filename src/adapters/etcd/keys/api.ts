@@ -41,6 +41,8 @@ export interface KeyReading {
   readonly forMs: number;
   /** With more keys than these, only the first page is read: etcd counts all remaining keys for each page. */
   readonly mostKeys?: number | undefined;
+  /** The part of the database that is in use. With it, small keys at the start do not lead to a huge page. */
+  readonly storedBytes?: bigint | undefined;
   readonly onKey?: ((read: KeyValue) => void) | undefined;
 }
 

@@ -2,6 +2,7 @@
 import { asEtcdError, EtcdError } from "../cluster.js";
 import type { KeyReading, Kv } from "./api.js";
 import { prefixRange } from "./bytes.js";
+import { isTooLarge } from "./error-names.js";
 
 const mostBytes = 128 * 2 ** 20;
 const pageBytes = 2 ** 20;
@@ -13,19 +14,24 @@ const mostPageKeys = 2_000;
  * @returns whether all keys were read
  * @throws EtcdError when a page fails, unless a later one than the first only takes too long
  */
-export async function readKeys(kv: Kv, { deadline, forMs, mostKeys = Infinity, onKey }: KeyReading): Promise<boolean> {
+export async function readKeys(kv: Kv, reading: KeyReading): Promise<boolean> {
+  const { deadline, forMs, mostKeys = Infinity, storedBytes = 0n, onKey } = reading;
   const begun = performance.now();
   const leftOf = (ms: number): number => Math.ceil(ms - (performance.now() - begun));
   const { key: first, rangeEnd } = prefixRange("");
   let key = first;
   let limit = firstPageKeys;
   let total = 0;
+  let averageBytes: number | undefined;
   do {
     const call = { deadline: Math.max(1, leftOf(deadline)) };
     const page = await kv.range(key, { rangeEnd, limit: BigInt(limit), serializable: true }, call).catch(asEtcdError);
     if (page instanceof EtcdError) {
       if (total > 0 && page.kind === "deadline") return false;
-      throw page;
+      // The values may be far larger than those of the page before.
+      if (!isTooLarge(page) || limit === 1) throw page;
+      limit = 1;
+      continue;
     }
     const before = total;
     for (const one of page.kvs) {
@@ -36,7 +42,10 @@ export async function readKeys(kv: Kv, { deadline, forMs, mostKeys = Infinity, o
     if (!page.more || last === undefined) return true;
     if (page.count > mostKeys) return false;
     key = Buffer.concat([last.key, Buffer.of(0)]);
-    limit = Math.min(mostPageKeys, 4 * limit, Math.ceil((limit * pageBytes) / (total - before)));
+    // The pages that were read say nothing about the values that follow, but the database's size does.
+    averageBytes ??= Number(storedBytes / page.count);
+    const mostOfAverage = Math.max(firstPageKeys, Math.ceil((4 * pageBytes) / averageBytes));
+    limit = Math.min(mostPageKeys, mostOfAverage, 4 * limit, Math.ceil((limit * pageBytes) / (total - before)));
   } while (total < mostBytes && leftOf(forMs) > 0);
   return false;
 }
