@@ -1,5 +1,6 @@
 /** The wall time, the processor time and the peak memory of whole processes. */
 import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { execute, type ExecuteOptions } from "../test/lab/execute.js";
 import { main } from "./measured-build.js";
 import { peakMegabytes, reportingMemory } from "./peak-memory.js";
@@ -32,7 +33,10 @@ export async function usageOf(argv: readonly string[], options: ExecuteOptions, 
     ...options,
     env,
   });
-  if (code > mostCode) throw new Error(`${argv.join(" ")} ended with ${code}\n${stderr}`);
+  if (code > mostCode) {
+    const printed = readFileSync(join(options.cwd ?? "", "output"), "utf8").slice(-2_000);
+    throw new Error(`${argv.join(" ")} ended with ${code}\n${printed}${stderr}`);
+  }
   const [, user, system] = /^cpu (\S+) (\S+)$/m.exec(stderr) ?? [];
   return { wallMs: took, cpuMs: 1000 * (Number(user) + Number(system)), peakMegabytes: peakMegabytes(stderr) };
 }

@@ -54,7 +54,7 @@ export const farRecover: Case = {
       const what = `start of recover → first write, ${keyCount} keys ÷ a copy and --force-new-cluster in one ssh`;
       const whatBusy = "the same for a survivor that was killed during writes, and is stopped ÷ the same baseline";
       return [
-        ...figuresOf("far-recover", 2, what, idle),
+        ...figuresOf("far-recover", 1.5, what, idle),
         ...sharesOf("far-recover", idle.ours),
         ...figuresOf("far-recover-busy", 2, whatBusy, { ours: busy, anchor: idle.anchor }),
         ...sharesOf("far-recover-busy", busy),
