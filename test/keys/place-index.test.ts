@@ -15,7 +15,7 @@ const anyPlace = fc.record({
   version: fc.bigInt({ min: 0n, max: 2n ** 53n }),
 });
 
-test("the index has what a Map has after the same writes and deletions, also with numbers of 64 bits", () => {
+test("the index has what a Map has after the same writes and deletions, also with numbers of 64 bits", async () => {
   const change = fc.tuple(fc.constantFrom("a", "b", "ab", "\u00ff", "\0"), fc.option(anyPlace, { nil: undefined }));
   const property = fc.property(fc.array(change, { maxLength: 30 }), (changes) => {
     const index = new PlaceIndex();
@@ -32,5 +32,5 @@ test("the index has what a Map has after the same writes and deletions, also wit
     const positionOf = ({ revision, order }: Place) => [revision, order];
     expect([...index.placesByRevision()].map(positionOf)).toEqual(written.map(positionOf));
   });
-  fc.assert(property);
+  await fc.assert(property);
 });
