@@ -10,6 +10,7 @@ import { putAll, shapes, type Shape } from "../commands/shapes.js";
 import { tasks, type Task } from "../commands/tasks.js";
 import { cache, environmentIn, LocalCluster, version } from "../local-cluster.js";
 import { median, timed, type Figure } from "../measure.js";
+import { withPage } from "../page-client.js";
 import { cpuMsOf, quorateCommand, usageOf } from "../usage.js";
 
 /** One run of one task, through one interface. */
@@ -81,7 +82,7 @@ interface Site {
   readonly exported: Readonly<Record<string, string>>;
 }
 
-async function timeTask({ words, call, byHand, before = "", mostCode }: Task, site: Site): Promise<Timing[]> {
+async function timeTask({ words, call, action, byHand, before = "", mostCode }: Task, site: Site): Promise<Timing[]> {
   const { cluster, shape } = site;
   const prepare = (): Promise<unknown> => inBash(before, site);
   const argv = quorateCommand(...words.split(" "));
@@ -97,12 +98,22 @@ async function timeTask({ words, call, byHand, before = "", mostCode }: Task, si
   const anchorMs = byHand === undefined ? etcdMs : await prepare().then(() => inBash(byHand, site));
   const baseline = byHand === undefined ? "the processor time of the busiest member" : `\`${byHand}\``;
   const ofCommand = { name: words, ms: wallMs, anchorMs, what: `against ${baseline}; ${peakMegabytes} MB` };
-  if (call === undefined || shape.takesLibrary !== true) return [ofCommand];
-  await prepare();
+  if (shape.takesEveryInterface !== true) return [ofCommand];
+  const timings = [ofCommand];
+  async function add(through: string, time: () => Promise<number>): Promise<void> {
+    await prepare();
+    timings.push({ name: `${words} (${through})`, ms: await time(), anchorMs, what: `against ${baseline}` });
+  }
+  if (call !== undefined) await add("library", () => inLibrary(call, cluster));
+  if (action !== undefined) await add("page", () => withPage(cluster, (page) => timed(() => page.run(action))));
+  return timings;
+}
+
+/** @returns milliseconds, without loading the library */
+async function inLibrary(call: NonNullable<Task["call"]>, { file }: LocalCluster): Promise<number> {
   const library = (await import(join(project, "dist", "index.js"))) as typeof Library;
-  const opened = await library.open(cluster.file, { env: { ...process.env, QUORATE_CACHE: cache } });
-  const ms = await timed(() => call(opened)).finally(() => opened.close());
-  return [ofCommand, { name: `${words} (library)`, ms, anchorMs, what: `against ${baseline}` }];
+  const opened = await library.open(file, { env: { ...process.env, QUORATE_CACHE: cache } });
+  return timed(() => call(opened)).finally(() => opened.close());
 }
 
 /** @returns milliseconds */

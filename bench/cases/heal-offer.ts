@@ -1,24 +1,13 @@
 /** How soon the page of `quorate serve`, at its default paces, offers Fix for the right cause. */
-import { once } from "node:events";
-import { get, type IncomingMessage } from "node:http";
-import { createInterface } from "node:readline";
 import { setTimeout as pause } from "node:timers/promises";
 import { pacesOf } from "../../src/serve/monitor/settings.js";
-import type { Update } from "../../src/serve/web/protocol.js";
-import { freePorts } from "../../test/support/free-ports.js";
-import { startServe, tokenIn } from "../../test/web/served.js";
 import type { Case } from "../cases.js";
-import { cache, LocalCluster } from "../local-cluster.js";
-import { main } from "../measured-build.js";
+import { LocalCluster } from "../local-cluster.js";
 import { timed, type Figure } from "../measure.js";
+import { withPage, type Shows } from "../page-client.js";
 
 const paces = pacesOf({});
 const limitMs = 10_000;
-const longestMs = 300_000;
-
-type Shows = (shown: Partial<Update>) => boolean;
-/** Resolves once the page shows that. */
-type Page = (shows: Shows) => Promise<void>;
 
 const isHealthy: Shows = ({ cluster }) => cluster?.health === "healthy";
 const offersFixFor =
@@ -45,12 +34,12 @@ export const healOffer: Case = {
         await withPage(cluster, async (page) => {
           async function untilFix(cause: string, fault: () => Promise<void> | void): Promise<number> {
             await pause(phaseMs);
-            return timed(() => Promise.resolve(fault()).then(() => page(offersFixFor(cause))));
+            return timed(() => Promise.resolve(fault()).then(() => page.until(offersFixFor(cause))));
           }
           killed.push(await untilFix("not-running", () => cluster.kill("m3")));
           changed.push(await untilFix("data-missing", () => cluster.removeData("m3")));
           await cluster.quorate("up", "--yes", "--replace-data", "m3");
-          await page(isHealthy);
+          await page.until(isHealthy);
           lost.push(await untilFix("data-missing", () => cluster.lose("m3")));
         });
       } finally {
@@ -73,34 +62,3 @@ const figureOf = (name: string, ours: readonly number[], fault: string): Figure 
   anchor: [],
   what: `${fault} → the page offers Fix for that cause`,
 });
-
-async function withPage(cluster: LocalCluster, work: (page: Page) => Promise<void>): Promise<void> {
-  const [port] = await freePorts(1);
-  const env = { ...process.env, QUORATE_CACHE: cache, NO_COLOR: "1" };
-  const serving = startServe({ main, folder: cluster.folder, env }, ["--listen", `${port}`]);
-  try {
-    await serving.printed("healthy");
-    const token = tokenIn(cluster.folder, "operator");
-    await work((shows) => follow(`http://127.0.0.1:${port}/api/events/bench`, token, shows));
-  } finally {
-    await serving.end("SIGTERM");
-  }
-}
-
-/** Reads the events as the page does: each has the parts that have changed. */
-async function follow(url: string, token: string, shows: Shows): Promise<void> {
-  const headers = { authorization: `Bearer ${token}` };
-  const request = get(url, { headers, signal: AbortSignal.timeout(longestMs) });
-  const [response] = (await once(request, "response")) as [IncomingMessage];
-  let shown: Partial<Update> = {};
-  try {
-    for await (const line of createInterface({ input: response })) {
-      if (!line.startsWith("data: ")) continue;
-      shown = { ...shown, ...(JSON.parse(line.slice("data: ".length)) as Update) };
-      if (shows(shown)) return;
-    }
-  } finally {
-    response.on("error", () => undefined).destroy();
-  }
-  throw new Error(`the events of ${url} have ended, with the status ${response.statusCode}`);
-}

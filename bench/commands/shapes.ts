@@ -12,8 +12,8 @@ export interface Shape {
   readonly hasAuth?: true;
   /** The commands that do not depend on the data are timed too. */
   readonly takesAll?: true;
-  /** Each command is also timed as a call of the library. */
-  readonly takesLibrary?: true;
+  /** Each command is also timed as a call of the library, and as an action of the page. */
+  readonly takesEveryInterface?: true;
   fill(client: EtcdClient): Promise<void>;
 }
 
@@ -48,8 +48,8 @@ async function leasedKeys(client: EtcdClient, count: number): Promise<void> {
 }
 
 export const shapes: readonly Shape[] = [
-  { name: "small", title: "2,000 keys", members: 3, takesAll: true, takesLibrary: true, fill: objects(2_000) },
-  { name: "large", title: "200,000 keys", members: 3, takesLibrary: true, fill: objects(200_000) },
+  { name: "small", title: "2,000 keys", members: 3, takesAll: true, takesEveryInterface: true, fill: objects(2_000) },
+  { name: "large", title: "200,000 keys", members: 3, takesEveryInterface: true, fill: objects(200_000) },
   {
     name: "many-keys",
     title: "a million keys with values of 10 bytes",

@@ -6,6 +6,8 @@ export interface Task {
   readonly words: string;
   /** The same work through the library. */
   readonly call?: (cluster: Cluster) => Promise<unknown>;
+  /** The same work as an action of the page. */
+  readonly action?: string;
   /**
    * The same work as a line of bash, in which `one` is etcdctl on the first member and `all` on every member. Without
    * it, the baseline is the processor time of the busiest member.
@@ -44,6 +46,7 @@ const backingUp: readonly Task[] = [
   {
     words: "backup",
     call: (cluster) => cluster.backup(),
+    action: "backup",
     byHand: "one snapshot save hand.db && all endpoint hashkv && gzip -1kf hand.db && sha256sum hand.db.gz",
   },
   { words: "backup verify", call: (cluster) => cluster.verify() },
@@ -56,7 +59,12 @@ const backingUp: readonly Task[] = [
   { words: "archive status", call: (cluster) => cluster.archiveStatus(), ignoresData: true },
   { words: "archive verify", call: (cluster) => cluster.verifyArchive() },
   { words: "archive merge", call: (cluster) => cluster.mergeArchive(), ignoresData: true },
-  { words: "restore --rehearse", call: (cluster) => cluster.rehearse({ repair: "restore" }), mostCode: 3 },
+  {
+    words: "restore --rehearse",
+    call: (cluster) => cluster.rehearse({ repair: "restore" }),
+    action: "rehearse",
+    mostCode: 3,
+  },
   {
     words: "restore --to-dir restored",
     before: "rm -rf restored",
