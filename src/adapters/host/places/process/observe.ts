@@ -34,6 +34,9 @@ export function factsIn(sections: Sections, _question: HostQuestion, runScript: 
 
 /** Without the time of the start, no line is known to be of this process. */
 function streamLogIn(sections: Sections): string[] {
-  const [seconds = ""] = sections.all("streams")[0]?.words ?? [];
-  return /^\d+\.\d+$/.test(seconds) ? linesSince(sections.lines("streams"), Math.floor(Number(seconds) * 1_000)) : [];
+  const [time = ""] = sections.all("streams")[0]?.words ?? [];
+  const [, seconds, fraction] = /^(\d+)\.(\d{3})?/.exec(time) ?? [];
+  if (seconds === undefined) return [];
+  // BusyBox's date has no fractions, and an earlier process may have logged in the same second.
+  return linesSince(sections.lines("streams"), 1_000 * Number(seconds) + Number(fraction ?? 1_000));
 }
