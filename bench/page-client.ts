@@ -31,7 +31,7 @@ export async function withPage<T>(cluster: LocalCluster, work: (page: Page) => P
     const token = tokenIn(cluster.folder, "operator");
     async function post(route: string, body: object): Promise<Readonly<Record<string, string>>> {
       const { status, text } = await ask(`${api}/clusters/bench/${route}`, { token, body });
-      if (status >= 300) throw new Error(`${route} was answered with ${status}: ${text}`);
+      if (status !== 200 && status !== 202) throw new Error(`${route} was answered with ${status}: ${text}`);
       return JSON.parse(text) as Record<string, string>;
     }
     return await work({
