@@ -4,38 +4,32 @@ import { QuorateError } from "../../base/errors/errors.js";
 import { hasClusterFile, type Connection } from "../../cluster-file/connection.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { withoutPingUrl } from "../../cluster-file/text/secret-ping.js";
-import { adviceFor } from "../../platforms/of-cluster.js";
 import { hasHosts, type RunWorld, type UpkeepWorld } from "../../world/upkeep-world.js";
 import type { World } from "../../world/world.js";
 import { equal } from "../observe/facts.js";
 import type { HashComparison } from "../observe/hashes.js";
 import type { Observation } from "../observe/observation.js";
-import { formatQuorum, observedQuorum } from "../observe/quorum.js";
 import { lacksOnlyWrites } from "../conformance/problems.js";
 import { isByDropIn, type Deviation } from "../conformance/deviation.js";
 import type { Expectation } from "../conformance/expectation.js";
 import { goals } from "../plan/goals/goals.js";
 import { isRepair, refused, type Plan } from "../plan/plan.js";
 import { endpointKeeper } from "./endpoint-keeper.js";
-import type { Emit, Failure, Listener, Outcome } from "./events.js";
+import type { Emit, Listener } from "./events.js";
 import { causeNow } from "./explain-failure.js";
-import { holdsOf } from "./holds.js";
 import { hostKeeper } from "./host-keeper.js";
 import { Journal } from "./journal.js";
-import type { Keeper, RunLock } from "./keeper.js";
+import type { Keeper } from "./keeper.js";
 import { ListWatch } from "./list-watch.js";
 import { holderOf } from "./lock.js";
 import { leftDownBy, observeFinally, type FinalResult } from "./final-observation.js";
-import { confirm, performStage, type StageContext } from "./perform-stage.js";
-import { keepsQuorum, reportRestoredQuorum } from "./quorum-watch.js";
+import { keepsQuorum } from "./quorum-watch.js";
 import { ofDeviation, ofFailedRun, ofFailedStep, ofThrown, restOfRepair, type RestOfRepair } from "./rest-of-repair.js";
+import { runStages, type StagesResult } from "./run-stages.js";
 import { Silence } from "./silence.js";
-import { failureOf, emitRest, type Begun } from "./step-events.js";
 import { Watcher } from "./watcher.js";
-import { putControlPlanesBack } from "./restore-member.js";
-import type { FailedRun, WayBack } from "./way-back.js";
+import type { FailedRun } from "./way-back.js";
 import type { NewData } from "../../data/salvage/order.js";
-import type { Step } from "../steps/kinds.js";
 import type { ClientsObservation } from "../observe/clients/client-observation.js";
 import { lapsedClients } from "./lapsed-clients.js";
 
@@ -69,17 +63,12 @@ export interface ApplyOptions<C extends Connection = Spec, W extends RunWorld = 
   readonly steal?: boolean;
 }
 
-export interface Report {
+export interface Report extends Omit<StagesResult, "isPartlyUndone"> {
   readonly run: string;
-  readonly outcome: Outcome;
-  readonly failure: Failure | undefined;
   /** Deviations from the desired state after all steps; empty when the run failed or was interrupted. */
   readonly deviations: readonly Deviation[];
   /** The comparison of the members' data with which a rebuild has ended. */
   readonly hashes?: HashComparison;
-  readonly stagesDone: number;
-  /** A repair has failed, and the members have their old data again. */
-  readonly undone?: true;
   /** A restore or a recovery has put its data in place, and has not ended as "done". */
   readonly rest?: RestOfRepair;
   readonly milliseconds: number;
@@ -96,9 +85,6 @@ const listWatchOf = (run: AnyRun): ListWatch | undefined =>
   isOnHosts(run) && isRepair(run.plan.goal) ? new ListWatch(run.plan.clusterId, run.spec.startScripts) : undefined;
 
 export type Ending = Pick<Report, "outcome" | "failure">;
-
-export type StagesResult = Pick<Report, "outcome" | "failure" | "stagesDone" | "undone"> &
-  Pick<WayBack, "isPartlyUndone">;
 
 /**
  * @returns the result, which includes failures of steps
@@ -229,71 +215,6 @@ export async function apply(options: AnyRun): Promise<Report> {
     const sent = acting ? keeper.sendJournal?.(journal) : undefined;
     await Promise.allSettled([journal.synced(), sent, lock.release()]);
   }
-}
-
-interface Run extends Pick<FailedRun, "observation" | "formed" | "planUndo"> {
-  readonly lock: RunLock;
-  readonly signal: AbortSignal | undefined;
-}
-
-async function runStages(plan: Plan, stageContext: StageContext, silence: Silence, run: Run): Promise<StagesResult> {
-  const { lock, signal } = run;
-  let stagesDone = 0;
-  const unconfirmed: Begun[] = [];
-  // The list is emptied first, so that each step is reported once, even when confirming fails.
-  const confirmAll = (): Promise<void> => confirm(unconfirmed.splice(0), stageContext);
-  const quorumNow = async (): Promise<string | undefined> => {
-    if (unconfirmed.length > 0) return undefined;
-    await stageContext.watcher.observeCluster();
-    stageContext.watcher.list?.demandUnchanged();
-    // The wait that saw the loss may have ended before it looked again.
-    reportRestoredQuorum(stageContext);
-    return formatQuorum(observedQuorum(stageContext.watcher.facts()));
-  };
-  const holds = holdsOf(plan, stageContext);
-  try {
-    for (const [index, stage] of plan.stages.entries()) {
-      if (signal?.aborted === true) {
-        await confirmAll();
-        return { outcome: "interrupted", failure: undefined, stagesDone };
-      }
-      if (lock.confirm !== undefined) await lock.confirm();
-      stageContext.emit({ type: "stage-started", stage: index, title: stage.title });
-      const before = unconfirmed.length;
-      await silence.during(stage, async () => {
-        if (holds !== undefined) await holds.before(plan, index);
-        await performStage(index, stage, stageContext, unconfirmed);
-        if (unconfirmed.length <= before || stage === plan.stages.at(-1)) await confirmAll();
-      });
-      stageContext.emit({ type: "stage-done", stage: index, quorum: await quorumNow() });
-      stagesDone += 1;
-    }
-    await holds?.afterDone(plan);
-    return { outcome: "done", failure: undefined, stagesDone };
-  } catch (error) {
-    if (!(error instanceof QuorateError)) throw error;
-    await emitRest(unconfirmed, new Map(), stageContext);
-    const { error: last, ...wayBack } = await putBack(plan, stagesDone, error, stageContext, { ...run, holds });
-    await holds?.after(wayBack.undone === true);
-    last.putInWords((remedies) => adviceFor(stageContext.spec, ...remedies));
-    return { outcome: "failed", failure: failureOf(last), stagesDone, ...wayBack };
-  }
-}
-
-/** What a failed run does while it has the lock. @param failed the position of the stage */
-async function putBack(
-  plan: Plan,
-  failed: number,
-  error: QuorateError,
-  context: StageContext,
-  run: Run & Pick<FailedRun, "holds">,
-): Promise<WayBack> {
-  if (!hasHosts(context)) return { error };
-  if (plan.goal === "running") return { error: await putControlPlanesBack(plan, failed, error, context) };
-  if (plan.goal !== "recovered" && run.planUndo === undefined) return { error };
-  const stepsBefore = (end: number): Step[] => plan.stages.slice(0, end).flatMap(({ steps }) => steps);
-  const { goBack } = await import("./way-back.js");
-  return goBack({ ...run, plan, done: stepsBefore(failed), steps: stepsBefore(failed + 1) }, error, context);
 }
 
 /** Names sort by time; the random suffix separates runs that start at the same time. */

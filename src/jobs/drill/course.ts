@@ -2,7 +2,7 @@
 import type { Loss } from "../../adapters/records/drill-report.js";
 import { invariant, QuorateError } from "../../base/errors/errors.js";
 import { electionMsIn, isCut, isLoss, roleFor, type Drill, type Fault } from "../../cluster-file/drill.js";
-import type { StagesResult } from "../../engine/apply/apply.js";
+import type { StagesResult } from "../../engine/apply/run-stages.js";
 import type { RunEvent } from "../../engine/apply/events.js";
 import { failureOf } from "../../engine/apply/step-events.js";
 import { reachableHost, servingUrl, type Observation } from "../../engine/observe/observation.js";
