@@ -61,7 +61,7 @@ export async function compareKeys(
   const all: KeyDifference[] = [];
   let extra = 0;
   for await (const one of keyDifferences(onlyNamed(live, selection), source, comparedPrefix(source, prefix))) {
-    // An export of one prefix says nothing about other keys.
+    // Joined exports are compared beyond their scope, but say nothing about the keys that they lack there.
     if (one.change === "removed" && !hasPrefix(one.key, scope)) continue;
     if (one.change === "removed" && source.isPartial === true) continue;
     if (one.change === "removed" && choice.deleteExtra !== true) extra += 1;

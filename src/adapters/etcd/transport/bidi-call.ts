@@ -3,7 +3,7 @@ import type { ClientHttp2Stream } from "node:http2";
 import { EtcdError } from "../cluster.js";
 import { Call, type CallOptions } from "./call.js";
 import type { Connection } from "./connection.js";
-import type { Method } from "./method.js";
+import { encode, type Method } from "./method.js";
 import { responsesOf, frame } from "./request.js";
 import { grpcStatus } from "./status.js";
 
@@ -26,7 +26,7 @@ export class BidiCall<Request, Response> {
   async send(message: Request): Promise<void> {
     const stream = await this.#stream;
     if (this.#call.over || stream.destroyed || stream.writableEnded) throw this.#ended();
-    if (stream.write(frame(this.#method.request.encode(message).finish()))) return;
+    if (stream.write(frame(encode(this.#method.request, message)))) return;
     await new Promise<void>((resolve) => {
       stream.once("drain", resolve);
       stream.once("close", resolve);

@@ -8,7 +8,7 @@ import { milliseconds as now } from "../../../base/time/monotonic.js";
 import { EtcdError } from "../cluster.js";
 import { Call, type CallOptions } from "./call.js";
 import type { Connection } from "./connection.js";
-import { decode, type Method } from "./method.js";
+import { decode, encode, type Method } from "./method.js";
 import { demandCompleteEnd, frame, Unframer } from "./request.js";
 
 const blockBytes = 1 << 20;
@@ -31,7 +31,7 @@ export async function* byteStream<Request, Response>(
 ): AsyncGenerator<Uint8Array, void, undefined> {
   const call = new Call(connection, method.path, options);
   const stream = await call.open();
-  stream.end(frame(method.request.encode(request).finish()));
+  stream.end(frame(encode(method.request, request)));
   const unframer = new Unframer(connection.maxMessageBytes, { reusesMemory: true });
   const blocks = new Blocks(call, stream);
   stream.on("data", (chunk: Buffer) => {
