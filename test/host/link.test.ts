@@ -20,12 +20,13 @@ it("takes a far link for slow and a near one for fast until a rate is measured",
 
 it("follows the measured rate, whatever the distance", () => {
   const [far, near] = [linkWith(55), linkWith(6)];
-  expect([transfer(far, 70), transfer(far, 12), transfer(near, 12), transfer(near, 110)]).toEqual([
-    false,
-    true,
-    true,
-    false,
-  ]);
+  expect([70, 12].map((rate) => transfer(far, rate))).toEqual([false, true]);
+  expect([12, 12, 110].map((rate) => transfer(near, rate))).toEqual([false, true, false]);
+});
+
+it("compresses nothing for a near host that was only busy when the upload began", () => {
+  const link = linkWith(6);
+  expect([14, 140, 80].map((rate) => transfer(link, rate))).toEqual([false, false, false]);
 });
 
 it("does not take one long wait for a slow link", () => {

@@ -9,7 +9,10 @@ const farMs = 15;
 const slowBytesPerMs = { near: 20_000, far: 50_000 };
 /** ssh and the kernel buffer more than 2 MiB, so fewer bytes say nothing about the rate. */
 const windowBytes = 6 << 20;
-/** A busy host looks like a slow link, and gzip keeps it busy. So a near one is tried again after so many windows. */
+/**
+ * A busy host looks like a slow link, and gzip keeps it busy. So a near one is tried again after its first slow window,
+ * and then after so many more.
+ */
 const retryWindows = 8;
 
 /** One direction of a link. */
@@ -42,7 +45,7 @@ export class Link {
     // The longest wait is left out, since the host may have been at another command.
     const isSlow = window.bytes < slowBytesPerMs[this.#isFar ? "far" : "near"] * (window.ms - window.longestMs);
     this.#slowWindows = isSlow ? this.#slowWindows + 1 : 0;
-    const triesAgain = !this.#isFar && this.#slowWindows % retryWindows === 0;
+    const triesAgain = !this.#isFar && this.#slowWindows % retryWindows === 1;
     this.#isMeasuredSlow = isSlow && !triesAgain;
     this.#window = { bytes: 0, ms: 0, longestMs: 0 };
   }
