@@ -43,7 +43,10 @@ export async function readUsage(
   const keys = latestValue(reader.metrics, "etcd_debugging_mvcc_keys_total") ?? 0;
   if (keys > mostKeys) return { sources: report("skipped", `there are ${keys} keys`) };
   const tally = new Tally({}, false);
-  const isWhole = await countKeys(cluster.member(reader.api.url), tally, deadlineMs).catch(asEtcdError);
+  const { url, inUseBytes, databaseBytes } = reader.api;
+  const isWhole = await countKeys(cluster.member(url), tally, deadlineMs, inUseBytes ?? databaseBytes).catch(
+    asEtcdError,
+  );
   if (isWhole instanceof EtcdError) {
     const lost = { [reader.name]: `its connection was lost while its keys were read: ${isWhole.message}` };
     return {
@@ -75,11 +78,12 @@ const named = (amounts: NamedAmounts): NamedAmountEvidence => ({
   name: keyText(amounts.name.subarray(0, longestName)),
 });
 
-function countKeys(member: Member, tally: Tally, deadlineMs: number): Promise<boolean> {
+function countKeys(member: Member, tally: Tally, deadlineMs: number, databaseBytes: number): Promise<boolean> {
   function onKey(one: KeyValue): void {
     const bytes = one.key.length + one.value.length;
     const amounts = { keys: 1, bytes, writes: Number(one.version), revisions: undefined, storedBytes: undefined };
     tally.add(amounts, new DataView(one.key.buffer, one.key.byteOffset, one.key.length), 0, one.key.length);
   }
-  return member.readKeys?.({ deadline: deadlineMs, forMs: deadlineMs, mostKeys, onKey }) ?? Promise.resolve(false);
+  const reading = { deadline: deadlineMs, forMs: deadlineMs, mostKeys, storedBytes: BigInt(databaseBytes), onKey };
+  return member.readKeys?.(reading) ?? Promise.resolve(false);
 }
