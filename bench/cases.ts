@@ -38,6 +38,7 @@ import { rolling } from "./cases/rolling.js";
 import { upgradeCheck } from "./cases/upgrade-check.js";
 import { serve } from "./cases/serve.js";
 import { scaling } from "./cases/scaling.js";
+import { adopt, migrate } from "./cases/take-over.js";
 import { allLost } from "./cases/all-lost.js";
 
 export interface Case {
@@ -91,6 +92,8 @@ export const cases: readonly Case[] = [
   kubeadm,
   pods,
   podsQuorum,
+  adopt,
+  migrate,
   scaling,
   serve,
   farUp,

@@ -1,6 +1,7 @@
 /** Every command on clusters of several shapes, ranked by the time that it takes beyond its baseline. */
 import { appendFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { quote } from "../../src/adapters/host/quote.js";
 import type * as Library from "../../src/index.js";
 import { op, openClient } from "../../test/etcd-client/client.js";
 import { project } from "../../test/lab/folders.js";
@@ -62,7 +63,7 @@ async function timeAll(shape: Shape): Promise<Timing[]> {
 }
 
 async function build(cluster: LocalCluster, shape: Shape): Promise<void> {
-  appendFileSync(cluster.file, `backup: { to: [saved] }\n${shape.hasAuth === true ? "auth: {}\n" : ""}`);
+  appendFileSync(cluster.file, `backup: { to: [saved], every: 1h }\n${shape.hasAuth === true ? "auth: {}\n" : ""}`);
   writeFileSync(join(cluster.folder, "passphrase"), "only for the bench\n", { mode: 0o600 });
   await cluster.quorate("up", "--yes");
   const identity = await cluster.identity();
@@ -120,8 +121,9 @@ async function inLibrary(call: NonNullable<Task["call"]>, { file }: LocalCluster
 async function inBash(line: string, { cluster, exported }: Site): Promise<number> {
   const script = `all() { etcdctl --command-timeout=10m "$@"; }
     one() { ETCDCTL_ENDPOINTS=${cluster.clientUrls[0]} all "$@"; }
+    quorate() { (unset "\${!ETCDCTL_@}"; ${quorateCommand().map(quote).join(" ")} "$@"); }
     ${line}`;
-  const env = { ...exported, PATH: `${etcdFolder(version)}:${process.env["PATH"]}` };
+  const env = { ...exported, QUORATE_CACHE: cache, PATH: `${etcdFolder(version)}:${process.env["PATH"]}` };
   return (await usageOf(["bash", "-c", script], { cwd: cluster.folder, env })).wallMs;
 }
 

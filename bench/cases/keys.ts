@@ -16,6 +16,19 @@ const prefix = "/app/";
 const writing = { import: "import keys", undelete: "keys undelete", restore: "keys restore" } as const;
 const reading = { export: "export keys", ls: "keys ls" } as const;
 
+const cpu = { field: "cpuMs", suffix: "cpu", title: "processor time" } as const;
+const wall = { field: "wallMs", suffix: "wall", title: "wall time" } as const;
+
+interface Comparison {
+  readonly compared: typeof cpu | typeof wall;
+  readonly against: string;
+  readonly limit: number;
+  readonly other: typeof cpu | typeof wall;
+}
+
+const ofWriting: Comparison = { compared: cpu, against: "etcd meanwhile", limit: 1.2, other: wall };
+const ofReading: Comparison = { compared: wall, against: "`etcdctl get --prefix`", limit: 1.5, other: cpu };
+
 interface Pair {
   readonly ours: Usage;
   /** etcd's processor time for a command that writes, and etcdctl's wall time for one that reads. */
@@ -35,8 +48,8 @@ export const keys: Case = {
     for (let run = 0; run < runs; run += 1) rounds.push(await onNewMember());
     const pairsOf = (name: string): Pair[] => rounds.map((round) => round[name as keyof Round]);
     return [
-      ...Object.entries(writing).flatMap(([name, command]) => ofWriting(name, command, pairsOf(name))),
-      ...Object.entries(reading).flatMap(([name, command]) => ofReading(name, command, pairsOf(name))),
+      ...Object.entries(writing).flatMap(([name, command]) => figuresOf(ofWriting, name, command, pairsOf(name))),
+      ...Object.entries(reading).flatMap(([name, command]) => figuresOf(ofReading, name, command, pairsOf(name))),
     ];
   },
 };
@@ -90,51 +103,35 @@ function exportText(): string {
   return [first, ...entries, { type: "end", keys: keyCount }].map((entry) => `${JSON.stringify(entry)}\n`).join("");
 }
 
-const ofWriting = (name: string, command: string, pairs: readonly Pair[]): Figure[] => [
+/** The ratio of one kind of time, the other kind by itself, and the memory. */
+const figuresOf = (
+  { compared, limit, against, other }: Comparison,
+  name: string,
+  command: string,
+  pairs: readonly Pair[],
+): Figure[] => [
   {
     name: `keys-${name}`,
     kind: "ratio",
-    limit: 1.2,
-    ours: pairs.map(({ ours }) => ours.cpuMs),
+    limit,
+    ours: pairs.map(({ ours }) => ours[compared.field]),
     anchor: pairs.map(({ anchorMs }) => anchorMs),
-    what: `processor time of \`quorate ${command}\` ÷ that of etcd meanwhile, ${keyCount} keys`,
+    what: `${compared.title} of \`quorate ${command}\` ÷ that of ${against}, ${keyCount} keys`,
   },
   {
-    name: `keys-${name}-wall`,
+    name: `keys-${name}-${other.suffix}`,
     kind: "time",
     limit: Infinity,
-    ours: pairs.map(({ ours }) => ours.wallMs),
+    ours: pairs.map(({ ours }) => ours[other.field]),
     anchor: [],
-    what: "its wall time",
-  },
-  memoryOf(name, pairs),
-];
-
-const ofReading = (name: string, command: string, pairs: readonly Pair[]): Figure[] => [
-  {
-    name: `keys-${name}`,
-    kind: "ratio",
-    limit: 1.5,
-    ours: pairs.map(({ ours }) => ours.wallMs),
-    anchor: pairs.map(({ anchorMs }) => anchorMs),
-    what: `\`quorate ${command}\` ÷ \`etcdctl get --prefix\`, wall time of the whole processes, ${keyCount} keys`,
+    what: `its ${other.title}`,
   },
   {
-    name: `keys-${name}-cpu`,
-    kind: "time",
-    limit: Infinity,
-    ours: pairs.map(({ ours }) => ours.cpuMs),
+    name: `keys-${name}-memory`,
+    kind: "count",
+    limit: 256,
+    ours: pairs.map(({ ours }) => ours.peakMegabytes),
     anchor: [],
-    what: "its processor time",
+    what: "its peak memory in MB",
   },
-  memoryOf(name, pairs),
 ];
-
-const memoryOf = (name: string, pairs: readonly Pair[]): Figure => ({
-  name: `keys-${name}-memory`,
-  kind: "count",
-  limit: 256,
-  ours: pairs.map(({ ours }) => ours.peakMegabytes),
-  anchor: [],
-  what: "its peak memory in MB",
-});

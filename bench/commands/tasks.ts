@@ -1,5 +1,6 @@
 /** What is timed on each shape, in an order in which each task finds what it needs. */
 import type { Cluster } from "../../src/index.js";
+import { etcdFolder } from "../../test/support/etcd-binaries.js";
 
 export interface Task {
   /** The arguments of quorate, separated by spaces. */
@@ -13,7 +14,7 @@ export interface Task {
    * it, the baseline is the processor time of the busiest member.
    */
   readonly byHand?: string;
-  /** A line of bash that prepares each run. */
+  /** A line of bash that prepares each run. It may call `quorate`. */
   readonly before?: string;
   /** The data makes no difference to it. */
   readonly ignoresData?: true;
@@ -36,7 +37,7 @@ const looking: readonly Task[] = [
   { words: "plan", call: (cluster) => cluster.plan() },
   { words: "up --yes", call: (cluster) => cluster.up(), ignoresData: true },
   { words: "hash-check", call: (cluster) => cluster.hashCheck(), byHand: "all endpoint hashkv" },
-  { words: "upgrade --check", mostCode: 3 },
+  { words: "upgrade --check", call: (cluster) => cluster.checkUpgrade(), mostCode: 3 },
   { words: "logs m1", call: (cluster) => cluster.logs({ member: "m1" }), ignoresData: true },
   { words: "log", call: (cluster) => cluster.journals(), ignoresData: true },
   { words: "unlock", call: (cluster) => cluster.lockHolders(), ignoresData: true },
@@ -51,7 +52,7 @@ const backingUp: readonly Task[] = [
   },
   { words: "backup verify", call: (cluster) => cluster.verify() },
   { words: "backups", call: (cluster) => cluster.backups(), ignoresData: true },
-  { words: "backup pin latest", ignoresData: true },
+  { words: "backup pin latest", call: (cluster) => cluster.pin({ backup: "latest" }), ignoresData: true },
   { words: "backup unpin latest", ignoresData: true },
   { words: "backup prune", call: (cluster) => cluster.prune(), ignoresData: true },
   { words: "backup copy --to copies", before: "rm -rf copies", byHand: "cp -r saved copies && sync" },
@@ -84,7 +85,7 @@ const onKeys: readonly Task[] = [
     byHand: "one get /app/1",
   },
   { words: "keys get /app/1 --from latest", byHand: "gunzip -kf hand.db.gz && etcdutl snapshot status hand.db" },
-  { words: "keys history /app/1" },
+  { words: "keys history /app/1", call: (cluster) => cluster.readHistory({ key: "/app/1", living: true }, drain) },
   { words: "keys diff latest live", byHand: "gunzip -kf hand.db.gz && one get --prefix ''", mostCode: 3 },
   { words: "du", call: (cluster) => cluster.du(), byHand: "one get --prefix ''" },
   { words: "export keys", byHand: "one get --prefix '' -w json" },
@@ -103,28 +104,54 @@ const onFiles: readonly Task[] = [
   "certs",
   "certs issue person --out issued",
   "certs export --out exported",
+  "certs csr --out requests",
   "export etcdctl",
   "export env",
   "export prometheus --out prometheus --accept-full-access",
   "export grafana --out grafana",
-  "export kubeadm --out kubeadm --yes",
+  "export kubeadm --out kubeadm",
+  "export kube-apiserver",
+  "export flannel --accept-full-access",
+  "export patroni --scope orders --accept-full-access",
+  "backup schedule --dry-run",
+  "archive schedule --dry-run",
   "state export records --passphrase-file passphrase",
   "drills",
   "explain E_USAGE",
   "completion bash",
 ].map((words) => ({ words, ignoresData: true }));
 
+const changeSetting = "sed -i 's/settings: {/& snapshot-count: 9000/' cluster.yaml && quorate up --yes";
+const nextVersion = "3.6.16";
+
 const changing: readonly Task[] = [
-  { words: "compact --keep 1 --force --yes" },
+  {
+    words: "compact --keep 1 --force --yes",
+    call: (cluster) => cluster.compact({ keep: 1n, force: true }),
+    before: "one put /app/0 a && one put /app/0 b",
+  },
   { words: "defrag --force --yes", call: (cluster) => cluster.defrag({ force: true }), byHand: "all defrag" },
   { words: "recover-space --yes", call: (cluster) => cluster.recoverSpace(), ignoresData: true },
-  { words: "certs renew --force --yes", ignoresData: true },
+  {
+    words: "certs renew --force --yes",
+    call: (cluster) => cluster.renewCertificates({ force: true }),
+    ignoresData: true,
+  },
+  { words: "certs revoke person --yes", ignoresData: true },
+  { words: "undo --yes", call: (cluster) => cluster.undo(), before: changeSetting, ignoresData: true },
+  { words: "drill kill-follower --yes --name bench", ignoresData: true, mostCode: 3 },
   { words: "restart m2 --yes", call: (cluster) => cluster.restart({ members: ["m2"] }) },
-  { words: "rebuild m2 --force --yes" },
+  { words: "rebuild m2 --force --yes", call: (cluster) => cluster.rebuild({ member: "m2", force: true }) },
   { words: "recover --yes", call: (cluster) => cluster.recover(), ignoresData: true },
-  { words: "restore latest --yes --name bench", mostCode: 3 },
+  { words: "restore latest --yes --name bench", call: (cluster) => cluster.restore({ backup: "latest" }), mostCode: 3 },
+  {
+    words: `upgrade --to ${nextVersion} --yes`,
+    before: `sed -i 's#from: .* }#from: ${etcdFolder(nextVersion)} }#; s/^etcd: {/& accept: [gate-3.6],/' cluster.yaml`,
+  },
+  { words: "certs rotate-ca --drop-old-ca --yes", ignoresData: true },
   { words: "stop --yes", ignoresData: true },
   { words: "destroy --yes --name bench", ignoresData: true },
+  { words: "state import records --passphrase-file passphrase --replace", ignoresData: true },
 ];
 
 export const tasks: readonly Task[] = [...looking, ...backingUp, ...onKeys, ...onFiles, ...changing];
