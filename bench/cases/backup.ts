@@ -62,7 +62,7 @@ export const backup: Case = {
   title: `a backup of ${most} keys to a folder`,
   needsLab: false,
   followsRelease: true,
-  runs: 3,
+  runs: 5,
   async measure(runs) {
     const encrypt = { recipients: [await identityToRecipient(await generateX25519Identity())] };
     const sealed = { name: "backup-sealed", how: "compressed and encrypted", settings: { encrypt }, limit: 1.5 };

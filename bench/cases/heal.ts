@@ -23,7 +23,7 @@ export const heal: Case = {
   name: "heal",
   title: "`quorate serve` heals a member that has lost its disk",
   needsLab: false,
-  runs: 3,
+  runs: 5,
   async measure(runs) {
     const cluster = await LocalCluster.of(3);
     const bare = await BareCluster.of(join(etcdFolder(version), "etcd"), 3);
