@@ -4,11 +4,10 @@
  */
 import type { ChildProcess } from "node:child_process";
 import { once } from "node:events";
-import { copyFileSync, mkdtempSync, rmSync } from "node:fs";
+import { copyFileSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
-import { must } from "../../test/lab/execute.js";
 import { project } from "../../test/lab/folders.js";
 import type { LabHost } from "../../test/lab/host.js";
 import { createLab, type Lab } from "../../test/lab/lab.js";
@@ -96,7 +95,9 @@ export class Site {
 
   async switchOff(): Promise<void> {
     await Promise.all(this.lab.hosts.map((host) => host.powerLoss()));
-    await must(["find", this.#temporary, "-mindepth", "1", "-delete"]);
+    // What a killed quorate has left may be removed by its own cleanup meanwhile.
+    rmSync(this.#temporary, { recursive: true, force: true, maxRetries: 5 });
+    mkdirSync(this.#temporary, { mode: 0o700 });
   }
 
   async remove(): Promise<void> {
