@@ -4,10 +4,11 @@
  */
 import type { ChildProcess } from "node:child_process";
 import { once } from "node:events";
-import { copyFileSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
+import { copyFileSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
+import { until } from "../../test/lab/execute.js";
 import { project } from "../../test/lab/folders.js";
 import type { LabHost } from "../../test/lab/host.js";
 import { createLab, type Lab } from "../../test/lab/lab.js";
@@ -95,9 +96,12 @@ export class Site {
 
   async switchOff(): Promise<void> {
     await Promise.all(this.lab.hosts.map((host) => host.powerLoss()));
-    // What a killed quorate has left may be removed by its own cleanup meanwhile.
-    rmSync(this.#temporary, { recursive: true, force: true, maxRetries: 5 });
-    mkdirSync(this.#temporary, { mode: 0o700 });
+    // A killed quorate's own cleanup may remove a file meanwhile, at which rmSync stops without an error.
+    await until("the temporary files to be gone", 60_000, () => {
+      const left = readdirSync(this.#temporary);
+      for (const name of left) rmSync(join(this.#temporary, name), { recursive: true, force: true });
+      return left.length === 0;
+    });
   }
 
   async remove(): Promise<void> {
