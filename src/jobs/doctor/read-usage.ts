@@ -22,6 +22,8 @@ export interface ReadUsage {
 
 /** etcd counts all remaining keys for each page. */
 const mostKeys = 200_000;
+/** History makes the values look larger than they are, and small pages would use up the time of a full database. */
+const mostPageBytes = 32 << 20;
 const longestName = 200;
 
 export async function readUsage(
@@ -84,6 +86,7 @@ function countKeys(member: Member, tally: Tally, deadlineMs: number, databaseByt
     const amounts = { keys: 1, bytes, writes: Number(one.version), revisions: undefined, storedBytes: undefined };
     tally.add(amounts, new DataView(one.key.buffer, one.key.byteOffset, one.key.length), 0, one.key.length);
   }
-  const reading = { deadline: deadlineMs, forMs: deadlineMs, mostKeys, storedBytes: BigInt(databaseBytes), onKey };
+  const storedBytes = BigInt(databaseBytes);
+  const reading = { deadline: deadlineMs, forMs: deadlineMs, mostKeys, storedBytes, mostPageBytes, onKey };
   return member.readKeys?.(reading) ?? Promise.resolve(false);
 }

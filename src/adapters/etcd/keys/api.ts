@@ -43,6 +43,8 @@ export interface KeyReading {
   readonly mostKeys?: number | undefined;
   /** The part of the database that is in use. With it, small keys at the start do not lead to a huge page. */
   readonly storedBytes?: bigint | undefined;
+  /** The most that a page may have if all its values are as large as `storedBytes` suggests; 4 MiB by default. */
+  readonly mostPageBytes?: number | undefined;
   readonly onKey?: ((read: KeyValue) => void) | undefined;
 }
 

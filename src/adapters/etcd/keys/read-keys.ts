@@ -15,7 +15,7 @@ const mostPageKeys = 2_000;
  * @throws EtcdError when a page fails, unless a later one than the first only takes too long
  */
 export async function readKeys(kv: Kv, reading: KeyReading): Promise<boolean> {
-  const { deadline, forMs, mostKeys = Infinity, storedBytes = 0n, onKey } = reading;
+  const { deadline, forMs, mostKeys = Infinity, storedBytes = 0n, mostPageBytes = 4 * pageBytes, onKey } = reading;
   const begun = performance.now();
   const leftOf = (ms: number): number => Math.ceil(ms - (performance.now() - begun));
   const { key: first, rangeEnd } = prefixRange("");
@@ -44,7 +44,7 @@ export async function readKeys(kv: Kv, reading: KeyReading): Promise<boolean> {
     key = Buffer.concat([last.key, Buffer.of(0)]);
     // The pages that were read say nothing about the values that follow, but the database's size does.
     averageBytes ??= Number(storedBytes / page.count);
-    const mostOfAverage = Math.max(firstPageKeys, Math.ceil((4 * pageBytes) / averageBytes));
+    const mostOfAverage = Math.max(firstPageKeys, Math.ceil(mostPageBytes / averageBytes));
     limit = Math.min(mostPageKeys, mostOfAverage, 4 * limit, Math.ceil((limit * pageBytes) / (total - before)));
   } while (total < mostBytes && leftOf(forMs) > 0);
   return false;
