@@ -151,7 +151,11 @@ const changing: readonly Task[] = [
   { words: "certs rotate-ca --drop-old-ca --yes", ignoresData: true },
   { words: "stop --yes", ignoresData: true },
   { words: "destroy --yes --name bench", ignoresData: true },
-  { words: "state import records --passphrase-file passphrase --replace", ignoresData: true },
+  {
+    words: "state import records --passphrase-file passphrase --file colleague/cluster.yaml",
+    before: "mkdir colleague && cp cluster.yaml colleague",
+    ignoresData: true,
+  },
 ];
 
 export const tasks: readonly Task[] = [...looking, ...backingUp, ...onKeys, ...onFiles, ...changing];
