@@ -1,6 +1,6 @@
 /** A member that fails after its restart gets its earlier settings back, or the error says why not. */
 import { describe, expect, it } from "vitest";
-import type { HostStageContext } from "../../src/engine/apply/perform-stage.js";
+import type { HostStageContext } from "../../src/engine/apply/stage-context.js";
 import { putBack } from "../../src/engine/apply/restore-member.js";
 import { QuorateError } from "../../src/base/errors/errors.js";
 import { digestOf } from "../../src/base/files/digest.js";

@@ -1,7 +1,7 @@
 /** A member that was adopted with a package's unit gets that unit and its drop-ins back if its first change fails. */
 import { expect, test } from "vitest";
 import { putBack } from "../../src/engine/apply/restore-member.js";
-import type { HostStageContext } from "../../src/engine/apply/perform-stage.js";
+import type { HostStageContext } from "../../src/engine/apply/stage-context.js";
 import { QuorateError } from "../../src/base/errors/errors.js";
 import type { HostAction } from "../../src/adapters/host/host.js";
 import type { RestartMember } from "../../src/engine/steps/restart-member.js";

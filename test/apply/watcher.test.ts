@@ -1,6 +1,7 @@
 /** Which facts a watcher observes again, and which earlier ones it keeps. */
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { changedSources, Watcher } from "../../src/engine/apply/watcher.js";
+import { changedSources } from "../../src/engine/apply/changed-sources.js";
+import { Watcher } from "../../src/engine/apply/watcher.js";
 import type { MemberFacts } from "../../src/engine/observe/facts.js";
 import type { Observation } from "../../src/engine/observe/observation.js";
 import { survey } from "../../src/jobs/run/survey/survey.js";

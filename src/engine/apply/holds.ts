@@ -7,7 +7,7 @@ import { hasHosts } from "../../world/upkeep-world.js";
 import { goals } from "../plan/goals/goals.js";
 import { heldForGood, holdsBefore, holdsMembers } from "../plan/holds.js";
 import type { Plan } from "../plan/plan.js";
-import type { HostStageContext, StageContext } from "./perform-stage.js";
+import type { HostStageContext, StageContext } from "./stage-context.js";
 
 /** @returns undefined for a run that neither holds a member nor has to remove what an earlier one has left */
 export function holdsOf(plan: Plan, context: StageContext): Holds | undefined {

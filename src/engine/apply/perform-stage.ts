@@ -6,48 +6,24 @@
 import { withAdviceFor } from "../../platforms/of-cluster.js";
 import type { Stage } from "../plan/plan.js";
 import { QuorateError, invariant } from "../../base/errors/errors.js";
-import type { Connection } from "../../cluster-file/connection.js";
 import { everyone, type MemberSpec } from "../../cluster-file/spec.js";
-import { hasHosts, type HostSite } from "../../world/upkeep-world.js";
+import { hasHosts } from "../../world/upkeep-world.js";
 import { failsAs } from "../steps/ask-cluster.js";
-import {
-  effectOf,
-  kindOf,
-  needsNoHost,
-  replacesCertificates,
-  startsProcess,
-  isClientStep,
-  type Step,
-} from "../steps/kinds.js";
-import { affectsMember, type RequestContext } from "../steps/step.js";
-import { stepId, type Emit } from "./events.js";
-import type { Journal } from "./journal.js";
+import { effectOf, kindOf, replacesCertificates, startsProcess, isClientStep, type Step } from "../steps/kinds.js";
+import { affectsMember } from "../steps/step.js";
+import { stepId } from "./events.js";
 import { explainFailure } from "./explain-failure.js";
 import { putBack } from "./restore-member.js";
-import type { Waiting } from "./quorum-watch.js";
 import { missing, waitForEffect, waitForGuard } from "./wait.js";
 import { emitDone, emitRest, type Begun } from "./step-events.js";
-import { beforeReplacing, tryCertificates, type Replaced } from "./replaced-certificates.js";
+import { beforeReplacing, tryCertificates } from "./replaced-certificates.js";
 import type { HostPart } from "../../adapters/host/host.js";
-import type { Deviation } from "../conformance/deviation.js";
 import { recordClients } from "./record-clients.js";
 import { doingOf } from "./step-context.js";
 import { nodesOf } from "../steps/write-external-etcd.js";
 import { isWriteFailure } from "./lock.js";
-
-export interface StageContext extends Waiting, Pick<RequestContext, "newData"> {
-  readonly spec: Connection;
-  readonly journal: Journal;
-  readonly emit: Emit;
-  /** The members whose certificates this run has replaced while they served, by name. */
-  readonly replaced: Map<string, Replaced>;
-  /** Receives the failures of optional steps. */
-  readonly shortfalls?: Deviation[];
-  /** As in `StepContext`. */
-  readonly stopsMembers?: boolean | undefined;
-}
-
-export type HostStageContext = StageContext & HostSite;
+import { runStep } from "./run-step.js";
+import type { HostStageContext, StageContext } from "./stage-context.js";
 
 /** Sources in which the effect of a step is checked. */
 const elsewhere = ["peer", "client", "cluster", "connections", "auth", "listed-client", "config-map"] as const;
@@ -272,17 +248,6 @@ function sendJournal(step: Step, { spec, world, journal, watcher }: HostStageCon
       if (!isWriteFailure(error)) throw error;
       journal.leaveOut([step.member]);
     });
-}
-
-/** For a step outside of the plan. Nothing reports it, or waits for its effect. */
-export const runUnobserved = (step: Step, stageContext: StageContext): Promise<void> =>
-  runStep(step, doingOf({ id: "", step }, { ...stageContext, emit: () => undefined }), undefined);
-
-function runStep(step: Step, context: RequestContext, prefetched: unknown): Promise<void> {
-  const kind = kindOf(step);
-  if (hasHosts(context)) return kind.run(step, context, prefetched);
-  invariant(needsNoHost(kind), `${step.kind} runs without hosts`);
-  return kind.run(step, context);
 }
 
 /**

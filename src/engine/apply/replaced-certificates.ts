@@ -13,7 +13,7 @@ import { observeEndpoint } from "../observe/observe.js";
 import { liveSet } from "../observe/question.js";
 import type { CertificateStep } from "../steps/kinds.js";
 import { putText } from "../steps/put-text.js";
-import type { HostStageContext } from "./perform-stage.js";
+import type { HostStageContext } from "./stage-context.js";
 
 /** A member right before its certificates were replaced. */
 export interface Replaced {

@@ -4,7 +4,7 @@ import { clientNamed } from "../../cluster-file/clients/listed-client.js";
 import { listedClientsOf } from "../observe/clients/observe-client.js";
 import { pathsWrittenBy } from "../steps/deliver-to-client.js";
 import type { RestartClient } from "../steps/restart-client.js";
-import type { HostStageContext } from "./perform-stage.js";
+import type { HostStageContext } from "./stage-context.js";
 import { waitForEffect } from "./wait.js";
 
 /** @returns a sentence about the client's files; undefined when the step has written none. Never throws errors of the host. */

@@ -9,7 +9,7 @@ import { installing } from "../steps/install-unit.js";
 import { bringBack } from "../steps/drop-ins.js";
 import { kindOf, type Step } from "../steps/kinds.js";
 import { isUnitOf, stopAndStart, type RestartWithUnit } from "../steps/restart-member.js";
-import type { HostStageContext } from "./perform-stage.js";
+import type { HostStageContext } from "./stage-context.js";
 import type { Begun } from "./step-events.js";
 import { startIn } from "../observe/member-start.js";
 import { settingsInUnit } from "../observe/member-tls.js";

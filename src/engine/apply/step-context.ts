@@ -5,7 +5,7 @@ import { memberNamed } from "../../cluster-file/spec.js";
 import { hasHosts } from "../../world/upkeep-world.js";
 import { servingUrl } from "../observe/observation.js";
 import type { RequestContext } from "../steps/step.js";
-import type { StageContext } from "./perform-stage.js";
+import type { StageContext } from "./stage-context.js";
 import { QuorumWatch } from "./quorum-watch.js";
 import type { Begun } from "./step-events.js";
 import { readListing } from "../observe/member-list.js";

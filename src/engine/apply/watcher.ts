@@ -5,7 +5,7 @@
 import type { PeerLink } from "../../adapters/etcd/cluster.js";
 import type { HostObservation, HostQuestion, ServiceFact } from "../../adapters/host/host.js";
 import { factsOf } from "../observe/facts-of.js";
-import { equal, withMember, type Facts, type MemberFacts } from "../observe/facts.js";
+import { equal, withMember, type Facts } from "../observe/facts.js";
 import { servingIn, servingUrl, type Observation } from "../observe/observation.js";
 import { observeEndpoint, observeTrust, perMember, withAuth, withLinks, withPublished } from "../observe/observe.js";
 import { withStalled } from "../observe/proposals.js";
@@ -36,32 +36,6 @@ import { ClientStarts } from "./client-starts.js";
 const observationDeadline = 1_000;
 /** Milliseconds for a started member to dial the others, besides the time for which a connection must be active. */
 const timeToDial = 22_000;
-
-const seenElsewhere: Partial<Record<keyof MemberFacts, FactSource>> = {
-  peer: "peer",
-  serving: "client",
-  version: "client",
-  caughtUp: "client",
-  fragmented: "client",
-  belowQuota: "client",
-  connected: "connections",
-  corrupt: "cluster",
-  storage: "cluster",
-  leader: "cluster",
-  learner: "cluster",
-  listed: "cluster",
-  listedPeerUrl: "cluster",
-};
-
-/** The sources of the facts that differ between two states of a member; empty when the states are equal. */
-export function changedSources(now: MemberFacts | undefined, expected: MemberFacts | undefined): Set<FactSource> {
-  const sources = new Set<FactSource>();
-  if (now === undefined || expected === undefined) return sources;
-  for (const key of Object.keys(expected) as (keyof MemberFacts)[]) {
-    if (!equal(now[key], expected[key])) sources.add(seenElsewhere[key] ?? "host");
-  }
-  return sources;
-}
 
 interface WatcherContext extends Site {
   readonly versions: readonly string[];
