@@ -23,7 +23,7 @@ import { health } from "./cases/health.js";
 import { help } from "./cases/help.js";
 import { hosts } from "./cases/hosts.js";
 import { keys } from "./cases/keys.js";
-import { kubeadm } from "./cases/kubeadm.js";
+import { controlPlane, kubeadm } from "./cases/kubeadm.js";
 import { large } from "./cases/large.js";
 import { listing } from "./cases/listing.js";
 import { page } from "./cases/page.js";
@@ -90,6 +90,7 @@ export const cases: readonly Case[] = [
   doctorLogs,
   hosts,
   kubeadm,
+  controlPlane,
   pods,
   podsQuorum,
   adopt,

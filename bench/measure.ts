@@ -47,6 +47,13 @@ export async function takeTurns<Ours, Anchor = Ours>(
   return taken;
 }
 
+/** Runs a side that has no anchor `runs` times, one after the other. */
+export async function repeat<Result>(runs: number, run: () => Promise<Result>): Promise<Result[]> {
+  const results: Result[] = [];
+  while (results.length < runs) results.push(await run());
+  return results;
+}
+
 /** @returns the duration of `act` in milliseconds */
 export async function timed(act: () => Promise<unknown>): Promise<number> {
   const begin = performance.now();

@@ -4,7 +4,7 @@ import { execute } from "../../test/lab/execute.js";
 import type { Case } from "../cases.js";
 import { cache, LocalCluster } from "../local-cluster.js";
 import { main, mainOfRelease } from "../measured-build.js";
-import { takeTurns, type Figure } from "../measure.js";
+import { repeat, takeTurns, type Figure } from "../measure.js";
 
 const limitMs = 15_000;
 /** The last release whose doctor always took its whole sample. */
@@ -27,8 +27,7 @@ export const doctor: Case = {
         () => timeOf(released, cluster, ["healthy"]),
       );
       process.kill(cluster.pid("m2"), "SIGSTOP");
-      const frozen: number[] = [];
-      while (frozen.length < runs) frozen.push(await timeOf(main, cluster, ["findings", "not-known"]));
+      const frozen = await repeat(runs, () => timeOf(main, cluster, ["findings", "not-known"]));
       const what = `\`quorate doctor\` on three healthy members and their hosts ÷ the release ${anchorRelease}`;
       return [
         { name: "doctor-healthy", kind: "ratio", limit: 1 / 3, ...healthy, what },

@@ -4,6 +4,7 @@ import { createLab } from "../../test/lab/lab.js";
 import { Operator, said } from "../../test/lab/operator.js";
 import { allDrills } from "../../src/cluster-file/drill.js";
 import type { Case } from "../cases.js";
+import { repeat } from "../measure.js";
 
 export const drills: Case = {
   name: "drills",
@@ -16,8 +17,7 @@ export const drills: Case = {
       const operator = await Operator.of(lab);
       const up = await operator.quorate(["up", "--yes"]);
       if (up.code !== 0) throw new Error(said(up));
-      const ours: number[] = [];
-      while (ours.length < runs) ours.push(await timeOf(operator));
+      const ours = await repeat(runs, () => timeOf(operator));
       const what = "`quorate drill --all` on three hosts, whole process";
       return [{ name: "drills", kind: "time", limit: 180_000, ours, anchor: [], what }];
     } finally {

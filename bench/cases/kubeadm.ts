@@ -1,5 +1,5 @@
-/** `quorate restore` on three nodes of kubeadm, against Kubernetes' documented steps as a script over SSH. */
-import { copyFile, rm } from "node:fs/promises";
+/** Three nodes of kubeadm: `quorate restore` against Kubernetes' documented steps as a script, and a backup. */
+import { appendFile, copyFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { installClients } from "../../scripts/test-clients.mjs";
 import { createKubeadmLab, isApiReady } from "../../test/lab/by-kubeadm.js";
@@ -8,7 +8,7 @@ import { project } from "../../test/lab/folders.js";
 import type { Lab } from "../../test/lab/lab.js";
 import { Operator, said } from "../../test/lab/operator.js";
 import type { Case } from "../cases.js";
-import { takeTurns, type Figure } from "../measure.js";
+import { repeat, takeTurns, type Figure } from "../measure.js";
 
 const timeout = 900_000;
 
@@ -40,15 +40,21 @@ async function saveSnapshot(lab: Lab, { etcd, folder }: Operator): Promise<strin
   return file;
 }
 
-async function measureIn(lab: Lab, runs: number): Promise<Figure[]> {
+const adopt = (lab: Lab, operator: Operator): Promise<Ended> =>
+  operator.quorate(["adopt", ...lab.hosts.map(({ address }) => `root@${address}`), "--yes"], runOptions(operator));
+
+const runOptions = ({ etcd }: Operator): { timeout: number; env: Record<string, string> } => ({
+  timeout,
+  env: { PATH: `${etcd}:${process.env["PATH"] ?? ""}` },
+});
+
+async function measureRestore(lab: Lab, runs: number): Promise<Figure[]> {
   const operator = await Operator.of(lab);
   await rm(operator.file);
-  const env = { PATH: `${operator.etcd}:${process.env["PATH"] ?? ""}` };
-  const quorate = (...args: string[]): Promise<Ended> => operator.quorate([...args, "--yes"], { timeout, env });
-  const adopt = (): Promise<Ended> => quorate("adopt", ...lab.hosts.map(({ address }) => `root@${address}`));
+  const quorate = (...args: string[]): Promise<Ended> => operator.quorate([...args, "--yes"], runOptions(operator));
   for (const { root } of lab.hosts) await copyFile(join(operator.etcd, "etcdutl"), join(root, "usr/local/bin/etcdutl"));
   const snapshot = await saveSnapshot(lab, operator);
-  succeeded(await adopt());
+  succeeded(await adopt(lab, operator));
   const script = ["bash", join(project, "bench", "anchors", "kubeadm-restore.sh"), lab.env["QUORATE_SSH_CONFIG"] ?? ""];
   const nodes = lab.hosts.map(({ name, address }) => `${name}=${address}`);
   const compared = await takeTurns(
@@ -66,6 +72,39 @@ async function measureIn(lab: Lab, runs: number): Promise<Figure[]> {
   return [{ name: "kubeadm-restore", kind: "ratio", limit: 1, ...compared, what }];
 }
 
+async function measureFiles(lab: Lab, runs: number): Promise<Figure[]> {
+  const operator = await Operator.of(lab);
+  await rm(operator.file);
+  succeeded(await adopt(lab, operator));
+  await writeFile(join(operator.folder, "passphrase"), "only for the bench\n", { mode: 0o600 });
+  const backup = "backup: { to: [saved], encrypt: { passphrase-file: passphrase }, control-plane: true }\n";
+  await appendFile(operator.file, backup);
+  async function figureOf(name: string, words: readonly string[]): Promise<Figure> {
+    const ours = await repeat(runs, async () => {
+      await rm(join(operator.folder, "files"), { recursive: true, force: true });
+      return succeeded(await operator.quorate([...words], runOptions(operator))).took;
+    });
+    const what = `\`quorate ${words.join(" ")}\` for three nodes of kubeadm, whole process`;
+    return { name, kind: "time", limit: Infinity, ours, anchor: [], what };
+  }
+  return [
+    await figureOf("control-plane-backup", ["backup"]),
+    await figureOf("control-plane-files", ["backup", "control-plane", "--out", "files"]),
+  ];
+}
+
+export const controlPlane: Case = {
+  name: "control-plane",
+  title: "a backup with the files of kubeadm's control plane",
+  needsLab: true,
+  provide: installClients,
+  runs: 3,
+  async measure(runs) {
+    const lab = await createKubeadmLab();
+    return measureFiles(lab, runs).finally(() => lab.destroy());
+  },
+};
+
 export const kubeadm: Case = {
   name: "kubeadm",
   title: "a restore of three nodes of kubeadm",
@@ -74,6 +113,6 @@ export const kubeadm: Case = {
   runs: 3,
   async measure(runs) {
     const lab = await createKubeadmLab();
-    return measureIn(lab, runs).finally(() => lab.destroy());
+    return measureRestore(lab, runs).finally(() => lab.destroy());
   },
 };

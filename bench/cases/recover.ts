@@ -10,7 +10,7 @@ import type { Case } from "../cases.js";
 import { flushDiskOf, keepFolder, removeKeptFolder, resetFolder } from "../kept-folder.js";
 import { fillLikeKubernetes, keyCounts } from "../kubernetes-keys.js";
 import { LocalCluster, version } from "../local-cluster.js";
-import { takeTurns, type Figure } from "../measure.js";
+import { repeat, takeTurns, type Figure } from "../measure.js";
 import { untilFirstWrite } from "../outage.js";
 import { openClient } from "../../test/etcd-client/client.js";
 
@@ -70,8 +70,7 @@ async function recoveries({ local, bare }: Filled, runs: number, count: number):
     ...structuredClone(joins),
     what: "cluster of one → three voters ÷ two learners that etcd adds, fills and promotes as soon as it can",
   };
-  const times: number[] = [];
-  while (times.length < runs) times.push(await afterLoss(local, untilWrite, crashWhileBusy));
+  const times = await repeat(runs, () => afterLoss(local, untilWrite, crashWhileBusy));
   const what = "the same for a survivor that crashed during writes, so that its WAL is replayed ÷ the same baseline";
   return [
     idle,

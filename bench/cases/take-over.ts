@@ -10,7 +10,7 @@ import { etcdImage } from "../../test/lab/images.js";
 import { Operator, said } from "../../test/lab/operator.js";
 import type { Case } from "../cases.js";
 import { version } from "../local-cluster.js";
-import type { Figure } from "../measure.js";
+import { repeat, type Figure } from "../measure.js";
 import { operatorOf, up, withLab } from "./hosts.js";
 
 function tookOf(ended: Ended): number {
@@ -19,8 +19,7 @@ function tookOf(ended: Ended): number {
 }
 
 async function timesOf(command: string, runs: number, time: () => Promise<number>): Promise<Figure> {
-  const ours: number[] = [];
-  while (ours.length < runs) ours.push(await time());
+  const ours = await repeat(runs, time);
   const what = `\`quorate ${command}\` for three members, whole process`;
   return { name: command.replace(" ", "-"), kind: "time", limit: Infinity, ours, anchor: [], what };
 }

@@ -7,6 +7,7 @@ import type { Case } from "../cases.js";
 import { fill } from "../fill.js";
 import { cache, LocalCluster, version } from "../local-cluster.js";
 import { main } from "../measured-build.js";
+import { repeat } from "../measure.js";
 
 export const upgradeCheck: Case = {
   name: "upgrade-check",
@@ -20,8 +21,7 @@ export const upgradeCheck: Case = {
       await fill(cluster.clientUrls[0] ?? "", await cluster.identity());
       const text = readFileSync(cluster.file, "utf8");
       writeFileSync(cluster.file, text.replace(etcdFolder(version), etcdFolder("3.6.16")));
-      const ours: number[] = [];
-      while (ours.length < runs) ours.push(await timeOf(cluster));
+      const ours = await repeat(runs, () => timeOf(cluster));
       const what = "`quorate upgrade --check` on three members with 494 MB each, whole process";
       return [{ name: "upgrade-check", kind: "time", limit: 60_000, ours, anchor: [], what }];
     } finally {
