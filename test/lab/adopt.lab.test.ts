@@ -93,6 +93,14 @@ describe(clusters.tutorial, () => {
     expect(await inUnits()).toEqual(units);
   });
 
+  test("gets its lost records back from the hosts before its first change", async () => {
+    await rm(join(operator.folder, ".quorate"), { recursive: true });
+    for (const words of [["state", "rebuild", "--yes"], ["health"], ["plan"]]) {
+      const ended = await operator.quorate(words);
+      expect(ended.code, said(ended)).toBe(0);
+    }
+  });
+
   test("is not adopted again into an existing cluster file", async () => {
     const ended = await operator.quorate(["adopt", "10.64.3.7", "--yes"]);
     expect(ended.code).toBe(1);

@@ -36,7 +36,9 @@ export interface Rebuilt {
   readonly runs: readonly string[];
 }
 
-type Found = { readonly member: MemberSpec; readonly clusterId: string };
+type Found = { readonly member: MemberSpec; readonly clusterId: string; readonly isAdopted: boolean };
+
+type MemberSet = { readonly name: string; readonly files: SetFiles };
 
 export interface RebuildRecordsOptions {
   /** Is asked before a member's key is copied from its host to this machine. It throws unless the operator agrees. */
@@ -62,15 +64,17 @@ export async function rebuildRecords(spec: Spec, world: World): Promise<Rebuilt>
   );
   const found = spec.members.flatMap((member): Found[] => {
     const host = hosts[member.name];
-    const clusterId = host?.reach === "reachable" ? clusterIdOn(host) : undefined;
-    return clusterId === undefined ? [] : [{ member, clusterId }];
+    if (host?.reach !== "reachable") return [];
+    const clusterId = clusterIdOn(host);
+    const isAdopted = readMarker(host.marker)?.adopted !== undefined;
+    return clusterId === undefined ? [] : [{ member, clusterId, isAdopted }];
   });
   const saidIds = found.map(({ member, clusterId: id }) => [member.name, id] as const);
   const clusterId = theOneOf(spec, "cluster", saidIds);
   const sets =
     spec.tls === undefined || platformKeeps(spec, "certificates")
       ? []
-      : await Promise.all(found.map(({ member }) => setOf(spec, world, member)));
+      : (await Promise.all(found.map((one) => setOf(spec, world, one)))).filter((set) => set !== undefined);
   if (sets.length > 0) {
     const saidCas = sets.map(({ name, files }) => [name, files["ca.pem"] ?? ""] as const);
     theOneOf(spec, "CA", saidCas);
@@ -126,10 +130,12 @@ function theOneOf(spec: Spec, what: string, said: readonly (readonly [member: st
   });
 }
 
-async function setOf(spec: Spec, world: World, member: MemberSpec): Promise<{ name: string; files: SetFiles }> {
+/** @returns undefined for an adopted member before its first change; the cluster file names its CA and login */
+async function setOf(spec: Spec, world: World, { member, isAdopted }: Found): Promise<MemberSet | undefined> {
   const memberFiles = memberFilesOf(spec.tls);
   const paths = memberFiles.map((name) => join(trustPaths(spec, member).live, name));
   const texts = await readFiles(world, member, paths);
+  if (isAdopted && texts.every((text) => text === "")) return undefined;
   const missing = memberFiles.findIndex((_name, index) => texts[index] === "");
   if (missing >= 0)
     throw new QuorateError("E_STATE_HOSTS", `${member.name} has no ${memberFiles[missing]} of ${spec.name}`, {
