@@ -97,7 +97,7 @@ async function placeRecords(
   if (there.includes("members"))
     throw new QuorateError("E_STATE_EXISTS", `members of this machine keep their data in ${stateDir}`, {
       where: stateDir,
-      next: "import into another directory, or destroy that cluster first",
+      next: `import into another directory; or, once that cluster is destroyed, move the old data that stays in ${join(stateDir, "members")} away`,
     });
   if (isThere && !replace && !isUpdate(bundle, spec))
     throw new QuorateError("E_STATE_EXISTS", `there are records of ${bundle.cluster} in ${stateDir} already`, {
