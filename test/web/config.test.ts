@@ -57,7 +57,7 @@ it("does not take a command with its arguments for the name of a program", async
 });
 
 it("has every field in the example of its guide", async () => {
-  const guide = readFileSync(new URL("../../docs/guides/serve.md", import.meta.url), "utf8");
+  const guide = readFileSync(new URL("../../docs/serve.md", import.meta.url), "utf8");
   const example = await read(/```yaml\n([^`]*)/.exec(guide)![1]!);
   expect(Object.keys(example)).toEqual(Object.keys(configSchema.shape));
 });

@@ -139,10 +139,10 @@ it.each([
   const views = [
     ["clusters/trial/plan", "snapshot-count=40000", "ファイルと差異あり"],
     ["clusters", "3 of 3 voters", "3 台中 3 台"],
-    ["audit", "POST /api/clusters/trial/apply", "E_FORBIDDEN"],
+    ["audit", /operator\s+Apply: trial\s+✓ done Show the run/, /viewer\s+適用: trial\s+✕ 拒否 E_FORBIDDEN/],
     ["clusters/trial/overview", "leader · 1 vote", "リーダー · 1 票"],
     ["clusters/trial/members/etcd-1", /Free disk space\s+\d/, /ディスク空き容量\s+\d/],
-    ["clusters/trial/backups", "✓ restore-tested", "✓ 検証済み"],
+    ["clusters/trial/backups", "✓ restore-tested", "✓ テストリストア済み"],
     ["clusters/trial/drills", "✓ passed", "✓ 合格"],
     ["clusters/trial/certificates", "✓ valid", "✓ 有効"],
     ["clusters/trial/advice", "Source:", "出典:"],

@@ -9,3 +9,11 @@ it("has the same values in both languages", () => {
   const places = (text: string): string => (text.match(/\{\d\}/g) ?? []).toSorted().join();
   expect(Object.entries(japanese).filter(([english, text]) => places(english) !== places(text))).toEqual([]);
 });
+
+it.each([
+  ["テストリストア", /検証|リストアテスト/],
+  ["保存先", /保管先/],
+  ["計画", /プラン/],
+])("has no other term for %s", (_, others) =>
+  expect(Object.values(japanese).filter((text) => others.test(text))).toEqual([]),
+);

@@ -47,6 +47,8 @@ export interface ApplyOptions<C extends Connection = Spec, W extends RunWorld = 
   readonly command: string;
   /** Text of the cluster file that is applied; without it, `undo` cannot return to this run. */
   readonly file?: string;
+  /** For the journal: the writes that the run gives up, as a phrase. */
+  readonly loses?: string | undefined;
   readonly listen?: Listener;
   /** Aborting ends the run after the current stage; a later run can continue from there. */
   readonly signal?: AbortSignal;
@@ -123,9 +125,17 @@ export async function apply(options: AnyRun): Promise<Report> {
     const again = await options.replan(observation);
     if (refused(again) || !equal(again.stages, plan.stages))
       throw new QuorateError("E_CHANGED", "hosts or members have changed since the plan was made");
-    const { command, file } = options;
+    const { command, file, loses } = options;
     const { operator, machine } = holder;
-    emit({ type: "run-started", command, operator, machine, plan, file: file && withoutPingUrl(file) });
+    emit({
+      type: "run-started",
+      command,
+      operator,
+      machine,
+      plan,
+      file: file && withoutPingUrl(file),
+      ...(loses && { loses }),
+    });
     const formed = await keeper.recordStart?.(observation);
     await journal.synced();
     acting = true;

@@ -24,6 +24,8 @@ export type RunEvent = { readonly at: string; readonly run: string } & (
       readonly plan: Plan;
       /** Text of the cluster file that the run applies; `undo` returns to it. */
       readonly file?: string;
+      /** The writes that a repair gives up, as a phrase. */
+      readonly loses?: string | undefined;
     }
   | {
       /** Begins a run of `quorate serve` that has no plan, such as a backup. */

@@ -45,7 +45,7 @@ export function restOfRepair(spec: Connection, plan: Plan, stage: number): RestO
   // A host that was away still records the restore as unfinished, and other commands refuse once it is back.
   const isAnyAway = spec.members.some(({ name }) => plan.before.members[name]?.reachable !== "yes");
   if (stage < plan.stages.length) return continuation(spec);
-  const ifGone = onlyIf("a host is gone for good", byHand`see docs/guides/members.md#replace-a-host`);
+  const ifGone = onlyIf("a host is gone for good", byHand`see docs/members.md#replace-a-host`);
   if (isAnyAway) return { data: "restored", ...adviceFor(spec, ...continuation(spec).remedies, withFile(ifGone)) };
   return { data: "restored", ...adviceFor(spec, byHand`run ${quorate(hasClusterFile(spec) ? "up" : "doctor")}`) };
 }

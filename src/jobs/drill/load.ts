@@ -6,9 +6,7 @@ import { EtcdError, type Cluster } from "../../adapters/etcd/cluster.js";
 import { prefixEnd } from "../../adapters/etcd/keys/bytes.js";
 import { clientOf } from "./clients/client.js";
 import { startWorkload, type Workload } from "./clients/workload.js";
-
-/** Drills write and delete keys only below this prefix. */
-export const drillPrefix = "quorate-drill/";
+import { drillPrefix } from "./report.js";
 
 /**
  * @param urls client URLs of the voters

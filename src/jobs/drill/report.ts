@@ -4,6 +4,9 @@ import type { Healed } from "./loss.js";
 import { promisesToClients } from "./promises.js";
 import { changeName, controlName, type Verdict } from "./verdict.js";
 
+/** Drills write and delete keys only below this prefix. */
+export const drillPrefix = "quorate-drill/";
+
 export interface DrillEvidence {
   /** Absent when the clients did not start. */
   readonly clients?: Verdict | undefined;
@@ -96,6 +99,7 @@ export const unfinishedReport = (subject: Subject): DrillReport => ({
   ...reportOf(subject, { inflicted: false, troubles: [], doubts: [] }),
   findings: finding("unfinished", [
     `the drill has not ended: it still runs, or its process was killed; check that ${subject.member} serves`,
+    `its keys below ${drillPrefix} stay until the next drill deletes them`,
   ]),
 });
 

@@ -27,6 +27,9 @@ export const incidentShape = z.object({
     z.object({ at: number, kind: entryKind, reason: z.object({ id: text, text }), run: z.optional(text) }),
   ),
   left: z.optional(text),
+  signs: z.optional(z.array(z.object({ id: text, at: number, text }))),
+  causes: z.optional(z.array(z.object({ ...causeShape.shape, members: z.readonly(z.array(text)) }))),
+  losses: z.optional(z.array(z.object({ run: text, text }))),
 });
 
 /** Stored before its run starts. */

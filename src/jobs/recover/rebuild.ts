@@ -1,5 +1,6 @@
 import { losesWrites } from "../../engine/copies/judge-copies.js";
 import type { HashComparison } from "../../engine/observe/hashes.js";
+import { mayBeInSetAside } from "../../engine/recovery/loss-phrase.js";
 import type { HostSite } from "../../world/upkeep-world.js";
 import type { Context } from "../connect/context.js";
 import { carryOut, prepare } from "../run/change.js";
@@ -52,5 +53,6 @@ export async function prepareRebuild(context: Context, site: HostSite, options: 
   const question = needsName
     ? `This may lose writes of ${spec.name}.`
     : `Remove ${member} from ${spec.name} and add it again, empty?`;
-  return prepare(context, { spec, world, planning, question, needsName }, options, planned);
+  const loses = needsName ? mayBeInSetAside : undefined;
+  return prepare(context, { spec, world, planning, question, needsName, loses }, options, planned);
 }

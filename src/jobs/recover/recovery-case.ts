@@ -8,6 +8,7 @@ import { quotaOf } from "../../engine/observe/database.js";
 import { isEmpty } from "../../engine/plan/plan.js";
 import { keptOnDisk } from "../../engine/plan/rules/move-foreign-data.js";
 import { mayLoseWrites, type Diagnosis } from "../../engine/recovery/diagnosis.js";
+import { lossOfRecovery } from "../../engine/recovery/loss-phrase.js";
 import type { HostSite } from "../../world/upkeep-world.js";
 import type { Context } from "../connect/context.js";
 import { prepare } from "../run/change.js";
@@ -45,7 +46,8 @@ export function prepareCase(
   const { name } = site.spec;
   const needsName = mayLoseWrites(recovery.diagnosis);
   const question = needsName ? `This may lose writes of ${name}.` : `Repair ${name}?`;
-  return prepare(context, { ...site, planning: recovery.planning, question, needsName }, options, recovery);
+  const loses = needsName ? lossOfRecovery(recovery.diagnosis) : undefined;
+  return prepare(context, { ...site, planning: recovery.planning, question, needsName, loses }, options, recovery);
 }
 
 /** With sound members, there may still be API servers to start. */

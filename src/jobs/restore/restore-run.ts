@@ -4,6 +4,7 @@ import type { Spec } from "../../cluster-file/spec.js";
 import { wasFound } from "../../cluster-file/target.js";
 import { continuation, ofThrown } from "../../engine/apply/rest-of-repair.js";
 import { describeLoss } from "../../engine/copies/reverting.js";
+import { lossOfRestore } from "../../engine/recovery/loss-phrase.js";
 import type { PreparedRestore } from "../../engine/plan/restoration.js";
 import { recordRestored } from "../../world/cluster-id.js";
 import type { HostSite } from "../../world/upkeep-world.js";
@@ -85,6 +86,7 @@ export async function planRestore(
     planning,
     closer,
     question: questionOf(spec, chosen),
+    loses: chosen && lossOfRestore(chosen),
     async apply(applying) {
       if (chosen !== undefined) await demandSameDefinitions(first, world, chosen);
       return applyPlan({ ...applying, planUndo: () => planUndo(spec, world) });

@@ -38,6 +38,8 @@ export interface Change {
   /** The text for `confirm`. */
   readonly question: string;
   readonly needsName?: boolean;
+  /** The writes that the change gives up, as a phrase. */
+  readonly loses?: string | undefined;
   /** A new text of the cluster file. It is written once the caller agrees. */
   readonly rewrite?: string;
   /** Adds to the survey what only this plan needs. */
@@ -75,7 +77,7 @@ export async function prepare(
   options: Options,
   planned?: Planned,
 ): Promise<Prepared> {
-  const { spec, planning, closer, rewrite, needsName = false, apply = applyPlan } = change;
+  const { spec, planning, closer, rewrite, loses, needsName = false, apply = applyPlan } = change;
   const found = planned ?? (await inSurvey(options, spec, () => settledPlan(spec, change.world, planning, closer)));
   const { surveyed: survey } = found;
   const { plan: secured, world } = await secureReleases(found, change.world, progressOf(options));
@@ -106,7 +108,7 @@ export async function prepare(
       }
       file ??= written;
     },
-    run: (run) => apply({ ...planning, ...run, spec, world, survey, plan, file, steal: stealsLock }),
+    run: (run) => apply({ ...planning, ...run, spec, world, survey, plan, file, loses, steal: stealsLock }),
   });
 }
 

@@ -15,6 +15,12 @@ export interface Incident {
   readonly member?: string | undefined;
   /** Its first cause, which stays while the repair changes the symptoms. */
   readonly cause?: IncidentCause | undefined;
+  /** The other causes that were found while it lasted, oldest first. */
+  readonly otherCauses?: readonly IncidentCause[] | undefined;
+  /** Each thing that has failed, from the time when it was first seen; oldest first. */
+  readonly signs?: readonly IncidentSign[] | undefined;
+  /** The writes that its repairs have given up, as phrases. */
+  readonly losses?: readonly { readonly run: string; readonly text: string }[] | undefined;
   /** Oldest first. The first is "noticed". */
   readonly entries: readonly IncidentEntry[];
   /** What a person still has to do, with commands between backticks; absent when nothing is left. */
@@ -22,6 +28,14 @@ export interface Incident {
 }
 
 export type IncidentCause = Pick<Finding, "id" | "what" | "certainty" | "evidence" | "next" | "test">;
+
+export interface IncidentSign {
+  /** Such as "silent m1", "outage" or "alarm NOSPACE". */
+  readonly id: string;
+  readonly at: number;
+  /** A clause. */
+  readonly text: string;
+}
 
 export interface IncidentEntry {
   readonly at: number;

@@ -1,20 +1,16 @@
 /** Puts the state of a cluster together. Stale observations are left out, so that they are unknown and not wrong. */
 import { mostSevereFirst } from "../../engine/diagnosis/advice/advise.js";
-import { connectionFlags, type Connection } from "../../cluster-file/connection.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { renews } from "../../cluster-file/maintenance.js";
-import { platformKeeps } from "../../platforms/of-cluster.js";
+import { connectionFlags } from "../../cluster-file/connection.js";
 import { fileWords } from "./cluster-files.js";
 import { driftOf } from "./drift.js";
 import { figuresOf } from "./figures.js";
 import { incidentViews } from "./heal/incidents.js";
 import { withSpeed } from "../../jobs/watch/metrics.js";
-import { withoutLogins } from "./problems.js";
 import { unavailableIn } from "./runs/unavailable.js";
 import { schedulesOf } from "./schedule/due.js";
+import { connectionSettingsOf, settingsOf } from "./setting-rows.js";
 import type { ClusterState, MemberState } from "./state.js";
 import type { Watched } from "./watched.js";
-import { isLocalCluster } from "../../cluster-file/local-cluster.js";
 import { advisedCommand, type Invocation } from "../../base/errors/advised-command.js";
 
 export function stateOf(watched: Watched): ClusterState {
@@ -80,42 +76,3 @@ function flagsOf(present: Invocation, verb: string): string {
   const command = advisedCommand(present, [verb]);
   return connectionFlags({ words: command.slice(command.indexOf(verb) + 1) });
 }
-
-/** Only chosen fields, since others may hold secrets. */
-function settingsOf(spec: Spec): ClusterState["settings"] {
-  const { platform, members, etcd, tls, service, maintenance, stateDir } = spec;
-  return settingRows({
-    "etcd.version": etcd.version,
-    ...Object.fromEntries(Object.entries(etcd.settings).map(([name, value]) => [`etcd.settings.${name}`, value])),
-    ...(platformKeeps(spec, "settings")
-      ? { hosts: platform }
-      : {
-          hosts: isLocalCluster({ members }) ? "local" : "ssh",
-          tls: tls === undefined ? "off" : "on",
-          "tls.algorithm": tls?.algorithm,
-          "service.user": service.user,
-        }),
-    "maintenance.window": maintenance?.window,
-    "maintenance.zone": maintenance?.zone,
-    "maintenance.renew": platformKeeps(spec, "certificates") ? undefined : renews(spec) || maintenance?.renew,
-    "heal.mode": spec.heal?.mode,
-    state: stateDir,
-  });
-}
-
-const connectionSettingsOf = (connection: Connection | undefined): ClusterState["settings"] =>
-  settingRows({
-    endpoints: connection?.members.map(({ client }) => client.url).join(", ") || undefined,
-    kube: connection?.sought?.kube,
-    container: connection?.sought?.container?.join(", "),
-    cacert: connection?.login?.ca,
-    cert: connection?.login?.cert,
-    user: connection?.login?.user?.name,
-    "heal.mode": connection?.heal?.mode,
-    state: connection?.records,
-  });
-
-const settingRows = (values: Readonly<Record<string, string | boolean | undefined>>): ClusterState["settings"] =>
-  Object.entries(values).flatMap(([name, value]) =>
-    value === undefined ? [] : [{ name, value: withoutLogins(String(value)) }],
-  );

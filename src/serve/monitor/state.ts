@@ -3,7 +3,7 @@
  * it. Times are milliseconds since the epoch. A field that is absent is unknown, unless its comment says otherwise.
  * Texts may come from hosts, and must be escaped where they are shown.
  */
-import type { DrilledMember, DrillPromise } from "../../adapters/records/drill-report.js";
+import type { DrilledMember, DrillPromise, DrillReport } from "../../adapters/records/drill-report.js";
 import type { Diagnosis } from "../../engine/diagnosis/diagnosis.js";
 import type { Finding } from "../../engine/diagnosis/finding.js";
 import type { DiskState } from "../../engine/observe/member-disk.js";
@@ -157,7 +157,14 @@ export interface BackupsState {
   /** The newest backups, newest first. */
   readonly list: readonly BackupRow[];
   readonly timelines?: readonly LocationTimeline[] | undefined;
-  readonly vaults: readonly { readonly name: string; readonly error?: string | undefined }[];
+  readonly vaults: readonly VaultState[];
+}
+
+export interface VaultState {
+  readonly name: string;
+  readonly error?: string | undefined;
+  /** The error is about a backup there. The location itself can be read. */
+  readonly isDamage?: true | undefined;
 }
 
 export interface BackupRow {
@@ -194,11 +201,31 @@ export interface DrillState {
   readonly unfinished?: boolean | undefined;
   /** Lines of plain text. */
   readonly report: readonly string[];
+  /** The same as values, for a page that words them itself. */
+  readonly measured?: DrillMeasures | undefined;
   readonly promises?: readonly DrillPromise[] | undefined;
   readonly members?: readonly DrilledMember[] | undefined;
   /** Only of the newest ones. */
   readonly charts?: DrillCharts | undefined;
 }
+
+export type DrillMeasures = Pick<
+  DrillReport,
+  | "version"
+  | "longestStallMs"
+  | "controlStallMs"
+  | "fullStrengthMs"
+  | "writes"
+  | "lost"
+  | "reads"
+  | "watchEvents"
+  | "retried"
+  | "failed"
+  | "findings"
+  | "notes"
+  | "advice"
+  | "spare"
+>;
 
 /** A backup includes its proof and retention. */
 export type Job = "backup" | "proof" | "copy" | "drill" | "renewal" | "rehearsal";

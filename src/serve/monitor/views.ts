@@ -99,6 +99,8 @@ export interface RunRow {
   /** Steps that are done. */
   readonly steps: number;
   readonly milliseconds?: number | undefined;
+  /** Only for a repair: the writes that it gives up, as a phrase. */
+  readonly loses?: string | undefined;
 }
 
 export interface RunView extends RunRow {

@@ -44,4 +44,9 @@ export async function signIn(token: string): Promise<Refusal | undefined> {
   return refusal;
 }
 
-export const signOut = (): Promise<void> => call("sign-out", {}).then(() => store("session", undefined));
+/** Only the server can end a session, so it is kept for another attempt. @returns whether it has ended */
+export async function signOut(): Promise<boolean> {
+  const { refusal } = await call("sign-out", {});
+  if (refusal === undefined) store("session", undefined);
+  return !isSignedIn();
+}

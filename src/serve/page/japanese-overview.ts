@@ -13,7 +13,7 @@ export const overviewWords = {
   "No recent fsync was measured.": "直近の fsync の計測値がありません。",
   "No backups are scheduled.": "定期バックアップは未設定です。",
   "Interval: {0}": "間隔: {0}",
-  "A backup location cannot be read.": "読み取れない保管先があります。",
+  "A backup location cannot be read.": "読み取れない保存先があります。",
   "More charts": "その他のグラフ",
 
   "Not possible now": "現在実行できない操作",

@@ -1,7 +1,6 @@
 /** The texts of the backups' timeline and rows, in English and Japanese. */
 export const timelineWords = {
   "What each location can restore": "保存先ごとのリストア可能な時点",
-  "Time range": "表示範囲",
   All: "すべて",
   copy: "コピー",
   "Next backup": "次のバックアップ",
@@ -41,6 +40,6 @@ export const timelineWords = {
   "retention does not apply": "保持ルールの対象外",
   "How to restore": "リストア方法",
   "This replaces all data of the cluster. It shows its plan, and asks first.":
-    "クラスターの全データを置き換えます。実行前にプランを表示して確認します。",
+    "クラスターの全データを置き換えます。実行前に計画を表示して確認します。",
   "It needs access to the members' hosts or containers.": "メンバーのホストまたはコンテナーへのアクセスが必要です。",
 } as const;

@@ -18,7 +18,7 @@ export const japanese = {
   Token: "トークン",
   "The token is wrong, used up or too old.": "トークンが正しくないか、使用済みまたは期限切れです。",
   "Each user has a token file. quorate serve prints their directory when it starts.":
-    "トークンはユーザーごとのファイルにあります。保存先は quorate serve の起動時に表示されます。",
+    "トークンはユーザーごとのファイルにあります。そのディレクトリは quorate serve の起動時に表示されます。",
   operator: "オペレーター",
   viewer: "閲覧者",
   Language: "言語",
@@ -33,7 +33,13 @@ export const japanese = {
   "quorate serve did not answer.": "quorate serve から応答がありません。",
   "A run may have started all the same; see the list of runs.":
     "実行が始まっている可能性があります。実行履歴を確認してください。",
+  "You are still signed in, since quorate serve did not confirm. Try again.":
+    "quorate serve で確認できなかったため、サインアウトしていません。もう一度お試しください。",
+  "Causes, steps and the server's messages are in English.":
+    "原因、対処の手順、サーバーのメッセージは英語で表示されます。",
+  "Try again": "再試行",
   Filter: "絞り込み",
+  "No cluster has “{0}” in its name.": "名前に「{0}」を含むクラスターはありません。",
   "{0} more; use the filter.": "ほかに {0} 件あります。絞り込んでください。",
 
   // Headings
@@ -85,7 +91,7 @@ export const japanese = {
   Leader: "リーダー",
   Version: "バージョン",
   Drift: "ドリフト",
-  "Restore-tested backup": "検証済みバックアップ",
+  "Restore-tested backup": "テストリストア済みのバックアップ",
   "Last drill": "直近の障害訓練",
   "Next certificate expiry": "直近の証明書期限",
   "Data hashes": "データのハッシュ",
@@ -120,9 +126,9 @@ export const japanese = {
   Duration: "所要時間",
   "Stages done": "完了したステージ",
   Size: "サイズ",
-  "Test restore": "リストアテスト",
+  "Test restore": "テストリストア",
   RTO: "RTO",
-  "Backup locations": "保管先",
+  "Backup locations": "保存先",
   Use: "用途",
   Expires: "有効期限",
   Subject: "サブジェクト",
@@ -133,6 +139,7 @@ export const japanese = {
   Due: "次回",
   Error: "エラー",
   Call: "呼び出し",
+  "Gives up": "失われるデータ",
 
   // States
   healthy: "正常",
@@ -163,7 +170,9 @@ export const japanese = {
   interrupted: "中断",
   unfinished: "未完了",
   overdue: "期限超過",
-  proven: "検証済み",
+  damaged: "破損",
+  "not applied": "未適用",
+  proven: "テストリストア済み",
   held: "合格",
   violated: "不合格",
   inconclusive: "判定不能",
@@ -206,7 +215,7 @@ export const japanese = {
   Newest: "最新",
   Older: "さらに過去",
   backup: "バックアップ",
-  proof: "検証",
+  proof: "テストリストア",
   retention: "世代管理",
   drill: "障害訓練",
   renewal: "証明書の更新",
@@ -216,6 +225,22 @@ export const japanese = {
   data: "データ",
   access: "アクセス権",
   leadership: "リーダー交代",
+
+  // The audit trail
+  Actions: "操作の記録",
+  Action: "操作",
+  Read: "閲覧",
+  "Read logs and sizes": "ログとサイズの取得",
+  "not signed in": "未サインイン",
+  requested: "要求済み",
+
+  // Uses of certificates
+  ca: "CA",
+  "{0} server": "{0} のサーバー用",
+  "{0} peer": "{0} のピア用",
+  "peer probe": "ピアポートの確認用",
+  "client {0}": "クライアント {0}",
+  "client {0} (replaced)": "クライアント {0} (置き換え済み)",
 
   // Kinds of alerts
   "cluster-down": "クラスター停止",
@@ -238,7 +263,7 @@ export const japanese = {
   "file-invalid": "クラスターファイルのエラー",
   "not-observed": "状態を取得できません",
   "backup-overdue": "バックアップの期限超過",
-  "backup-damaged": "バックアップまたは保管先の異常",
+  "backup-damaged": "バックアップまたは保存先の異常",
   "archive-stopped": "アーカイブの停止",
   "drill-violated": "障害訓練で不合格",
   "schedule-failed": "定期実行の失敗",
@@ -301,6 +326,8 @@ export const japanese = {
   "since {0}": "{0} から",
   "{0} due": "{0} 件",
   "The cluster file does not name this member.": "このメンバーはクラスターファイルにありません。",
+  "A certificate must be renewed.": "更新が必要な証明書があります。",
+  "These are the values of the file. Not all of it is applied:": "ファイルの値です。未適用の変更があります:",
   "The last backup is too old.": "直近のバックアップが古すぎます。",
   "The trail was altered or cut at line {0}.": "監査ログの {0} 行目に改変または欠落があります。",
 } as const;

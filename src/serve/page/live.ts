@@ -7,6 +7,8 @@ import { setServerTime } from "./format.js";
 export interface Live extends Partial<Update> {
   /** The connection is lost, so the values are as old as `now`. */
   readonly lost?: boolean;
+  /** The tab is or was hidden, and no event has come since. The old values stay, so that an open dialog does. */
+  readonly isAsleep?: boolean;
 }
 
 /** The server sends an event every five seconds at least. */
@@ -19,10 +21,12 @@ export function useLive(path: string | undefined): Live {
   // A browser has six connections per server, which hidden tabs must not use up.
   const { hidden } = document;
   useEffect(() => {
-    if (path === undefined || hidden) return setLive({});
+    if (path === undefined) return setLive({});
+    if (hidden) return setLive((old) => ({ ...old, isAsleep: true }));
     const { signal, abort } = abortable();
     const merge = (news: Live): void => {
-      if (!signal.aborted) setLive((old) => ({ ...(old.path === path ? old : { user: old.user }), ...news, path }));
+      if (!signal.aborted)
+        setLive((old) => ({ ...(old.path === path ? old : { user: old.user }), ...news, isAsleep: false, path }));
     };
     void (async () => {
       while (!signal.aborted) {

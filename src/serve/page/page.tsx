@@ -13,14 +13,14 @@ import { Audit } from "./views/audit.js";
 import { Cluster } from "./views/cluster.js";
 import { Fleet, worstFirst } from "./views/fleet.js";
 import { SignIn } from "./views/sign-in.js";
-import { t } from "./words.js";
+import { language, t } from "./words.js";
 
 export function Page({ refusal }: { refusal: Refusal | undefined }) {
   const [, id, tab, item] = currentRoute();
   const subject = [id, tab === "runs" ? item : undefined].filter((part) => part !== undefined);
   const live = useLive(isSignedIn() ? pathOf("events", ...subject) : undefined);
   const health = live.lost ? "unknown" : (live.cluster ?? worstFirst(live.fleet ?? [])[0])?.health;
-  const title = [id, health && t(health), "quorate"].filter(Boolean).join(" · ");
+  const title = [id, !live.isAsleep && health && t(health), "quorate"].filter(Boolean).join(" · ");
   useEffect(() => void (document.title = title), [title]);
   return (
     <>
@@ -31,9 +31,12 @@ export function Page({ refusal }: { refusal: Refusal | undefined }) {
           {live.now !== undefined && t("This is the state of {0}.", date(live.now))}
         </p>
       )}
-      <main tabIndex={-1} class={live.lost ? "outdated" : ""}>
+      <main tabIndex={-1} class={live.lost || live.isAsleep ? "outdated" : ""}>
         {isSignedIn() ? <View live={live} /> : <SignIn refusal={refusal} />}
       </main>
+      {language() === "ja" && (
+        <footer class="dim">{t("Causes, steps and the server's messages are in English.")}</footer>
+      )}
     </>
   );
 }

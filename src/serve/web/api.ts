@@ -5,12 +5,11 @@ import * as z from "zod/mini";
 import { asSignedIn } from "../../world/actor.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { expectedDuration, parseDuration } from "../../cluster-file/quantities.js";
+import { auditActions, runKinds } from "./audit-actions.js";
 import { bodyOf, entryOf, secretOf, type Call, type Env, type Site } from "./context.js";
 import { atLeast, sameOrigin } from "./guards.js";
-import type { RunKind } from "./protocol.js";
 import { clusterView, fleetView, updates } from "./updates.js";
 
-const actions: readonly RunKind[] = ["apply", "backup", "defragment", "drill", "rehearse", "fix"];
 const credentials = z.object({ token: z.string() });
 const consent = z.object({
   digest: z.string().check(z.regex(/^\w{1,64}$/)),
@@ -52,6 +51,7 @@ export function apiOf(site: Site): Hono<Env> {
 
   api.use(atLeast("operator"));
   api.get("/audit", async (call) => call.json(await audit.read()));
+  api.get("/audit/actions", async (call) => call.json(await auditActions(site, lineIn(call.req.query("before")))));
   api.post("/clusters/:id/examine", (call) => {
     monitor.examine?.(call.req.param("id"));
     return call.json({}, 202);
@@ -63,7 +63,7 @@ export function apiOf(site: Site): Hono<Env> {
   api.post("/clusters/:id/healing/resume", async (call) =>
     call.json((await monitor.resume?.(call.req.param("id"), await recordRequest(call))) ?? {}),
   );
-  for (const action of actions) {
+  for (const action of runKinds) {
     api.post(`/clusters/:id/${action}/plan`, async (call) =>
       call.json(await monitor.prepare(call.req.param("id"), action)),
     );
@@ -82,6 +82,15 @@ export function apiOf(site: Site): Hono<Env> {
     });
   }
   return api;
+}
+
+/** @throws QuorateError E_USAGE */
+function lineIn(before: string | undefined): number {
+  if (before === undefined) return Infinity;
+  if (/^\d+$/.test(before)) return Number(before);
+  throw new QuorateError("E_USAGE", "`before` is no line of the audit trail", {
+    next: "send the `line` of an action, or leave it out",
+  });
 }
 
 /** @throws QuorateError E_USAGE */

@@ -8,8 +8,14 @@ import type { AuditEntry, AuditView } from "./protocol.js";
 
 const entriesInView = 200;
 
+/** @param line counts from 1 */
+export type OnEntry = (entry: AuditEntry, line: number) => void;
+
 /** Read and check the whole trail. `head` is the SHA-256 of its last line; "" when it has none. */
-export async function readAudit(file: string): Promise<AuditView & { readonly lines: number; readonly head: string }> {
+export async function readAudit(
+  file: string,
+  onEntry?: OnEntry,
+): Promise<AuditView & { readonly lines: number; readonly head: string }> {
   const trail = { entries: [] as AuditEntry[], breaks: [] as number[], lines: 0, head: "" };
   for await (const line of (await ifThere(open(file)))?.readLines() ?? []) {
     trail.lines += 1;
@@ -18,6 +24,7 @@ export async function readAudit(file: string): Promise<AuditView & { readonly li
     };
     if (previous !== trail.head) trail.breaks.push(trail.lines);
     if (previous !== undefined && trail.entries.unshift(entry) > entriesInView) trail.entries.pop();
+    if (previous !== undefined) onEntry?.(entry, trail.lines);
     trail.head = sha256Of(line);
   }
   return trail;
@@ -47,7 +54,7 @@ export function openAudit(file: string) {
   return {
     /** Append and sync. @returns the new head @throws QuorateError E_AUDIT */
     record: (entry: Omit<AuditEntry, "at">): Promise<string> => inTurn(() => append(entry)),
-    read: (): Promise<AuditView> => inTurn(() => readAudit(file)),
+    read: (onEntry?: OnEntry): Promise<AuditView> => inTurn(() => readAudit(file, onEntry)),
   };
 }
 

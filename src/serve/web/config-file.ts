@@ -16,7 +16,7 @@ export function readConfigFile(cwd: string, file: string, env: Environment): Con
   const checked = checkAgainst(configSchema, () => z.toJSONSchema(configSchema, { io: "input" }), value);
   if ("file" in checked && problems.length === 0) return checked.file;
   const all = [...problems, ...("problems" in checked ? checked.problems : [])];
-  const next = "correct it; docs/guides/serve.md lists every field";
+  const next = "correct it; docs/serve.md#configuration lists every field";
   throw new QuorateErrors(
     locatedErrors(
       all.map((problem) => ({ next, ...problem })),

@@ -1,5 +1,5 @@
 /** What the server and the page exchange. Types only. Times are milliseconds since the epoch. */
-import type { ClusterState, Examination, History, RunView } from "../monitor/state.js";
+import type { ClusterState, Examination, History, RunKind, RunRow, RunView } from "../monitor/state.js";
 
 export type * from "../../render/chart-data.js";
 export type * from "../monitor/state.js";
@@ -68,6 +68,28 @@ export interface AuditEntry {
   readonly plan?: string | undefined;
   /** "ok", an error code, "requested" before a run, or "started RUN". */
   readonly result: string;
+}
+
+/** What a person has done or tried. `read` is a refused read, and `other` any other refused call. */
+export type ActionKind = RunKind | "sign-in" | "sign-out" | "examine" | "pause" | "resume" | "read" | "other";
+
+export interface AuditAction extends Pick<AuditEntry, "at" | "user" | "from" | "call"> {
+  /** Its number in the trail, from 1. */
+  readonly line: number;
+  readonly kind: ActionKind;
+  readonly cluster?: string | undefined;
+  /** requested: no answer is recorded. started: the journal of its run cannot be read. */
+  readonly outcome: RunRow["outcome"] | "refused" | "requested" | "started";
+  /** Why it was refused: an error code or an HTTP status. */
+  readonly refusal?: string | undefined;
+  readonly run?: string | undefined;
+}
+
+export interface AuditActions extends Pick<AuditView, "breaks"> {
+  /** Newest first. */
+  readonly actions: readonly AuditAction[];
+  /** There are earlier ones: ask with `before`, and the `line` of the last. */
+  readonly hasEarlier: boolean;
 }
 
 export interface AuditView {

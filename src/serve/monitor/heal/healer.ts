@@ -11,6 +11,7 @@ import { seeDoctor, withinGrace, type Decision, type Hold } from "../../../jobs/
 import type { Case } from "../../../jobs/heal/case.js";
 import { unfinishedIn } from "../../../jobs/heal/for-unfinished.js";
 import { IncidentLog } from "./incident-log.js";
+import { signsIn } from "./incident-story.js";
 import { troubleIn } from "./incidents.js";
 import { decide } from "../../../jobs/heal/policy.js";
 import { reconcile } from "./reconcile.js";
@@ -49,6 +50,8 @@ export class Healer {
   #seenAt = 0;
   /** When healing was last paused, or a run last held the lock; by the monotonic clock, as is `until`. */
   #heldAt = -Infinity;
+  /** The same without the pause. */
+  #ranAt = -Infinity;
   #setback: Setback | undefined;
   #paused: HealingPause | undefined;
   #loggedMode: HealSpec["mode"] = "off";
@@ -93,7 +96,8 @@ export class Healer {
     // Behind endpoints, a cluster with a learner that serves counts as healthy, and is not whole yet.
     const isJoining = unfinishedIn(this.memory) !== undefined && sight.members.some(({ seat }) => seat === "learner");
     const isActing = this.phase === "acting" || (isJoining && this.incidents.open !== undefined);
-    this.incidents.follow(troubleIn(api, sight, this.#returned()), afterMs, isActing);
+    const signs = isActing || this.#ranAt >= begun ? undefined : signsIn(api, sight);
+    this.incidents.follow(troubleIn(api, sight, this.#returned()), afterMs, isActing, signs);
     watched.wake("healing");
   }
 
@@ -117,8 +121,9 @@ export class Healer {
   checkHolds(): void {
     const connection = this.watched.loaded?.connection;
     this.#paused = connection && pauseOf(connection, Date.now());
-    if (this.#paused !== undefined || this.phase === "acting" || this.#lockedBy() !== undefined)
-      this.#heldAt = milliseconds();
+    const hasRun = this.phase === "acting" || this.#lockedBy() !== undefined;
+    if (hasRun) this.#ranAt = milliseconds();
+    if (hasRun || this.#paused !== undefined) this.#heldAt = milliseconds();
   }
 
   /** A run of another machine shows first by its lock. */
@@ -235,6 +240,7 @@ export class Healer {
     if (this.#ownRuns.has(row.run) || this.incidents.open?.entries.some(isOfHealing(row.run)) === true) return;
     // A short run may never be seen while it holds the lock.
     this.#heldAt = milliseconds();
+    this.#ranAt = this.#heldAt;
     this.incidents.noteRun(row);
     const unfinished = unfinishedIn(this.memory);
     if (unfinished !== undefined && row.at > unfinished.at) unfinished.isOvertaken = true;

@@ -5,11 +5,22 @@ import { adviceFor } from "../../../platforms/of-cluster.js";
 import { milliseconds } from "../../../base/time/monotonic.js";
 import { journalled } from "../runs/journalled.js";
 import { messageOf } from "../problems.js";
-import type { IncidentEntry, RunRow } from "../state.js";
+import type { IncidentEntry, IncidentSign, RunRow } from "../state.js";
 import type { Watched } from "../watched.js";
 import { runDoctor, seeDoctor } from "../../../jobs/heal/decision.js";
-import { addEntry, adviceNow, causeNow, entryLine, isNews, openIn, withIncident, type Trouble } from "./incidents.js";
+import {
+  addEntry,
+  adviceNow,
+  causeNow,
+  entryLine,
+  findingsOf,
+  isNews,
+  openIn,
+  withIncident,
+  type Trouble,
+} from "./incidents.js";
 import type { StoredIncident } from "../../../jobs/heal/stored.js";
+import { withCauses, withSigns, type Sign } from "./incident-story.js";
 
 export type Entry = Omit<IncidentEntry, "at">;
 
@@ -19,6 +30,7 @@ interface Phase {
   readonly began: number;
   /** The same time, by the monotonic clock. */
   readonly since: number;
+  readonly signs: readonly IncidentSign[];
 }
 
 export class IncidentLog {
@@ -34,20 +46,33 @@ export class IncidentLog {
     return openIn(this.all);
   }
 
-  /** An incident begins and ends when that has lasted for `afterMs`. While healing has a run, none does. */
-  follow(trouble: Trouble | undefined, afterMs: number, isActing: boolean): void {
+  /**
+   * An incident begins and ends when that has lasted for `afterMs`. While healing has a run, none does.
+   * @param signs undefined during a run, which stops members on purpose
+   */
+  follow(trouble: Trouble | undefined, afterMs: number, isActing: boolean, signs?: readonly Sign[]): void {
+    const now = Date.now();
     if (this.#phase === undefined || isActing || this.#phase.trouble?.topic !== trouble?.topic)
-      this.#phase = { trouble, began: Date.now(), since: milliseconds() };
+      this.#phase = { trouble, began: now, since: milliseconds(), signs: [] };
     const { began, since } = this.#phase;
     this.#phase = {
       trouble: trouble && { ...trouble, member: this.#phase.trouble?.member ?? trouble.member },
       began,
       since,
+      signs: withSigns(this.#phase.signs, signs?.map((sign) => ({ ...sign, at: now })) ?? []),
     };
     if (!isActing && milliseconds() - since >= afterMs) this.#settle();
     const { open } = this;
-    if (open !== undefined && open.topic === trouble?.topic)
-      open.cause = causeNow(open, this.watched.examiner.diagnosis);
+    if (open === undefined || open.topic !== trouble?.topic) return;
+    open.cause = causeNow(open, this.watched.examiner.diagnosis);
+    if (signs !== undefined) this.#extend(open, this.#phase.signs);
+  }
+
+  #extend(open: StoredIncident, signs: readonly IncidentSign[]): void {
+    const before = JSON.stringify([open.signs, open.causes]);
+    open.signs = withSigns(open.signs ?? [], signs);
+    open.causes = withCauses(open.causes ?? [], findingsOf(open, this.watched.examiner.diagnosis));
+    if (JSON.stringify([open.signs, open.causes]) !== before) this.watched.wake("save");
   }
 
   #settle(): void {
@@ -110,7 +135,7 @@ export class IncidentLog {
   }
 
   /** For a run that a person has started. One that has ended before the incident was opened is missed. */
-  noteRun({ run, at, command, operator, outcome }: RunRow): void {
+  noteRun({ run, at, command, operator, outcome, loses }: RunRow): void {
     const { open } = this;
     if (open === undefined || at < open.began) return;
     // An incident stays open for a while after its trouble has ended.
@@ -118,7 +143,11 @@ export class IncidentLog {
     if (isLater && !open.entries.some((entry) => entry.run === run)) return;
     const reason = { id: "run", text: `${operator}: ${command}` };
     const kinds: IncidentEntry["kind"][] = ["acting"];
-    if (outcome !== "running") kinds.push(outcome === "done" ? "done" : "failed");
+    // A degraded run has made its change. What remains, such as an alarm, is the incident's own trouble.
+    const hasWorked = outcome === "done" || outcome === "degraded";
+    if (outcome !== "running") kinds.push(hasWorked ? "done" : "failed");
+    if (hasWorked && loses !== undefined && open.losses?.some((loss) => loss.run === run) !== true)
+      open.losses = [...(open.losses ?? []), { run, text: loses }];
     for (const kind of kinds) {
       const entry = { at: kind === "acting" ? at : Date.now(), kind, reason, run };
       if (isNews(open, entry)) addEntry(open, entry);

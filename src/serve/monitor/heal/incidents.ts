@@ -3,10 +3,11 @@ import { tasksAfter, type Replacement } from "../../../cluster-file/replacements
 import { isOutage as isOutageFinding } from "../../../engine/diagnosis/rank.js";
 import type { ApiState } from "../../../jobs/watch/api.js";
 import { isOutage } from "../outage.js";
-import type { Diagnosis, Incident, IncidentCause, IncidentEntry } from "../state.js";
+import type { Diagnosis, Incident, IncidentEntry } from "../state.js";
 import { seeDoctor } from "../../../jobs/heal/decision.js";
 import { hasFailed, type Sight } from "../../../jobs/heal/sight.js";
 import type { StoredIncident } from "../../../jobs/heal/stored.js";
+import { otherCausesOf, sureness } from "./incident-story.js";
 
 const mostIncidents = 20;
 const mostEntries = 40;
@@ -38,9 +39,7 @@ export function withIncident(incidents: readonly StoredIncident[], trouble: Trou
   return [{ id, topic, began, member, entries: [noticed] }, ...incidents].slice(0, mostIncidents);
 }
 
-const sureness: Readonly<Record<IncidentCause["certainty"], number>> = { possible: 0, likely: 1, certain: 2 };
-
-const findingsOf = ({ topic }: StoredIncident, diagnosis: Diagnosis | undefined): Diagnosis["findings"] =>
+export const findingsOf = ({ topic }: StoredIncident, diagnosis: Diagnosis | undefined): Diagnosis["findings"] =>
   diagnosis?.findings.filter((one) => topic === "space" || isOutageFinding(one)) ?? [];
 
 /** What `quorate doctor` advises now. The advice for the first cause may have been followed, or no longer work. */
@@ -81,9 +80,21 @@ export function incidentViews(incidents: readonly StoredIncident[], replacements
     entries.some(({ kind, reason }) => kind === "done" && reason.id === "replace"),
   );
   return incidents.map((incident) => {
-    const { id, began, ended, member, cause, entries } = incident;
+    const { id, began, ended, member, cause, entries, signs, losses } = incident;
+    const otherCauses = otherCausesOf(incident);
     const edit = incident === replacing && replacements.length > 0 ? tasksAfter(replacements) : undefined;
-    return { id, began, ended, member, cause, entries: [...entries], left: incident.left ?? edit };
+    return {
+      id,
+      began,
+      ended,
+      member,
+      cause,
+      otherCauses,
+      signs,
+      losses,
+      entries: [...entries],
+      left: incident.left ?? edit,
+    };
   });
 }
 

@@ -12,7 +12,7 @@ import { dueState } from "../../../jobs/backup/schedule.js";
 import { extendTimelines, listBackups } from "../../../jobs/watch/backups.js";
 import { siteOfCluster } from "../../../platforms/of-cluster.js";
 import type { BackupWorld } from "../../../world/world.js";
-import type { AdviceState, BackupRow, BackupsState } from "../state.js";
+import type { AdviceState, BackupRow, BackupsState, VaultState } from "../state.js";
 import { signsOf, vaultSigns, type BackupSigns } from "./backup-signs.js";
 
 export interface VaultsState {
@@ -61,7 +61,10 @@ export async function observeVaults(
   const known = before.state?.list.map((row) => ({ ...row, keptFor: undefined })) ?? [];
   const isSame = JSON.stringify(backups.slice(0, 1).map(rowOf)) === JSON.stringify(known.slice(0, 1));
   const hasNews = JSON.stringify(signs) !== JSON.stringify(before.signs);
-  const vaults = to.map(({ url }) => ({ name: url, error: problems.find(({ vault }) => vault === url)?.message }));
+  const vaults = to.map(({ url }): VaultState => {
+    const problem = problems.find(({ vault }) => vault === url);
+    return { name: url, error: problem?.message, ...(problem && isOfBackup(problem) && { isDamage: true }) };
+  });
   const isQuiet = isSame && !hasNews && JSON.stringify(vaults) === JSON.stringify(before.state?.vaults);
   const retention = JSON.stringify([settings.zone, to.map(({ url }) => keepIn(settings, url))]);
   const keeps = isQuiet && retention === before.retention && Date.now() - (before.listedAt ?? 0) < listAgainMs;
@@ -77,7 +80,7 @@ export async function observeVaults(
       connection.backup === undefined
         ? []
         : adviseOnBackups({ overdue, problems }).map((draft) => inWords(draft, siteOfCluster(connection))),
-    error: problems.find(({ code }) => !code.startsWith("E_BACKUP_"))?.message,
+    error: problems.find((problem) => !isOfBackup(problem))?.message,
     state: {
       everyMs: scheduleOf(settings)?.everyMs,
       overdue: overdue.length > 0,
@@ -88,6 +91,8 @@ export async function observeVaults(
     },
   };
 }
+
+const isOfBackup = ({ code }: { readonly code: string }): boolean => code.startsWith("E_BACKUP_");
 
 type Listed = Pick<BackupsState, "list" | "timelines">;
 

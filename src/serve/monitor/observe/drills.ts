@@ -1,10 +1,11 @@
 /** The newest drills in the operator's records. */
+import type { DrillReport } from "../../../adapters/records/drill-report.js";
 import { drillName } from "../../../cluster-file/drill.js";
 import { drillCharts } from "../../../render/drill-charts.js";
 import { isUnfinished } from "../../../jobs/drill/report.js";
 import { drillLines } from "../../../render/drill-text.js";
 import type { World } from "../../../world/world.js";
-import type { DrillState } from "../state.js";
+import type { DrillMeasures, DrillState } from "../state.js";
 
 /** Enough for one `drill --all`. Each viewer gets them with every update. */
 const withCharts = 10;
@@ -17,7 +18,17 @@ export const drillsOf = async (_: unknown, { ledger }: World): Promise<DrillStat
     verdict: drill.verdict,
     ...(isUnfinished(drill) && { unfinished: true }),
     report: drillLines(drill),
+    measured: measuresOf(drill),
     promises: drill.promises,
     members: drill.members,
     charts: index < withCharts ? drill.timeline && drillCharts(drill.timeline, false) : undefined,
   }));
+
+function measuresOf(drill: DrillReport): DrillMeasures {
+  const { longestStallMs, controlStallMs, fullStrengthMs, writes, lost, reads, watchEvents, retried, failed } = drill;
+  const { version, findings, notes, advice, spare } = drill;
+  return {
+    ...{ longestStallMs, controlStallMs, fullStrengthMs, writes, lost, reads, watchEvents, retried, failed },
+    ...{ version, findings, notes, advice, spare },
+  };
+}

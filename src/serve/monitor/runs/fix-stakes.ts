@@ -1,11 +1,10 @@
 /** What a repair gives up, as its own survey has found it. The Fix dialog shows this, and consent is bound to it. Pure. */
 import type { Invocation } from "../../../base/errors/advised-command.js";
-import { count } from "../../../base/errors/count.js";
 import { losesWrites } from "../../../engine/copies/judge-copies.js";
-import { describeLoss } from "../../../engine/copies/reverting.js";
 import type { SetAside } from "../../../engine/copies/set-aside.js";
 import type { Repair } from "../../../engine/diagnosis/repair.js";
 import { mayLoseWrites, type Choice, type Diagnosed } from "../../../engine/recovery/diagnosis.js";
+import { lossOfRecovery, lossOfRestore, mayBeInSetAside } from "../../../engine/recovery/loss-phrase.js";
 import type { JobEvent } from "../../../jobs/events.js";
 import { diagnosisLines } from "../../../render/diagnosis-text.js";
 import { keysAccessOf, restoreLines } from "../../../render/restore-text.js";
@@ -39,8 +38,6 @@ export function stakesIn(event: JobEvent, repair: Repair, invocation: Invocation
   };
 }
 
-const mayBeInSetAside = "any writes that are only in the data that is moved aside";
-
 export function stakesOfRecovery(
   recovery: Diagnosed,
   repair: Pick<Repair, "kind" | "mayLoseData">,
@@ -51,15 +48,9 @@ export function stakesOfRecovery(
   const isAtStake = mayLoseWrites(diagnosis) || (repair.mayLoseData && repair.kind !== "recover");
   return {
     report: diagnosisLines(recovery, { width, style: plain }, invocation),
-    loses: isAtStake ? (choice === undefined ? mayBeInSetAside : lossOfChoice(choice)) : undefined,
+    loses: isAtStake ? lossOfRecovery(diagnosis) : undefined,
     extent: [diagnosis.case, choice && extentOfChoice(choice), ...extentOfSetAside(setAside)],
   };
-}
-
-function lossOfChoice({ survivor, loss: { keep, dropped } }: Choice): string {
-  const writes = dropped.filter((entry) => entry.writes).length;
-  const known = writes === 0 ? "" : `, among them ${count(writes, "write")} in its own log`;
-  return `any writes after entry ${keep} of ${survivor}${known}`;
 }
 
 const extentOfChoice = ({ survivor, loss, source }: Choice): unknown[] => [
@@ -79,10 +70,10 @@ const extentOfSetAside = (setAside: readonly SetAside[]): unknown[] =>
     .map(({ name, loss, revisions, logged }) => [name, loss, revisions?.join(), logged.map(({ index }) => `${index}`)]);
 
 function ofRestore({ spec, restore }: Extract<JobEvent, { type: "restore-chosen" }>): Stakes {
-  const { record, auth, isInPlace, reverting } = restore;
+  const { record, auth, reverting } = restore;
   return {
     report: restoreLines(spec, restore, width, keysAccessOf(spec, restore)),
-    loses: isInPlace === true ? undefined : (record.missing ?? describeLoss(reverting)),
+    loses: lossOfRestore(restore),
     ...(auth === "off-accepted" && { disablesAuth: true }),
     extent: [record.source, record.revision, auth, reverting?.loss],
   };

@@ -10,9 +10,11 @@ import { planView } from "./plan-view.js";
 export function runRow(run: string, events: readonly RunEvent[], running: boolean): RunRow {
   const { at, command, ...summary } = summarizeRun(run, events);
   const outcome = events.find((event) => event.type === "run-finished")?.outcome;
+  const loses = events.find((event) => event.type === "run-started")?.loses;
   return {
     ...{ ...summary, at: Date.parse(at) || 0, command: withoutLogins(command) },
     outcome: outcome ?? (running ? "running" : "unfinished"),
+    ...(typeof loses === "string" && { loses }),
   };
 }
 

@@ -72,9 +72,13 @@ export function Consent({ cluster, action, closed }: { cluster: ClusterState; ac
   const [acceptsNoAuth, setAcceptsNoAuth] = useState(false);
   const path = pathOf("clusters", cluster.id, action);
   const prepare = () => call<Prepared>(`${path}/plan`, {});
+  const observe = (): void => {
+    setAnswer({});
+    void prepare().then(setAnswer);
+  };
   useEffect(() => {
     dialog.current?.showModal();
-    void prepare().then(setAnswer);
+    observe();
   }, []);
   const start = async (event: Event): Promise<void> => {
     event.preventDefault();
@@ -103,6 +107,13 @@ export function Consent({ cluster, action, closed }: { cluster: ClusterState; ac
           </button>
         </div>
         {failureNotice(refusal)}
+        {refusal && !prepared && (
+          <p>
+            <button type="button" onClick={observe}>
+              {t("Try again")}
+            </button>
+          </p>
+        )}
         {prepared?.cause && <CauseFacts cause={prepared.cause} hidesAdvice />}
         {prepared?.report && <pre lang="en">{prepared.report.join("\n").trim()}</pre>}
         {prepared ? <Plan plan={prepared.plan} /> : !refusal && <p role="status">{t("Observing the cluster…")}</p>}

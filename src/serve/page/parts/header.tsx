@@ -1,3 +1,5 @@
+import type { JSX } from "preact";
+import { useState } from "preact/hooks";
 import type { User } from "../../web/protocol.js";
 import { signOut, store } from "../api.js";
 import { language, t } from "../words.js";
@@ -33,11 +35,19 @@ export const Header = ({ user }: { user: User | undefined }) => (
         <option value="light">{t("Light")}</option>
         <option value="dark">{t("Dark")}</option>
       </select>
-      {user && (
-        <button type="button" onClick={() => void signOut()}>
-          {t("Sign out")}
-        </button>
-      )}
+      {user && <SignOut />}
     </div>
   </header>
 );
+
+function SignOut(): JSX.Element {
+  const [hasFailed, setHasFailed] = useState(false);
+  return (
+    <>
+      <button type="button" onClick={() => void signOut().then((hasEnded) => setHasFailed(!hasEnded))}>
+        {t("Sign out")}
+      </button>
+      {hasFailed && <b role="alert">{t("You are still signed in, since quorate serve did not confirm. Try again.")}</b>}
+    </>
+  );
+}

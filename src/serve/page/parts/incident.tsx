@@ -1,8 +1,7 @@
 /** One incident is one card: its cause, what was done, and what is left. Its alerts and logs are folded into it. */
 import type { ComponentChildren } from "preact";
-import type { ClusterState, Incident, IncidentEntry } from "../../web/protocol.js";
-import { clock, date, duration, now } from "../format.js";
-import { linkTo } from "../route.js";
+import type { ClusterState, Finding, Incident } from "../../web/protocol.js";
+import { date, duration, now } from "../format.js";
 import { isRepairing, troubleOf } from "../trouble.js";
 import type { ViewProps } from "../views/view.js";
 import { t, type Word } from "../words.js";
@@ -10,7 +9,8 @@ import { FoldedAlerts } from "./alerts.js";
 import { CauseFacts, CauseText } from "./cause.js";
 import { ActionButton } from "./consent.js";
 import { LogLines } from "./examination.js";
-import { Card, Facts, Message } from "./layout.js";
+import { Course, Story } from "./incident-story.js";
+import { Card, Message } from "./layout.js";
 import { clusterHealthOf, Notice, Status, toneOf } from "./status.js";
 import { Cautions, Remainder, WithoutCause } from "./verdict.js";
 
@@ -18,37 +18,20 @@ type Props = Omit<ViewProps, "item">;
 
 /** An incident that is over keeps its card for so long. */
 const recentMs = 3_600_000;
-const mostEntries = 6;
-
-const entryWords: Readonly<Record<IncidentEntry["kind"], Word>> = {
-  noticed: "noticed",
-  waiting: "waiting",
-  "not-acting": "left to a person",
-  "would-act": "would repair",
-  acting: "repairing",
-  done: "done",
-  failed: "failed",
-};
-
-/** A run that a person has started need not be a repair. */
-const wordOf = (kind: IncidentEntry["kind"], { id }: IncidentEntry["reason"]): Word =>
-  kind === "acting" && id === "run" ? "started" : entryWords[kind];
 
 const activityIn = (incident: Incident | undefined): Word =>
   incident?.entries.findLast(({ kind }) => kind === "acting")?.reason.id === "run" ? "being changed" : "being repaired";
 
-/** They have a journal, but changed nothing. */
-const decisions: readonly IncidentEntry["kind"][] = ["waiting", "not-acting", "would-act"];
-
 /** The present trouble. */
-export function IncidentCard({ cluster, live }: Props) {
+export function IncidentCard({ cluster, live, showsLogs = true }: Props & { showsLogs?: boolean }) {
   const trouble = troubleOf(cluster, live);
   if (trouble === undefined) return null;
   const { incident, cause, lacksCause, diagnosis, summary, next } = trouble;
   const isBusy = isRepairing(cluster);
   const standing = cluster.health === "healthy" ? trouble.state : clusterHealthOf(cluster);
   const title = incident === undefined && cluster.health === "healthy" ? "Diagnosis" : "Incident";
-  const silent = cluster.withoutHosts ? [] : cluster.members.filter(({ role }) => role === "silent");
+  const silent = cluster.withoutHosts || !showsLogs ? [] : cluster.members.filter(({ role }) => role === "silent");
+  const present = [cause, trouble.firstCause, ...trouble.otherCauses].flatMap((one) => one?.what ?? []);
   return (
     <Frame title={title} state={isBusy ? activityIn(incident) : standing} incident={incident}>
       <p class="row">
@@ -61,6 +44,7 @@ export function IncidentCard({ cluster, live }: Props) {
       ) : (
         <WithoutCause lacksCause={lacksCause} next={next} />
       )}
+      {next !== undefined && next === cause?.next && advisesUp(cause) && <ApplyOffer live={live} />}
       {trouble.otherCauses.map((other) => (
         <details key={`${other.id} ${other.members.join()}`}>
           <summary>
@@ -70,7 +54,7 @@ export function IncidentCard({ cluster, live }: Props) {
         </details>
       ))}
       <Remainder diagnosis={diagnosis} />
-      {incident && <Course cluster={cluster} incident={incident} firstCause={trouble.firstCause} />}
+      {incident && <Course cluster={cluster} incident={incident} firstCause={trouble.firstCause} present={present} />}
       <FoldedAlerts alerts={trouble.alerts} />
       {silent.map(({ name }) => (
         <details key={name} open={lacksCause}>
@@ -82,6 +66,14 @@ export function IncidentCard({ cluster, live }: Props) {
       ))}
     </Frame>
   );
+}
+
+const advisesUp = (cause: object): boolean =>
+  "commands" in cause && (cause as Finding).commands.some(([program, verb]) => program === "quorate" && verb === "up");
+
+function ApplyOffer({ live }: Pick<Props, "live">) {
+  if (live.user?.role !== "operator" || live.cluster?.unavailable?.apply !== undefined) return null;
+  return <p class="dim">{t("The button “{0}” above runs quorate up.", t("Apply"))}</p>;
 }
 
 function recentIncident({ incidents }: ClusterState): Incident | undefined {
@@ -114,7 +106,7 @@ export function PastIncidents({ cluster }: { cluster: ClusterState }) {
         <details key={incident.id}>
           <summary>
             <Status is={endOf(incident)} /> <span class="dim">{spanOf(incident)}:</span>{" "}
-            <Message text={incident.cause?.what ?? incident.entries[0]?.reason.text ?? ""} />
+            <Message text={headlineOf(incident)} />
           </summary>
           <Story cluster={cluster} incident={incident} />
         </details>
@@ -123,7 +115,16 @@ export function PastIncidents({ cluster }: { cluster: ClusterState }) {
   );
 }
 
-const endOf = ({ left }: Incident): Word => (left === undefined ? "resolved" : "needs a person");
+function headlineOf({ cause, otherCauses = [], signs, entries }: Incident): string {
+  const outage = signs?.find(({ id }) => id === "outage")?.text;
+  const parts = [outage, cause?.what, ...otherCauses.map(({ what }) => what)].filter((part) => part !== undefined);
+  return parts.join("; ") || (entries[0]?.reason.text ?? "");
+}
+
+function endOf({ left, losses = [] }: Incident): Word {
+  if (left !== undefined) return "needs a person";
+  return losses.length > 0 ? "resolved with a loss" : "resolved";
+}
 
 const spanOf = ({ began, ended }: Incident): string =>
   ended === undefined ? t("since {0}", date(began)) : t("{0}, for {1}", date(began), duration(ended - began));
@@ -137,61 +138,4 @@ const Frame = (props: { title: Word; state: Word; incident: Incident | undefined
     </div>
     {props.children}
   </section>
-);
-
-/** An incident that is over. */
-const Story = ({ cluster, incident }: { cluster: ClusterState; incident: Incident }) => (
-  <>
-    <Facts look="finding" of={{ Cause: incident.cause ? <CauseText {...incident.cause} /> : t("not known") }} />
-    <Course cluster={cluster} incident={incident} />
-  </>
-);
-
-interface CourseProps {
-  readonly cluster: ClusterState;
-  readonly incident: Incident;
-  readonly firstCause?: Incident["cause"];
-}
-
-function Course({ cluster, incident, firstCause }: CourseProps) {
-  const { entries, left, ended } = incident;
-  const earlier = entries.slice(0, -mostEntries);
-  const done = (
-    <>
-      {earlier.length > 0 && (
-        <details>
-          <summary>{t("Earlier entries: {0}", earlier.length)}</summary>
-          <Entries id={cluster.id} entries={earlier} />
-        </details>
-      )}
-      <Entries id={cluster.id} entries={entries.slice(-mostEntries)} />
-    </>
-  );
-  const rest = left === undefined ? t("Nothing.") : <Message text={left} />;
-  const facts = {
-    ...(firstCause && { "Began with": <CauseText {...firstCause} /> }),
-    "What was done": done,
-    // While the incident lasts, that is the next step at the top of its card.
-    ...(ended !== undefined && { "What is left": rest }),
-  };
-  return <Facts look="finding" of={facts} />;
-}
-
-const Entries = ({ id, entries }: { id: string; entries: readonly IncidentEntry[] }) => (
-  <ol class="entries">
-    {entries.map(({ at, kind, reason, run }) => (
-      <li>
-        <time class="dim" title={date(at)}>
-          {clock(at)}
-        </time>
-        <Status is={wordOf(kind, reason)} />
-        <span>
-          <Message text={reason.text} />{" "}
-          {run !== undefined && (
-            <a href={linkTo(id, "runs", run)}>{t(decisions.includes(kind) ? "Journal" : "Show the run")}</a>
-          )}
-        </span>
-      </li>
-    ))}
-  </ol>
 );

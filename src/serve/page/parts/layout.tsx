@@ -83,3 +83,9 @@ export const when = (at: number | undefined, style?: Intl.RelativeTimeFormatStyl
 export const Message = ({ text }: { text: string }) => (
   <span lang="en">{text.split(/`([^`]+)`/).map((part, index) => (index % 2 === 1 ? <code>{part}</code> : part))}</span>
 );
+
+export const paragraph = (text: string) => (
+  <p>
+    <Message text={text} />
+  </p>
+);

@@ -8,10 +8,10 @@ const tones: Readonly<Record<string, string>> = { "+": "good", "-": "bad", "!": 
 
 export const Plan = ({ plan }: { plan: PlanView }) => (
   <div class="stack">
+    {plan.problems.map(problemNotice)}
     <p>
       <Message text={plan.summary} />
     </p>
-    {plan.problems.map(problemNotice)}
     {plan.settings && <ChangedSettings {...plan.settings} />}
     {plan.stages.map(({ title, quorum, steps }, index) => (
       <div>

@@ -38,6 +38,8 @@ const tones: Readonly<Record<"good" | "warn" | "bad", readonly Word[]>> = {
     "being repaired",
     "being changed",
     "needs a person",
+    "resolved with a loss",
+    "not applied",
     "left to a person",
     "not fully tried",
     "little disk space",
@@ -45,6 +47,8 @@ const tones: Readonly<Record<"good" | "warn" | "bad", readonly Word[]>> = {
   ],
   bad: [
     "down",
+    "worse",
+    "damaged",
     "unhealthy",
     "rejects writes",
     "critical",

@@ -2,18 +2,12 @@
 import type { Diagnosis } from "../../web/protocol.js";
 import { t } from "../words.js";
 import { Lines } from "./cause.js";
-import { Facts, Message } from "./layout.js";
+import { Facts, Message, paragraph } from "./layout.js";
 
 export function WithoutCause({ lacksCause, next }: { lacksCause: boolean; next: string | undefined }) {
   const facts = { ...(lacksCause && { Cause: t("not known") }), ...(next && { Next: <Message text={next} /> }) };
   return Object.keys(facts).length === 0 ? null : <Facts look="finding" of={facts} />;
 }
-
-const paragraph = (text: string) => (
-  <p>
-    <Message text={text} />
-  </p>
-);
 
 export function Cautions({ diagnosis }: { diagnosis: Diagnosis | undefined }) {
   const texts = diagnosis?.cautions?.map(({ doNot, why }) => `${doNot}: ${why}`) ?? [];

@@ -1,14 +1,34 @@
+import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import type { AuditView } from "../../web/protocol.js";
+import type { ActionKind, AuditAction, AuditActions } from "../../web/protocol.js";
 import { call, type Answer } from "../api.js";
 import { date } from "../format.js";
 import { Card, Table } from "../parts/layout.js";
-import { failureNotice, Notice } from "../parts/status.js";
-import { t } from "../words.js";
+import { failureNotice, Notice, Status } from "../parts/status.js";
+import { linkTo } from "../route.js";
+import { t, type Word } from "../words.js";
 
-export function Audit() {
-  const [{ value, refusal }, setAnswer] = useState<Answer<AuditView>>({});
-  useEffect(() => void call<AuditView>("audit").then(setAnswer), []);
+const actionWords: Readonly<Record<ActionKind, Word>> = {
+  apply: "Apply",
+  backup: "Back up",
+  defragment: "Defragment",
+  drill: "Drill",
+  rehearse: "Rehearse a restore",
+  fix: "Fix",
+  "sign-in": "Sign in",
+  "sign-out": "Sign out",
+  examine: "Read logs and sizes",
+  pause: "Pause healing",
+  resume: "Resume healing",
+  read: "Read",
+  other: "Call",
+};
+
+export function Audit(): JSX.Element {
+  const [before, setBefore] = useState<number>();
+  const [{ value, refusal }, setAnswer] = useState<Answer<AuditActions>>({});
+  const path = before === undefined ? "audit/actions" : `audit/actions?before=${before}`;
+  useEffect(() => void call<AuditActions>(path).then(setAnswer), [path]);
   const broken = value?.breaks[0];
   return (
     <>
@@ -16,19 +36,48 @@ export function Audit() {
       {failureNotice(refusal)}
       {broken && <Notice is="critical" message={t("The trail was altered or cut at line {0}.", broken)} />}
       {value && (
-        <Card title="Newest">
+        <Card title="Actions">
           <Table
-            rows={value.entries}
+            rows={value.actions}
             columns={{
               Time: ({ at }) => date(Date.parse(at)),
-              User: ({ user }) => user,
+              User: ({ user }) => user ?? t("not signed in"),
+              Action: actionCell,
+              Result: resultCell,
               Address: ({ from }) => from,
-              Call: (entry) => <code>{entry.call}</code>,
-              Result: ({ result }) => result,
             }}
           />
+          <div class="row">
+            {before !== undefined && (
+              <button type="button" onClick={() => setBefore(undefined)}>
+                {t("Newest")}
+              </button>
+            )}
+            {value.hasEarlier && (
+              <button type="button" onClick={() => setBefore(value.actions.at(-1)?.line)}>
+                {t("Older")}
+              </button>
+            )}
+          </div>
         </Card>
       )}
     </>
   );
 }
+
+function actionCell({ kind, cluster, call: route }: AuditAction): JSX.Element {
+  const subject = kind === "read" || kind === "other" ? <code>{route}</code> : cluster;
+  return (
+    <>
+      {t(actionWords[kind])}
+      {subject && <>: {subject}</>}
+    </>
+  );
+}
+
+const resultCell = ({ outcome, refusal, cluster, run }: AuditAction): JSX.Element => (
+  <>
+    <Status is={outcome} /> {refusal && <code>{refusal}</code>}
+    {cluster && run && <a href={linkTo(cluster, "runs", run)}>{t("Show the run")}</a>}
+  </>
+);

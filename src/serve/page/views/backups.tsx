@@ -8,7 +8,7 @@ import { Timeline } from "../parts/timeline.js";
 import { t } from "../words.js";
 import type { ViewProps } from "./view.js";
 
-export const Backups = ({ cluster, live, cluster: { backups, archive } }: ViewProps) => (
+export const Backups = ({ cluster, live, cluster: { backups, archive, observed } }: ViewProps) => (
   <>
     <Rehearsals cluster={cluster} live={live} />
     <Timeline lanes={backups?.timelines ?? []} />
@@ -21,10 +21,13 @@ export const Backups = ({ cluster, live, cluster: { backups, archive } }: ViewPr
           next={`\`quorate backup${cluster.flagsOf?.backup ?? ""}\``}
         />
       )}
-      {backups?.vaults.map(({ name, error }) => error && <Notice is="unreachable" message={`${name}: ${error}`} />)}
+      {backups?.vaults.map(
+        ({ name, error, isDamage }) =>
+          error && <Notice is={isDamage ? "damaged" : "unreachable"} message={`${name}: ${error}`} />,
+      )}
       {cluster.schedules.map(({ job, nextAt }) => job === "backup" && <Facts of={{ "Next backup": when(nextAt) }} />)}
       <Table
-        rows={backups?.list}
+        rows={backups?.list ?? (observed.backups.stale || observed.backups.error ? undefined : [])}
         columns={{
           Name: ({ name, pin, proof }) => (
             <>

@@ -2,8 +2,9 @@ import type { CertificateState } from "../../web/protocol.js";
 import { date, dayMs, now, relative } from "../format.js";
 import { Freshness } from "../parts/freshness.js";
 import { Card, Table } from "../parts/layout.js";
-import { Status } from "../parts/status.js";
+import { Notice, Status } from "../parts/status.js";
 import { language, t, type Word } from "../words.js";
+import { adviceNotice } from "./advice.js";
 import type { ViewProps } from "./view.js";
 
 export const soonestFirst = (certificates: readonly CertificateState[]): CertificateState[] =>
@@ -17,11 +18,12 @@ function stateOf({ revoked, notAfter }: CertificateState): Word {
 export const Certificates = ({ cluster, cluster: { certificates } }: ViewProps) => (
   <Card title="Certificates">
     <Freshness cluster={cluster} source="hosts" />
+    {certificates?.some((one) => ["expired", "expires soon"].includes(stateOf(one))) && <Renewal cluster={cluster} />}
     {certificates && <Calendar ends={certificates.filter(({ revoked }) => !revoked).map(({ notAfter }) => notAfter)} />}
     <Table
       rows={certificates && soonestFirst(certificates)}
       columns={{
-        Use: ({ use }) => use,
+        Use: ({ use }) => wordsOf(use),
         State: (certificate) => <Status is={stateOf(certificate)} />,
         Expires: ({ notAfter }) => `${relative(notAfter)} (${date(notAfter)})`,
         Subject: ({ subject }) => <code>{subject}</code>,
@@ -29,6 +31,23 @@ export const Certificates = ({ cluster, cluster: { certificates } }: ViewProps) 
     />
   </Card>
 );
+
+/** Only members have advice. For the CA and for clients, `quorate certs` names the step. */
+function Renewal({ cluster }: Pick<ViewProps, "cluster">) {
+  const advice = cluster.advice?.filter(({ id }) => id === "certificates-due" || id === "certificates-expired") ?? [];
+  if (advice.length > 0) return <>{advice.map(adviceNotice)}</>;
+  const next = `\`quorate certs${cluster.flags ?? ""}\``;
+  return <Notice is="warning" message={t("A certificate must be renewed.")} next={next} />;
+}
+
+/** A use is the name of a member or a client, with a word for its kind. */
+function wordsOf(use: string): string {
+  const [, client, replaced] = /^client (.+?)( \(replaced\))?$/.exec(use) ?? [];
+  if (client !== undefined) return t(replaced === undefined ? "client {0}" : "client {0} (replaced)", client);
+  const [, member, kind] = /^(.+) (server|peer)$/.exec(use) ?? [];
+  if (member !== undefined) return t(kind === "server" ? "{0} server" : "{0} peer", member);
+  return use === "ca" || use === "peer probe" ? t(use) : use;
+}
 
 /** This month and the next twelve, each with the number of certificates that expire in it. */
 function Calendar({ ends }: { ends: readonly number[] }) {

@@ -58,7 +58,9 @@ export function Cluster({ tab, ...props }: ViewProps & { tab: string | undefined
       {cluster.withoutHosts && (
         <p class="dim">{t("Only endpoints are known. Hosts, plans and drills need a cluster file.")}</p>
       )}
-      {cluster.fileProblems.map(problemNotice)}
+      {cluster.fileProblems.map((problem) =>
+        problemNotice({ ...problem, message: `${cluster.file}: ${problem.message}` }),
+      )}
       {cluster.fileProblems.length > 0 && cluster.members.length > 0 && (
         <p class="dim">{t("The cluster is observed with the last valid file. Nothing is run.")}</p>
       )}

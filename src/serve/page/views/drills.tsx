@@ -1,10 +1,10 @@
-import type { DrillCharts, DrillState } from "../../web/protocol.js";
-import { clock, date, ifKnown } from "../format.js";
+import type { ChartData, DrillCharts, DrillMeasures, DrillState } from "../../web/protocol.js";
+import { clock, date, duration, ifKnown } from "../format.js";
 import { Chart } from "../parts/chart.js";
-import { Card, Message, Table } from "../parts/layout.js";
+import { Card, Facts, Message, paragraph, Table } from "../parts/layout.js";
 import { Status } from "../parts/status.js";
 import { linkTo } from "../route.js";
-import { t } from "../words.js";
+import { isWord, t } from "../words.js";
 import type { ViewProps } from "./view.js";
 
 export const Drills = ({ cluster: { id, drills } }: ViewProps) => (
@@ -15,9 +15,7 @@ export const Drills = ({ cluster: { id, drills } }: ViewProps) => (
         <summary>
           <Status is={drill.verdict} /> {drill.name} <span class="dim">{date(drill.at)}</span>
         </summary>
-        <pre>
-          <Message text={drill.report.join("\n")} />
-        </pre>
+        {drill.measured && <Report {...drill.measured} />}
         {drill.charts && <Charts {...drill.charts} />}
         <Promises {...drill} />
         <Members {...drill} />
@@ -26,6 +24,33 @@ export const Drills = ({ cluster: { id, drills } }: ViewProps) => (
     ))}
   </Card>
 );
+
+function Report(drill: DrillMeasures) {
+  const { longestStallMs, controlStallMs, fullStrengthMs, spare, findings, notes = [], advice = [] } = drill;
+  const ofClients = {
+    "Longest stall": ifKnown(longestStallMs, duration),
+    "Before the fault": ifKnown(controlStallMs, duration),
+    "Back at full strength": ifKnown(fullStrengthMs, duration),
+    "Acknowledged writes": t("{0}, of which {1} are lost", drill.writes, drill.lost),
+    Reads: t("{0}, and {1} watch events", drill.reads, drill.watchEvents),
+    Requests: t("{0} retried, {1} failed", drill.retried, drill.failed),
+  };
+  const found = findings.flatMap(({ kind, count, examples }) => [`${kind} (${count})`, ...examples]);
+  const facts = {
+    Version: drill.version,
+    ...((controlStallMs !== undefined || drill.writes > 0) && ofClients),
+    ...(spare && { "New member": `${spare.name} (${spare.endpoint})` }),
+    ...(found.length > 0 && { Findings: found.map(paragraph) }),
+    ...(notes.length > 0 && { Notes: notes.map(paragraph) }),
+    ...(advice.length > 0 && { Advice: advice.map(paragraph) }),
+  };
+  return <Facts of={facts} />;
+}
+
+const inWords = (data: ChartData): ChartData => ({
+  ...data,
+  series: data.series.map((series) => ({ ...series, name: isWord(series.name) ? t(series.name) : series.name })),
+});
 
 function Charts({ latency, writes }: DrillCharts) {
   const marks = "at" in latency.x ? (latency.x.marks ?? []) : [];
@@ -36,8 +61,8 @@ function Charts({ latency, writes }: DrillCharts) {
           <span class={`mark ${kind}`}>{`${name} (${clock(from)})`}</span>
         ))}
       </p>
-      <Chart title="Latency" note="slowest request, with its retries" data={latency} />
-      <Chart title="Acknowledged writes" note="per second" data={writes} />
+      <Chart title="Latency" note="slowest request, with its retries" data={inWords(latency)} />
+      <Chart title="Acknowledged writes" note="per second" data={inWords(writes)} />
     </>
   );
 }

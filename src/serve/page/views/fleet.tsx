@@ -38,6 +38,7 @@ export function Fleet({ rows }: { rows: readonly FleetRow[] }) {
         />
       </div>
       <div class="grid fleet">{found.slice(0, mostCards).map(card)}</div>
+      {found.length === 0 && filter !== "" && <p role="status">{t("No cluster has “{0}” in its name.", filter)}</p>}
       {found.length > mostCards && <p>{t("{0} more; use the filter.", found.length - mostCards)}</p>}
     </>
   );

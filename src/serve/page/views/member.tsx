@@ -2,6 +2,7 @@ import { bytes, date, duration, ifKnown } from "../format.js";
 import { Log } from "../parts/examination.js";
 import { Freshness } from "../parts/freshness.js";
 import { Charts } from "../parts/history.js";
+import { IncidentCard } from "../parts/incident.js";
 import { Card, Facts } from "../parts/layout.js";
 import { freeDiskOf, healthOf, Notice, readinessOf, roleOf, Status } from "../parts/status.js";
 import { t } from "../words.js";
@@ -17,6 +18,7 @@ export function Member({ cluster, live, item }: ViewProps) {
       <h2>
         {member.name} <Status is={healthOf(member)} />
       </h2>
+      {member.healthy === false && !live.lost && <IncidentCard cluster={cluster} live={live} showsLogs={false} />}
       {member.why && <Notice is={healthOf(member)} message={member.why} />}
       {host?.error && <Notice is="unreachable" message={host.error} />}
       {!member.desired && <Notice is="warning" message={t("The cluster file does not name this member.")} />}

@@ -2,11 +2,13 @@ import { clock, date, duration, ifKnown } from "../format.js";
 import { Card, Facts, Message } from "../parts/layout.js";
 import { Plan } from "../parts/plan.js";
 import { failureNotice, Status } from "../parts/status.js";
+import { linkTo } from "../route.js";
 import { t } from "../words.js";
 import type { ViewProps } from "./view.js";
 
-export function Run({ live: { run } }: ViewProps) {
+export function Run({ cluster, live: { run } }: ViewProps) {
   if (!run) return <h2>{t("Not found")}</h2>;
+  const drill = cluster.drills.find((one) => one.run === run.run);
   return (
     <>
       <Card title="Run">
@@ -17,6 +19,14 @@ export function Run({ live: { run } }: ViewProps) {
                 <Status is={run.outcome} />
               </span>
             ),
+            ...(drill && {
+              Drill: (
+                <>
+                  <Status is={drill.verdict} /> <a href={linkTo(cluster.id, "drills")}>{t("Show the report")}</a>
+                </>
+              ),
+            }),
+            ...(run.loses !== undefined && { "Gives up": <Message text={run.loses} /> }),
             Command: <code>{run.command}</code>,
             User: run.operator,
             Time: date(run.at),

@@ -1,8 +1,9 @@
-import type { Source } from "../../web/protocol.js";
+import type { ClusterState, Source } from "../../web/protocol.js";
 import { duration } from "../format.js";
 import { sourceName, sourceNames } from "../parts/freshness.js";
 import { Card, Facts, Message, Table, when } from "../parts/layout.js";
 import { Status } from "../parts/status.js";
+import { linkTo } from "../route.js";
 import { t } from "../words.js";
 import type { ViewProps } from "./view.js";
 
@@ -37,7 +38,23 @@ export const Settings = ({ cluster, cluster: { schedules, settings, observed, du
     </Card>
     <Card title={cluster.withoutHosts ? "Connection" : "Cluster file"}>
       <Facts of={{ Name: <code>{file}</code>, ID: clusterId }} />
-      <Table rows={settings} columns={{ Name: ({ name }) => name, Value: ({ value }) => <code>{value}</code> }} />
+      {(cluster.drift?.steps ?? 0) > 0 && (
+        <p class="notice warn">
+          {t("These are the values of the file. Not all of it is applied:")}{" "}
+          <a href={linkTo(cluster.id, "plan")}>{t("Plan")}</a>
+        </p>
+      )}
+      <Table
+        rows={settings}
+        columns={{
+          Name: ({ name }) => name,
+          Value: (row) => (
+            <>
+              <code>{row.value}</code> {isPending(row, cluster) && <Status is="not applied" />}
+            </>
+          ),
+        }}
+      />
     </Card>
     <Card title="Observations">
       <Table
@@ -52,3 +69,8 @@ export const Settings = ({ cluster, cluster: { schedules, settings, observed, du
     </Card>
   </>
 );
+
+function isPending({ name, value }: ClusterState["settings"][number], { drift, members }: ClusterState): boolean {
+  if (name === "etcd.version") return members.some(({ version = value }) => version !== value);
+  return drift?.plan.settings?.changed.some((changed) => name === `etcd.settings.${changed.name}`) === true;
+}
