@@ -4,13 +4,8 @@ import { isOfClient } from "../engine/plan/clients/client-problems.js";
 import { relocationIn } from "../engine/steps/kinds.js";
 import { keptBy } from "../engine/steps/relocation.js";
 import type { ChangeResult } from "../jobs/run/result.js";
-import {
-  failureLines,
-  problemBlocks,
-  problemLines,
-  problemListLines,
-  withEffectsJoined,
-} from "../render/error-text.js";
+import { failureLines, problemBlocks, problemLines, problemListLines } from "../render/error-text.js";
+import { joinedProblems } from "../render/joined-problems.js";
 import { healthSummary } from "../render/health-lines.js";
 import { leftLines } from "../render/left-lines.js";
 import { nothingMoreToDo, nothingToDo, planLines } from "../render/plan-text.js";
@@ -64,7 +59,7 @@ function printSideEffects(session: Session, { plan, sideEffects: problems }: Cha
   if (problems === undefined) return;
   session.event({ type: "side-effects", cluster: plan.cluster, problems });
   if (!session.json)
-    session.warn(...withEffectsJoined(problems).flatMap((one) => ["", ...problemLines(one, session.layout)]));
+    session.warn(...joinedProblems(problems).flatMap((one) => ["", ...problemLines(one, session.layout)]));
 }
 
 /** The plan has named these clients, but its warnings have scrolled away by the end of the run. */
@@ -72,7 +67,8 @@ function printClients(session: Session, { plan }: ChangeResult): void {
   const problems = plan.problems.filter(isOfClient);
   if (problems.length === 0) return;
   session.event({ type: "clients-affected", cluster: plan.cluster, problems });
-  if (!session.json) session.warn(...problems.flatMap((one) => ["", ...problemLines(one, session.layout)]));
+  if (!session.json)
+    session.warn(...joinedProblems(problems).flatMap((one) => ["", ...problemLines(one, session.layout)]));
 }
 
 function printFailure(session: Session, result: ChangeResult, view: View | undefined): void {

@@ -12,6 +12,7 @@ import { messageText, QuorateError, QuorateErrors, type ErrorCode } from "../bas
 import { worstLines } from "../engine/diagnosis/evidence/log/etcd-log.js";
 import type { Plan, Problem } from "../engine/plan/plan.js";
 import type { Failure } from "../engine/apply/events.js";
+import { joinedProblems } from "./joined-problems.js";
 import type { Style } from "./style.js";
 import { spreadLines } from "./table.js";
 import { hanging } from "./wrap.js";
@@ -77,24 +78,10 @@ export function problemBlocks(
     layout.brief === true && code === "E_VERSION_RISKY" && next === undefined;
   return [
     ...(problems.some(isShortened) ? [riskyVersionLines(version, layout)] : []),
-    ...withEffectsJoined(problems)
+    ...joinedProblems(problems)
       .filter((problem) => !isShortened(problem))
       .map((problem) => problemLines(problem, layout)),
   ];
-}
-
-/** All members of a chart have the same side effects. Those with the same advice become one, with a line for each. */
-export function withEffectsJoined(problems: readonly Problem[]): Problem[] {
-  const isAlike = (one: Problem, other: Problem): boolean =>
-    [one, other].every(({ code, member }) => code === "E_STOP_EFFECT" && member !== undefined) &&
-    one.severity === other.severity &&
-    one.next === other.next;
-  return problems.flatMap((problem) => {
-    const alike = problems.filter((other) => isAlike(problem, other));
-    if (alike.length <= 1) return problem;
-    const member = [...new Set(alike.map((one) => one.member))].join(", ");
-    return problem === alike[0] ? { ...problem, member, message: alike.map(({ message }) => message).join("\n") } : [];
-  });
 }
 
 function messageOf(error: QuorateError): Omit<Message, "sign"> {
@@ -115,11 +102,21 @@ function placeOf({ details: { where, line, column } }: QuorateError): string | u
   return column === undefined ? `${where}:${line}` : `${where}:${line}:${column}`;
 }
 
-/** Problems and warnings of a plan. */
-export function problemLines(
-  { code, member, message, severity, expected, found, next }: Problem,
-  layout: TextLayout,
-): string[] {
+/** These tell what a change involves. Nothing is wrong. */
+const notices: readonly ErrorCode[] = ["E_WAY_BACK", "E_STOP_EFFECT"];
+
+function noticeLines({ code, message, next }: Problem, { style, width }: TextLayout): string[] {
+  const step = next ?? catalogue[code].next;
+  return [
+    ...hanging(`${style.cyan("note")}  `, message, width),
+    ...hanging("      ", `${step} ${style.dim(`(${code})`)}`.trimStart(), width),
+  ];
+}
+
+/** Problems, warnings and notices of a plan. */
+export function problemLines(problem: Problem, layout: TextLayout): string[] {
+  const { code, member, message, severity, expected, found, next } = problem;
+  if (severity === "warn" && notices.includes(code)) return noticeLines(problem, layout);
   const head = [member, catalogue[code].title].filter((part) => part !== undefined).join("  ");
   const lines: Message["lines"] = [
     ["saw", message],
@@ -131,7 +128,8 @@ export function problemLines(
 }
 
 /** Neighbours with the same next step have it once, after the last of them. */
-export function problemListLines(problems: readonly Problem[], layout: TextLayout): string[] {
+export function problemListLines(all: readonly Problem[], layout: TextLayout): string[] {
+  const problems = joinedProblems(all);
   const steps = problems.map(({ code, next }) => next ?? catalogue[code].next);
   return problems.flatMap((problem, index) =>
     problemLines(steps[index] === steps[index + 1] ? { ...problem, next: "" } : problem, layout),

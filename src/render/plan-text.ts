@@ -1,5 +1,6 @@
 /** A plan as text, by stage and member, with the diffs of files and the risk of each step. */
 import { count } from "../base/errors/count.js";
+import { quorateText } from "../base/errors/instructions.js";
 import { observedQuorum, formatQuorum } from "../engine/observe/quorum.js";
 import { goals } from "../engine/plan/goals/goals.js";
 import { isEmpty, isOverride, refused, type Plan, type Stage } from "../engine/plan/plan.js";
@@ -56,7 +57,8 @@ export function planLines(plan: Plan, layout: PlanLayout): string[] {
     return isHarmless ? lines : [...lines, ...then];
   });
   const settings = plan.settings === undefined ? [] : ["", ...settingLines(plan.settings, members, layout), ""];
-  return [...problems, ...wrap(head, width), ...settings, ...now, ...stages, "", ...wrap(summary(plan), width)];
+  const end = [...newFilesHint(plan, layout), ...wrap(summary(plan), width)];
+  return [...problems, ...wrap(head, width), ...settings, ...now, ...stages, "", ...end];
 }
 
 /** One sentence for a plan without stages. */
@@ -94,9 +96,10 @@ function groupLines(group: EqualSteps, layout: PlanLayout, diffs: MemberDiffs): 
     if (step === undefined) return [];
     const { member } = step;
     const edits = editsOf(step, textOf && ((path) => textOf(member, path)));
+    const shown = brief === true ? edits.filter((edit) => !isNewFile(edit, step)) : edits;
     const lines = diffs(
       member,
-      edits.flatMap(({ before, after }) => unifiedDiff(before, after)),
+      shown.flatMap(({ before, after }) => unifiedDiff(before, after)),
     );
     return group.size > 1 && lines.length > 0 ? [`       ${style.cyan(`on ${member}:`)}`, ...lines] : lines;
   }
@@ -107,6 +110,21 @@ function groupLines(group: EqualSteps, layout: PlanLayout, diffs: MemberDiffs): 
       ...[...group.values()].flatMap((own) => changeLines(own[at])),
     ]),
   ];
+}
+
+/** A whole unit for each member would bury the plan. */
+const isNewFile = ({ path, before }: TextEdit, step: Step): boolean =>
+  before === undefined &&
+  kindOf(step)
+    .writes?.(step)
+    .some((file) => file.path === path) === true;
+
+function newFilesHint({ stages }: Plan, { brief, textOf, fileWords, style, width }: PlanLayout): string[] {
+  if (brief !== true || textOf === undefined) return [];
+  const hasNewFile = (step: Step): boolean =>
+    editsOf(step, (path) => textOf(step.member, path)).some((edit) => isNewFile(edit, step));
+  if (!stages.some(({ steps }) => steps.some(hasNewFile))) return [];
+  return wrap(`${quorateText({ words: fileWords }, "plan", "--verbose")} shows the new files.`, width).map(style.dim);
 }
 
 /** @param textOf gives the present text of a file; without it, the files of members are left out */

@@ -1,7 +1,9 @@
 /** What a rehearsal has found. */
+import type { Problem } from "../engine/plan/plan.js";
 import { count } from "../base/errors/count.js";
 import type { Rehearsal } from "../adapters/records/rehearsal.js";
 import { problemLines, type TextLayout } from "./error-text.js";
+import { joinedProblems } from "./joined-problems.js";
 import { fitted, hanging } from "./wrap.js";
 
 export function titleOf({ repair, subject, cluster }: Rehearsal): string {
@@ -24,8 +26,8 @@ export function rehearsalLines(rehearsal: Rehearsal, layout: TextLayout): string
       ...rows("tried", triedTexts),
       ...rows("not tried", untried),
     ],
-    ...warnings.map((problem) => problemLines({ ...problem, severity: "warn" }, layout)),
-    ...obstacles.map((problem) => problemLines({ ...problem, severity: "refuse" }, layout)),
+    ...blocksOf(warnings, "warn", layout),
+    ...blocksOf(obstacles, "refuse", layout),
     hanging(rehearsal.wouldWork ? `${style.green("✓")} ` : `${style.red("✗")} `, verdictOf(rehearsal), width),
   ];
   return blocks.flatMap((block, index) => (index === 0 ? block : ["", ...block]));
@@ -43,3 +45,10 @@ function verdictOf({ wouldWork, isInconclusive, outageSeconds = 0, obstacles, re
       : `with an outage of about ${outageSeconds} s`;
   return `It would work, ${outage}. ${unchanged}`;
 }
+
+const blocksOf = (
+  problems: readonly Omit<Problem, "severity">[],
+  severity: Problem["severity"],
+  layout: TextLayout,
+): string[][] =>
+  joinedProblems(problems.map((problem) => ({ ...problem, severity }))).map((one) => problemLines(one, layout));

@@ -53,6 +53,8 @@ function offerText(repair: Repair | NoRepair, evidence: ClusterEvidence): string
     return repair.reason === "no-hosts" && evidence.access.sudo === "needs"
       ? `${fixText(evidence)} also reads this member's files, and makes the repairs that need root`
       : undefined;
+  // The finding's own step is the same repair.
+  if (repair.finding.commands[0]?.slice(0, 2).includes("quorate") === true) return undefined;
   const pausesOneOfTwo = repair.kind === "recover-space" && hasTwoVoters(siteOf(evidence));
   const needsDowntime = pausesOneOfTwo || (repair.kind === "shrink" && repair.needsDowntime);
   return `${fixText(evidence, ...(needsDowntime ? ["--accept-downtime"] : []))} can ${actionText(repair)}`;

@@ -25,6 +25,8 @@ type OwnStatus = "memberId" | "version" | "dbSize" | "dbSizeInUse" | "revision" 
 export interface StatusRow extends Partial<Pick<MemberStatus, OwnStatus>> {
   readonly member: string;
   readonly url: string;
+  /** From the cluster file. */
+  readonly zone?: string | undefined;
   /**
    * "silent": its client API does not answer. "unknown": quorate has no client certificate, or may not read the status.
    * "proxy": a gRPC proxy, whose numbers are those of any one member.
@@ -73,9 +75,11 @@ export const unexpectedRows = (connection: Connection, observation: Observation)
 
 export function statusRows(connection: Connection, observation: Observation, disks: DisksByMember = {}): StatusRow[] {
   const newest = highest(servingIn(observation.etcd).map(({ status }) => status.raftIndex));
+  const zones = new Map(specBehind(connection)?.members.map(({ name, zone }) => [name, zone]));
   return connection.members.map((member) => ({
     ...endpointPart(connection, member, observation, newest),
     ...hostPart(member, observation),
+    ...(zones.get(member.name) !== undefined && { zone: zones.get(member.name) }),
     ...(Object.hasOwn(disks, member.name) && { disks: disks[member.name] }),
   }));
 }

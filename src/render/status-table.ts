@@ -57,11 +57,15 @@ export function statusTable(
   }));
   return [
     ...titledTable(cells, layout),
-    ...fitted(
-      rows.flatMap((row) => remarks(row, invocation)),
-      width,
-    ),
+    ...fitted([...zonesLine(rows), ...rows.flatMap((row) => remarks(row, invocation))], width),
   ];
+}
+
+/** A column would not fit into 80 columns. */
+function zonesLine(rows: readonly StatusRow[]): string[] {
+  if (rows.every(({ zone }) => zone === undefined)) return [];
+  const zones = [...Map.groupBy(rows, ({ zone }) => zone ?? "no zone")];
+  return [`Zones: ${zones.map(([zone, all]) => `${zone} (${all.map(({ member }) => member).join(", ")})`).join(", ")}`];
 }
 
 /**

@@ -86,6 +86,7 @@ const status = {
       revocations: text.optional(),
       unseen: unseen.optional(),
       unit: z.strictObject({ state: text, enabled: z.boolean(), restarts: z.number() }).optional(),
+      zone: text.optional(),
       apiServer: z.strictObject({ ready: z.enum(["yes", "no", "unknown"]), why: text.optional() }).optional(),
       disks: z
         .array(
@@ -287,7 +288,7 @@ const ofStep = { step: text, member: text };
 /** Verbs that change something print one of these events per line. */
 export const events = [
   ofRun("run-started", {
-    ...{ command: text, operator: text, machine: text, file: text.optional() },
+    ...{ command: text, operator: text, machine: text, file: text.optional(), loses: text.optional() },
     plan: answer(plan),
   }),
   ofRun("job-started", { command: text, operator: text, machine: text, pid: z.number() }),

@@ -79,7 +79,7 @@ export function demandFormerKey({ file, tls }: Spec, anchors: TrustAnchors): voi
     remedies: [
       onlyIf("you have that key", repeating`name it under \`tls.ca.key\`, and run the same command again`),
       otherwise(
-        byHand`make a new CA yourself, and change to it in the three runs that docs/guides/company-ca.md describes`,
+        byHand`make a new CA yourself, and change to it in the three runs that docs/certificates.md#use-your-companys-ca describes`,
       ),
     ],
   });

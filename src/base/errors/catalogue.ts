@@ -139,7 +139,7 @@ export const catalogue = define({
   E_RELEASE_BINARY: { title: "an etcd binary does not run, or is not the requested version", next: "give the binaries of the requested version, or another source" },
   E_RELEASE_UNREACHABLE: { title: "a source of binaries cannot be reached, or does not have this release", next: "check the network or the mirror, or name another source" },
   E_RELEASE_GIVEN: { title: "the given directory or archive contains no usable etcd", next: "give a directory with etcd and etcdctl in it, a release archive (.tar.gz) or etcd's Debian packages" },
-  E_RELEASE_NOT_FOUND: { title: "no source has this etcd", next: "set `release.from` in the cluster file to a directory with etcd and etcdctl, or to a release archive; see docs/guides/downloads.md" },
+  E_RELEASE_NOT_FOUND: { title: "no source has this etcd", next: "set `release.from` in the cluster file to a directory with etcd and etcdctl, or to a release archive; see docs/install.md#download-etcd-or-work-offline" },
   E_RELEASE_CACHE: { title: "quorate's cache of binaries cannot be used", next: "free space or correct the owner of the directory, or set QUORATE_CACHE to another one" },
   E_VERSION_UNKNOWN: { title: "this quorate does not know the version of etcd", next: "prefer a newer quorate; this one keeps the old data, and checks the result" },
   E_VERSION_RISKY: { title: "a version with known risks", next: "prefer the newest patch of the same minor version" },

@@ -92,11 +92,11 @@ export const trustCodes = define({
   },
   E_CLIENT_CUT_OFF: {
     title: "a known client is left without an endpoint or access",
-    next: "export the client's endpoints and certificates again, as docs/guides/clients.md describes, or give the client's etcd user access",
+    next: "export the client's endpoints and certificates again, as docs/clients.md describes, or give the client's etcd user access",
   },
   E_CLIENT_OUTDATED: {
     title: "a known client is out of date",
-    next: "export the client's endpoints and certificates again, as docs/guides/clients.md describes, and copy the files to the client's hosts",
+    next: "export the client's endpoints and certificates again, as docs/clients.md describes, and copy the files to the client's hosts",
   },
   E_CLIENT_UNFIT: {
     title: "quorate must not change a listed client as it is",
@@ -104,7 +104,7 @@ export const trustCodes = define({
   },
   E_FULL_ACCESS: {
     title: "a certificate would open all keys to somebody who does not need them",
-    next: "enable etcd's authentication, as docs/guides/clients.md describes",
+    next: "enable etcd's authentication, as docs/clients.md describes",
   },
   E_CLIENT_UNSEEN: { title: "a listed client could not be checked", next: "bring its host back" },
   E_CLIENT_WAITS: {

@@ -17,7 +17,7 @@ export async function run(
   const next =
     "Have each request signed with its names and usages. Save the certificate, followed by any intermediates, " +
     `as NAME.crt beside its request, and the root CA as ${shown(requested.ca)}. Then put these lines into the cluster file. ` +
-    "A cluster that now uses another CA needs three runs to change to this one: see docs/guides/company-ca.md.";
+    "A cluster that now uses another CA needs three runs to change to this one: see docs/certificates.md#use-your-companys-ca.";
   session.answer(requested);
   session.note(
     ...requested.requests.map(({ csr, isNewKey }) => `${shown(csr)} (${isNewKey ? "new" : "existing"} key)`),

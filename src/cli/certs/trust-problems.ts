@@ -1,6 +1,6 @@
 import type { Problem } from "../../engine/plan/plan.js";
 import type { ChangeResult } from "../../jobs/run/result.js";
-import { problemLines } from "../../render/error-text.js";
+import { problemListLines } from "../../render/error-text.js";
 import { codeOf } from "../print-result.js";
 import type { Session } from "../session.js";
 
@@ -9,7 +9,6 @@ export function printTrustProblems(session: Session, result: ChangeResult): numb
   const wasPrinted = ({ code, member, client }: Problem): boolean =>
     client !== undefined || result.problems.some((one) => one.code === code && one.member === member);
   const problems = result.plan.problems.filter((problem) => !wasPrinted(problem));
-  if (result.outcome === "degraded")
-    session.note(...problems.flatMap((problem) => problemLines(problem, session.layout)));
+  if (result.outcome === "degraded") session.note(...problemListLines(problems, session.layout));
   return codeOf(result);
 }

@@ -1,4 +1,5 @@
 /** `quorate keys ls [PREFIX]`. */
+import { QuorateError } from "../../base/errors/errors.js";
 import { stateOf } from "../../data/keys/differences.js";
 import { parseKey } from "../../data/keys/key-text.js";
 import { keyHeading, keyJson, keyLine } from "../../render/key-lines.js";
@@ -10,9 +11,12 @@ import { sourceOf, withKeys, type SourceOptions } from "./source.js";
 
 export async function run(
   session: Session,
-  [prefix = ""]: readonly string[],
-  options: SourceOptions & ObjectOptions,
+  [argument]: readonly string[],
+  options: SourceOptions & ObjectOptions & { readonly prefix?: string },
 ): Promise<number> {
+  const prefix = argument ?? options.prefix ?? "";
+  if (prefix !== (options.prefix ?? prefix))
+    throw new QuorateError("E_USAGE", "two different prefixes are given", { next: "leave one of them out" });
   const objects = objectChoiceOf(options);
   return withKeys(session, { ...options, prefix }, sourceOf(options), async (keys) => {
     if (objects !== undefined) {

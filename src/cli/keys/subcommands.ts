@@ -27,7 +27,7 @@ export const ls: Subcommand = {
   summary: "list keys",
   declare(command) {
     declareSource(command.argument("[prefix]", "only the keys that begin with this"), fromAnywhere);
-    declareObjects(declareMoment(command));
+    declareObjects(declareMoment(command.option("--prefix <prefix>", "the same as the argument")));
     examples(command, [
       ["quorate keys ls /app/", "in the running cluster"],
       ["quorate keys ls --from latest", "in the latest backup"],

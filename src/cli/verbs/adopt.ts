@@ -6,7 +6,7 @@ import { describeCluster, takeOver, type AdoptOptions } from "../../jobs/adopt/a
 import type { Adoption } from "../../jobs/adopt/report-types.js";
 import { demandFitTrust } from "../../jobs/connect/file-context.js";
 import { adoptionJson, adoptionLines } from "../../render/adoption-text.js";
-import { problemLines } from "../../render/error-text.js";
+import { problemListLines } from "../../render/error-text.js";
 import { planLines } from "../../render/plan-text.js";
 import { openWorld } from "../../world/open.js";
 import { demandConsent } from "../ask.js";
@@ -72,7 +72,7 @@ export const verb: Verb = {
     session.event({ type: "found", ...adoptionJson(adoption) });
     session.print(...adoptionLines(adoption, session.layout));
     if (options.look === true) session.print(text.trimEnd(), "");
-    session.note(...problems.flatMap((problem) => problemLines(problem, session.layout)));
+    session.note(...problemListLines(problems, session.layout));
     if (problems.some(({ severity }) => severity === "refuse")) return exit.trouble;
     // Later commands refuse certificates that do not fit, so they are checked before anything is written.
     await demandFitTrust(spec, secrets);

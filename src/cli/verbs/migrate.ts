@@ -36,7 +36,7 @@ export const verb: Verb = {
     notes(
       command,
       "This is the only command that changes an owner's definition. It takes a tested backup, and replaces one pod " +
-        "at a time. The same command continues a run that has stopped. See docs/guides/bitnami.md.",
+        "at a time. The same command continues a run that has stopped. See docs/containers.md#leave-bitnamis-image.",
     );
   },
 
@@ -46,6 +46,7 @@ export const verb: Verb = {
     const context = contextOf(session, options);
     const connection = await context.readConnection();
     const isApplied = options.out === undefined;
+    if (isApplied && options.dryRun !== true && options.yes === true) demandName(session, connection, options);
     const show = (event: JobEvent): void => {
       if (event.type === "migration-planned") {
         session.event({ type: "migration-plan", ...event.plan });

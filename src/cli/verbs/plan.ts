@@ -20,6 +20,7 @@ export const verb: Verb = {
     declarePlanning(command);
     examples(command, [
       ["quorate plan", "stage by stage, host by host, with file diffs"],
+      ["quorate plan --verbose", "also each new unit, and the steps of each member"],
       ["quorate plan --json", "the plan as data"],
       ["quorate plan >/dev/null; echo $?", "0: nothing to do, 2: changes, 1: failure"],
     ]);

@@ -3,7 +3,7 @@ import type { Connection } from "../connection.js";
 import { emitEntry, type Emittable } from "../write.js";
 import { timeoutFields } from "./shape.js";
 
-const head = "# A cluster that quorate reaches as a client. Every field: docs/guides/any-etcd.md";
+const head = "# A cluster that quorate reaches as a client. Every field: docs/connect.md";
 
 const suggestion = `# For \`quorate serve\` and \`quorate backup schedule\`:
 # backup:

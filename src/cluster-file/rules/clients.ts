@@ -36,7 +36,7 @@ export function listedClients(candidate: Candidate): Problem[] {
         path: ["clients"],
         atKey: true,
         message,
-        next: "remove flannel's hosts from `clients`, export the files for flannel, and copy them to these hosts yourself (docs/guides/clients.md)",
+        next: "remove flannel's hosts from `clients`, export the files for flannel, and copy them to these hosts yourself (docs/clients.md)",
       },
     ];
   }

@@ -68,7 +68,9 @@ const translatedAs =
 function judgeForAny(name: string, problems: readonly SettingProblem[]): Judged[] {
   if (problems.length === 0) return [];
   const lines = linesWith(name);
-  return lines.length === 0 || lines.includes(newestKnownLine) ? problems.map(refusedAs) : [onlyOld(name, lines)];
+  if (lines.length === 0)
+    return problems.map((problem) => refusedAs({ ...problem, message: `no version of etcd has a flag \`${name}\`` }));
+  return lines.includes(newestKnownLine) ? problems.map(refusedAs) : [onlyOld(name, lines)];
 }
 
 const onlyOld = (name: string, lines: readonly string[]): Judged => ({

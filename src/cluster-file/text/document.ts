@@ -76,7 +76,9 @@ function telling(errors: readonly YAMLError[]): readonly YAMLError[] {
 }
 
 function yamlProblem(error: YAMLError, lines: LineCounter, text: string, file: string): QuorateError {
-  const position = { where: file, ...at(lines, error.pos[0]) };
+  // An unexpected end lies behind the last line break, in a line that no editor shows.
+  const end = text.trimEnd().length;
+  const position = { where: file, ...at(lines, Math.min(error.pos[0], end)) };
   if (error.code === "MULTIPLE_DOCS") {
     return new QuorateError("E_YAML", "the file holds several documents; one cluster is one document", {
       ...position,
@@ -95,7 +97,7 @@ function yamlProblem(error: YAMLError, lines: LineCounter, text: string, file: s
   const line = written.trim();
   const details = {
     ...position,
-    found: line === "" ? "the end of the file" : quoted(line),
+    found: line === "" || error.pos[0] > end ? "the end of the file" : quoted(line),
     expected: "YAML",
     next: adviceFor(written),
   };

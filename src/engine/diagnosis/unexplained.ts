@@ -24,7 +24,12 @@ export function unexplainedSigns(evidence: ClusterEvidence, found: readonly Find
     const signs = [...signsOfUnrest(evidence, member, faults), ...unusedLines(evidence, member, found)];
     return signs.map((sign) => `log of ${member.name}: ${sign}`);
   });
-  return [...signsOfMembers(evidence, faults), ...inLogs];
+  // That nobody can be asked is no further sign where an obstacle says why.
+  const isUnasked =
+    evidence.verdict?.members.every(({ state }) => state === "unknown") === true &&
+    found.some(({ onlyQuorate }) => onlyQuorate === true);
+  const ofMembers = signsOfMembers(isUnasked ? { ...evidence, verdict: undefined } : evidence, faults);
+  return [...ofMembers, ...inLogs];
 }
 
 function signsOfMembers(evidence: ClusterEvidence, faults: readonly Finding[]): string[] {

@@ -16,7 +16,7 @@ export const isAuthOn = ({ auth }: Spec, live: LiveUsers | undefined): boolean =
 export const enableAuth = ({ auth }: Spec): ByHand =>
   auth?.enabled === true
     ? byHand`run ${quorate("up")}, which enables authentication as the cluster file says`
-    : byHand`give each present client a user under \`auth\` in the cluster file, write \`enabled: true\` there, and run ${quorate("up")} (docs/guides/clients.md)`;
+    : byHand`give each present client a user under \`auth\` in the cluster file, write \`enabled: true\` there, and run ${quorate("up")} (docs/clients.md)`;
 
 /** @param key such as "Prometheus' key" */
 export const fullAccessRefused = (spec: Spec, key: string): QuorateError =>

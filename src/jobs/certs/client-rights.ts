@@ -34,7 +34,7 @@ export function additionAskedFor(
     throw new QuorateError("E_SPEC_AUTH", "the cluster file has no `auth` for these rights; nothing was issued", {
       where: file,
       remedies: [
-        byHand`write \`auth: { enabled: false }\` into it, give each client its user, and then enable authentication and run ${quorate("up")} (docs/guides/clients.md)`,
+        byHand`write \`auth: { enabled: false }\` into it, give each client its user, and then enable authentication and run ${quorate("up")} (docs/clients.md)`,
       ],
     });
   if (!/^[^\s\p{Cc}]+$/u.test(name))

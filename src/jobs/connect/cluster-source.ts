@@ -1,6 +1,7 @@
 /** Where a job learns which cluster it is for: from a file of either kind, or from a connection that the caller makes. */
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
+import { openLedger } from "../../adapters/records/folder-ledger.js";
 import { asHealed } from "../../adapters/records/healing.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { byHand, joined } from "../../base/errors/advice.js";
@@ -75,10 +76,17 @@ export function clusterSource(
       // Before the connection is amended, which may ask for a password.
       if (spec === undefined && connection.workload === undefined) throw needsHosts(connection.file);
       if (spec === undefined) return specOfFound();
-      if (how?.warn === true) options.onFileWarnings?.(warnings);
+      if (how?.warn === true) options.onFileWarnings?.(await stillToDecide(warnings, spec));
       return amendOnce(spec);
     },
   };
+}
+
+/** Once a cluster exists, the plan of an upgrade and `quorate advise` name the risks of a version. */
+async function stillToDecide(warnings: readonly QuorateError[], { stateDir }: Spec): Promise<readonly QuorateError[]> {
+  const others = warnings.filter(({ code }) => code !== "E_VERSION_RISKY");
+  if (others.length === warnings.length) return warnings;
+  return (await openLedger(stateDir).formed()) === undefined ? warnings : others;
 }
 
 function namedBy({ connect, fileWins, find, isForRepair }: Access): NonNullable<Context["namedBy"]> {

@@ -30,7 +30,7 @@ export type Hold =
   /** `next` is what a person has to do, and `remedy` the same where a command needs the cluster's flags. */
   | { readonly kind: "leave"; readonly reason: Reason; readonly next: string; readonly remedy?: ByHand };
 
-/** docs/reference/healing.md explains each. */
+/** docs/self-healing.md explains each. */
 export const waitReasons = [
   "grace",
   "examining",

@@ -179,7 +179,7 @@ function chooseSpare(dead: string, { policy, memory, zones }: Case, { fault, cur
     .filter(({ name }) => memory.spares[name]?.why === undefined)
     .sort((a, b) => countIn(a.zone, dead) - countIn(b.zone, dead) || isUnchecked(a.name) - isUnchecked(b.name));
   if (best !== undefined) return best.name;
-  const next = `${cure}, or replace the host: see docs/guides/members.md#replace-a-host`;
+  const next = `${cure}, or replace the host: see docs/members.md#replace-a-host`;
   return leave("no-spare", `${fault}, and ${lack(spares.length, apart.length)}`, next);
 }
 

@@ -1,7 +1,7 @@
 /** Why healing acts, or does not. Types only, so that browser code can import them. */
 
 export interface Reason {
-  /** Such as "grace". docs/reference/healing.md lists them. */
+  /** Such as "grace". docs/self-healing.md lists them. */
   readonly id: string;
   /** A clause without a full stop. */
   readonly text: string;

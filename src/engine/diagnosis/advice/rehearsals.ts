@@ -17,7 +17,7 @@ export interface AdvisedRehearsals {
   readonly hasTestedBackup: boolean;
 }
 
-const source = "quorate's docs/guides/rehearse.md";
+const source = "quorate's docs/rehearse.md";
 const dayMs = 86_400_000;
 const usualLimitMs = 30 * dayMs;
 

@@ -138,6 +138,7 @@ const notRunning = judgeBySight({
         what: `etcd does not run on ${namesText(whole)}`,
         evidence: [],
         remedies: [...beforeStart(stopped), { kind: "start", members: whole }],
+        explains: evidence.members.some(isLed) ? undefined : [{ id: "waits-for-quorum" }],
       },
     ];
     return sightings.filter(({ members }) => members.length > 0);
@@ -218,7 +219,7 @@ const isOutOfReach = ({ api, installation }: MemberEvidence): boolean =>
 
 function withoutHost(evidence: ClusterEvidence, member: MemberEvidence): Remedy {
   if (areNodesKept(evidence)) return removalOf(evidence, member);
-  if (evidence.members.some(isLed)) return byHand`see docs/guides/members.md#replace-a-host`;
+  if (evidence.members.some(isLed)) return byHand`see docs/members.md#replace-a-host`;
   const gone = [...silentMembers(evidence).filter(isOutOfReach), ...silentVotersOutsideFile(evidence)];
   return { kind: "recover", gone: namesIn(gone) };
 }

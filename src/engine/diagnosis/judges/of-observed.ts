@@ -7,7 +7,7 @@ import type { Found, Judge } from "../finding.js";
 
 /** A finding without its effect on the cluster, which the verdict tells. */
 export type Sighting = Pick<Found, "members" | "what" | "evidence" | "remedies" | "onlyQuorate"> &
-  Partial<Pick<Found, "symptom">>;
+  Partial<Pick<Found, "symptom" | "explains">>;
 
 export interface Sighter extends Omit<Judge, "judge" | "texts"> {
   readonly texts?: readonly string[];
@@ -28,11 +28,12 @@ type Traits = Pick<Judge, "isCertain" | "leadsTo" | "restoreIsUseless">;
 
 export function asFound(judge: Traits, sighting: Sighting, evidence: ClusterEvidence): Found {
   const { isCertain, leadsTo = [], restoreIsUseless } = judge;
+  const explains = [...leadsTo.map((id) => ({ id, members: sighting.members })), ...(sighting.explains ?? [])];
   return {
     ...effectIn(evidence),
     ...sighting,
     certainty: isCertain === true ? "certain" : "likely",
-    explains: leadsTo.length === 0 ? undefined : leadsTo.map((id) => ({ id, members: sighting.members })),
+    explains: explains.length === 0 ? undefined : explains,
     restoreIsUseless,
   };
 }

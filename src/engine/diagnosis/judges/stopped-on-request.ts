@@ -28,6 +28,6 @@ function remediesFor(member: MemberEvidence): Remedy[] {
   if (installedOf(member) !== undefined) return [{ kind: "start", members: [member.name] }];
   return [
     byHand`when its host is back, run ${quorate("up")}`,
-    onlyIf("the host is gone for good", byHand`see docs/guides/members.md#replace-a-host`),
+    onlyIf("the host is gone for good", byHand`see docs/members.md#replace-a-host`),
   ];
 }

@@ -155,7 +155,7 @@ function fullAccess({ kind }: SeenClient, { clients }: Observed): ClientObstacle
   if (kind !== "flannel" || clients.wouldOpenAllKeys !== true) return undefined;
   return {
     text: "would get a key that reads and writes all keys, also Kubernetes' Secrets, since authentication is off",
-    next: "give each other client a user under `auth` in the cluster file, and write `enabled: true` there (docs/guides/clients.md); or write `accept-full-access: true` under clients.flannel",
+    next: "give each other client a user under `auth` in the cluster file, and write `enabled: true` there (docs/clients.md); or write `accept-full-access: true` under clients.flannel",
   };
 }
 

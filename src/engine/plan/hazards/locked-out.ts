@@ -8,7 +8,7 @@ import type { HazardCheck } from "../hazards.js";
 import { refuse } from "../plan.js";
 import { replacesExpiredCa } from "../trust-phase.js";
 
-const threeRuns = byHand`run ${quorate("up")} three times: with both CAs in the CA's file and the old certificates, then with the new certificates, then with the new CA alone (docs/guides/company-ca.md)`;
+const threeRuns = byHand`run ${quorate("up")} three times: with both CAs in the CA's file and the old certificates, then with the new certificates, then with the new CA alone (docs/certificates.md#use-your-companys-ca)`;
 
 export const lockedOutHazards: HazardCheck = (context) => {
   const { spec, request, observation, facts, outlook } = context;

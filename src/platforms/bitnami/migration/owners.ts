@@ -42,7 +42,7 @@ export function helmNotes(set: SetManifest): string[] {
     `Helm's release ${release} keeps the old definition. \`helm upgrade\` would fail, or mix the old image with the new ` +
       "settings, so go back with --undo before it. `helm uninstall` deletes the objects.",
     `After the migration, \`${forget}\` makes Helm forget the whole release, and deletes none of its objects. For a ` +
-      "subchart, see docs/guides/bitnami.md.",
+      "subchart, see docs/containers.md#leave-bitnamis-image.",
   ];
 }
 

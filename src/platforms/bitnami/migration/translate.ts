@@ -111,13 +111,13 @@ function checkPaths({ set }: TranslationRequest, old: TemplateContainer, setting
   if (posix.resolve("/", settings["data-dir"] ?? "") !== dataDirectory)
     obstacles.push({
       message: `the settings do not name ${dataDirectory} for the data, so where it is depends on Bitnami's scripts`,
-      next: "move the data to a new cluster instead; see docs/guides/move-data.md",
+      next: "move the data to a new cluster instead; see docs/restore.md#move-data-to-a-new-cluster",
     });
   for (const path of [dataDirectory, settings["wal-dir"] ?? []].flat())
     if (volumeAt(path, set, old)?.persistentVolumeClaim === undefined)
       obstacles.push({
         message: `${path} is not on a claim, so a new pod would not have the data`,
-        next: "move the data to a new cluster instead; see docs/guides/move-data.md",
+        next: "move the data to a new cluster instead; see docs/restore.md#move-data-to-a-new-cluster",
       });
   const files = Object.entries(settings).filter(([flag]) => flag.endsWith("-file"));
   for (const [, path = ""] of (settings["auth-token"] ?? "").matchAll(/(?:priv|pub)-key=([^,]+)/g))

@@ -111,7 +111,7 @@ export const exposure: Check = (cluster) => [
     member: undefined,
     what: `the certificate ${name} can read and write all keys, since authentication is off`,
     why: "every host that has a copy of its key can read Kubernetes' Secrets",
-    do: "give each client a user under `auth` in the cluster file, and enable authentication (docs/guides/clients.md)",
+    do: "give each client a user under `auth` in the cluster file, and enable authentication (docs/clients.md)",
     source: security,
   })),
   ...spoken(cluster, (settings): Said | undefined =>

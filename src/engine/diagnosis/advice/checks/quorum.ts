@@ -125,7 +125,7 @@ function absent(cluster: AdvisedCluster): Draft[] {
     const counted = spare === 0 ? `${state}: one more loss stops all writes` : state;
     const why = spare < 0 ? (verdict?.summary ?? state) : counted;
     const symptom = cause?.onlyQuorate === true ? "cannot be asked" : "does not serve";
-    const what = [symptom, cause?.what, silence, unreachable].filter((part) => part !== undefined).join("; ");
+    const what = [symptom, cause?.what ?? silence, unreachable].filter((part) => part !== undefined).join("; ");
     const lost =
       spare < 0
         ? byHand`run ${quorate("recover")} if its host is gone for good`
@@ -142,7 +142,8 @@ function absent(cluster: AdvisedCluster): Draft[] {
       what,
       why,
       names: cause && [cause],
-      do: cause ?? aid,
+      // Without a quorum, a member that runs only waits for the others.
+      do: cause ?? (spare < 0 ? verdict?.causes[0] : undefined) ?? aid,
       source: health,
     };
   });

@@ -8,7 +8,7 @@ const hostsNotChecked: Draft = {
   what: "settings, units, files, disks and clocks were not checked",
   why: "that needs a cluster file and its hosts",
   do: "check them where etcd runs",
-  source: "quorate's docs/guides/any-etcd.md",
+  source: "quorate's docs/connect.md",
 };
 
 export const reach: Check = (cluster) => {

@@ -22,7 +22,7 @@ function noRoom({ status, restore: needs }: AdvisedMember): Omit<Draft, "member"
     what: `the disk of its data has ${mebibytes(needs.freeBytes)} MiB free, and a restore needs ${mebibytes(needed)} MiB`,
     why: "a restore keeps the old data beside the new, and would be refused",
     do: "enlarge the disk, or remove old data that was moved aside",
-    source: "quorate's docs/guides/restore.md",
+    source: "quorate's docs/restore.md",
   };
 }
 
