@@ -34,6 +34,7 @@ const byCall: Readonly<Record<string, Provide>> = {
   needActionlint: orReason(async () => (await import("../package/actionlint.js")).needActionlint()),
   builtExecutable: orReason(async () => (await import("../../scripts/release-node.mjs")).releaseNode()),
   needPorcupine: orReason(async () => (await import("../drill/porcupine.js")).needPorcupine()),
+  needTerraform: orReason(async () => (await import("../recipes/terraform.js")).needTerraform()),
   needFlanneld: orReason(async () => (await import("../layouts/programs.js")).needFlanneld()),
   releaseNode: orReason(async () => (await import("../../scripts/release-node.mjs")).releaseNode()),
 };
