@@ -1,4 +1,4 @@
-# Proven backups of an etcd, every hour. docs/guides/cronjobs.md says how to make the image and the Secret.
+# Proven backups of an etcd, every hour. docs/backup.md#cronjobs-in-kubernetes says how to make the image and the Secret.
 apiVersion: v1
 kind: ConfigMap
 metadata:

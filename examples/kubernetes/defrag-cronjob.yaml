@@ -1,5 +1,5 @@
 # Defragments an etcd every night, if that is worth it: one member at a time, and the leader last.
-# docs/guides/cronjobs.md says how to make the image and the Secret, and what to change on Talos.
+# docs/backup.md#cronjobs-in-kubernetes says how to make the image and the Secret, and what to change on Talos.
 apiVersion: batch/v1
 kind: CronJob
 metadata:

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { rows } from "../lab/rows.js";
 
-const page: string = readFileSync(new URL("../../docs/reference/adoption.md", import.meta.url), "utf8");
+const page: string = readFileSync(new URL("../../docs/adopt.md", import.meta.url), "utf8");
 const linesOf = (pattern: RegExp): string[] => (pattern.exec(page)?.[1] ?? "").trimEnd().split("\n");
 const isRefused = (habit: string): boolean => rows[habit]?.outcome?.includes("not taken over") === true;
 

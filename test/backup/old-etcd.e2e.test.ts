@@ -1,4 +1,4 @@
-/** From etcd 3.1 to 3.3 to a current cluster, as docs/guides/backup.md describes it. */
+/** From etcd 3.1 to 3.3 to a current cluster, as docs/backup.md describes it. */
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";

@@ -17,10 +17,10 @@ describe("`quorate explain`", () => {
 
   it("fits a section into the terminal, with pages in place of links", () => {
     const section =
-      "Run\n[`quorate recover`](../guides/recover.md#one), or [wait](#e_locked):\n\n* **One** item\n  of a list that is long\n* Two";
+      "Run\n[`quorate recover`](../recover.md#one), or [wait](#e_locked):\n\n* **One** item\n  of a list that is long\n* Two";
     expect(manualLines(section, 30)).toEqual([
       "Run `quorate recover`",
-      "(docs/guides/recover.md), or",
+      "(docs/recover.md), or",
       "wait:",
       "",
       "* One item of a list that is",

@@ -39,7 +39,7 @@ const source = z.strictObject({
 const diagnosis = z.strictObject({
   state: z.enum(["healthy", "no-findings", "findings", "not-known", "not-examined"]),
   summary: text,
-  platform: text.optional().describe("What runs etcd; one of the IDs in docs/reference/platforms.md."),
+  platform: text.optional().describe("What runs etcd; one of the IDs in docs/connect.md."),
   cautions: z
     .array(
       z.strictObject({

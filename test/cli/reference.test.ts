@@ -19,9 +19,9 @@ when it is given twice with different values.
 | environment variable | meaning |
 |---|---|
 | \`QUORATE_FILE\` | the cluster file, when \`--file\` is not given |
-| \`ETCDCTL_ENDPOINTS\` and etcdctl's others | [the cluster and the credentials](../guides/any-etcd.md), without a cluster file |
-| \`QUORATE_HELPER_IMAGE\` | as \`--helper-image\`: [the image that reaches a volume](containers.md#the-helper) |
-| \`QUORATE_FIND\` | \`off\`: never [look for etcd on this machine](connections.md#this-machine) |
+| \`ETCDCTL_ENDPOINTS\` and etcdctl's others | [the cluster and the credentials](../connect.md), without a cluster file |
+| \`QUORATE_HELPER_IMAGE\` | as \`--helper-image\`: [the image that reaches a volume](../containers.md#the-helper) |
+| \`QUORATE_FIND\` | \`off\`: never [look for etcd on this machine](../connect.md#on-the-members-machine) |
 | \`QUORATE_PASSWORD_FILE\` | file with the password of etcd's user |
 | \`XDG_STATE_HOME\` | has the records of clusters without a file, in \`quorate\`; default: \`~/.local/state\` |
 | \`QUORATE_CACHE\` | directory for fetched binaries and compiled code; default: \`quorate\` in \`XDG_CACHE_HOME\`, or \`~/.cache/quorate\` |

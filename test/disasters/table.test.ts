@@ -19,7 +19,7 @@ it("every disaster has a name and an outcome that the table can show", () => {
 });
 
 it("the table in the docs is that of the tests", async () => {
-  const file = join(project, "PROOF.md");
+  const file = join(project, "docs", "development", "proof.md");
   const head = "| disaster | outcome | group |\n|---|---|---|\n";
   const [before] = readFileSync(file, "utf8").split(head);
   await expect(`${before}${head}${rows.join("\n")}\n`).toMatchFileSnapshot(file);

@@ -5,7 +5,7 @@ import type { Judge } from "../../src/engine/diagnosis/finding.js";
 
 const preface = `# Causes
 
-The causes that [\`quorate doctor\`](../guides/doctor.md) names, by the text that etcd or its clients print. Search
+The causes that [\`quorate doctor\`](../doctor.md) names, by the text that etcd or its clients print. Search
 this page for a part of your error. One text often has several causes, and doctor tells them apart. The ID is the field
 \`id\` of its JSON.
 `;

@@ -222,6 +222,6 @@ describe("a learner", () => {
 });
 
 test("the reference explains every reason", () => {
-  const page = readFileSync(new URL("../../docs/reference/healing.md", import.meta.url), "utf8");
+  const page = readFileSync(new URL("../../docs/self-healing.md", import.meta.url), "utf8");
   expect([...waitReasons, ...leaveReasons].filter((id) => !page.includes(`| \`${id}\` |`))).toEqual([]);
 });

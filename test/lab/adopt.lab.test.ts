@@ -1,4 +1,4 @@
-/** Follows docs/guides/adopt.md on clusters that were built by different tools, while clients send requests. */
+/** Follows docs/adopt.md on clusters that were built by different tools, while clients send requests. */
 import { readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";

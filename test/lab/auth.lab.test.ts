@@ -1,4 +1,4 @@
-/** Follows docs/guides/clients.md while a client with few permissions sends requests. */
+/** Follows docs/clients.md while a client with few permissions sends requests. */
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";

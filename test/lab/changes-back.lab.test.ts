@@ -1,4 +1,4 @@
-/** Follows docs/guides/change.md to downgrade, if this machine has etcd 3.6, and tries a downgrade that is always refused. */
+/** Follows docs/changes.md to downgrade, if this machine has etcd 3.6, and tries a downgrade that is always refused. */
 import { readFile, writeFile } from "node:fs/promises";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { archivesOf } from "./archives.js";
@@ -25,7 +25,7 @@ describe(`a cluster that was created with etcd ${newest}`, () => {
     test("is downgraded to 3.5 under load, and upgraded again once the operator accepts gate-3.6", async () => {
       await leadBy(operator, "etcd-host0");
       await underLoad(operator, "downgrade 3.6.16 to 3.5.30", async (context) => {
-        await new Guide("change", "Downgrade etcd").follow(operator, "To the minor version before", context);
+        await new Guide("changes", "Downgrade etcd").follow(operator, "To the minor version before", context);
       });
       expect((await members(operator)).map(({ version }) => version)).toEqual(lab.hosts.map(() => "3.5.30"));
       const refused = await operator.quorate(["upgrade", "--to", "3.6.16", "--yes"]);

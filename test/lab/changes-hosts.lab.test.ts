@@ -1,4 +1,4 @@
-/** Follows docs/guides/members.md to replace a host while clients send requests. */
+/** Follows docs/members.md to replace a host while clients send requests. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { harm } from "../truth/catalogue/harms.js";
 import { members, nothingToDo, underLoad, voters } from "./change.js";

@@ -1,4 +1,4 @@
-/** Follows docs/guides/members.md to move a cluster while clients send requests. */
+/** Follows docs/members.md to move a cluster while clients send requests. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { leadBy, members, underLoad, voters } from "./change.js";
 import { Guide } from "./guide.js";

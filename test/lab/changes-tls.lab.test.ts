@@ -1,4 +1,4 @@
-/** Follows docs/guides/certificates.md from plaintext to TLS while clients send requests. */
+/** Follows docs/certificates.md from plaintext to TLS while clients send requests. */
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { verdictLine } from "../workload/verdict-line.js";

@@ -1,4 +1,4 @@
-/** Follows docs/guides/certificates.md to renew, revoke and change the CA in one cluster while clients send requests. */
+/** Follows docs/certificates.md to renew, revoke and change the CA in one cluster while clients send requests. */
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { underLoad } from "./change.js";

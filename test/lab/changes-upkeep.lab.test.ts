@@ -1,4 +1,4 @@
-/** Follows docs/guides/database.md while clients send requests. */
+/** Follows docs/database.md while clients send requests. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";

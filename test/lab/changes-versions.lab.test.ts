@@ -1,4 +1,4 @@
-/** Follows docs/guides/change.md while clients send requests. */
+/** Follows docs/changes.md while clients send requests. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { archivesOf } from "./archives.js";
 import { leadBy, members, underLoad } from "./change.js";
@@ -21,7 +21,7 @@ describe("quorate under client load", () => {
   afterAll(() => lab.destroy());
 
   test("upgrades from 3.4 to 3.5, and then to a newer patch version", async () => {
-    const guide = new Guide("change", "Upgrade etcd");
+    const guide = new Guide("changes", "Upgrade etcd");
     await leadBy(operator, "etcd-host0");
     await underLoad(operator, "upgrade 3.4.23 to 3.5.16", async (context) => {
       await guide.follow(operator, "Upgrade in the file", context);
@@ -36,7 +36,7 @@ describe("quorate under client load", () => {
 
   test("downgrades to an older patch version, and upgrades again", async () => {
     await underLoad(operator, "downgrade 3.5.30 to 3.5.16", async (context) => {
-      await new Guide("change", "Downgrade etcd").follow(operator, "To an older patch", context);
+      await new Guide("changes", "Downgrade etcd").follow(operator, "To an older patch", context);
     });
     expect(await versions()).toEqual(everywhere("3.5.16"));
     const again = await operator.quorate(["upgrade", "--to", "3.5.30", "--yes"]);
@@ -44,7 +44,7 @@ describe("quorate under client load", () => {
   });
 
   test("changes settings one member at a time", async () => {
-    const guide = new Guide("change", "Change a setting");
+    const guide = new Guide("changes", "Change a setting");
     await leadBy(operator, "etcd-host0");
     await underLoad(operator, "settings changed", async (context) => {
       await guide.follow(operator, "Edit and roll", context);

@@ -1,5 +1,5 @@
 /**
- * Follows a guide of docs/guides exactly, so that a test fails when the guide is outdated. The fenced blocks of a
+ * Follows a page of docs exactly, so that a test fails when the page is outdated. The fenced blocks of a
  * section are used in order: `diff` edits the cluster file, and `sh` has one quorate command per line. Other blocks are
  * ignored. The output must contain the section's lines of `guideOutput`. Commands that ask for confirmation get `--yes`.
  * Commands that only read may report findings by their exit code; all others must succeed.
@@ -48,7 +48,7 @@ export class Guide {
     readonly name: string,
     chapter?: string,
   ) {
-    const page = readFileSync(join(project, "docs", "guides", `${name}.md`), "utf8");
+    const page = readFileSync(join(project, "docs", `${name}.md`), "utf8");
     this.#open = sectionsOf(chapter === undefined ? page : chapterOf(page, chapter)).filter(
       ({ blocks }) => blocks.length > 0,
     );

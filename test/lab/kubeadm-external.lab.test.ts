@@ -1,4 +1,4 @@
-/** kubeadm with an external etcd that quorate has built, as docs/guides/kubeadm.md describes it. */
+/** kubeadm with an external etcd that quorate has built, as docs/kubernetes.md describes it. */
 import { cp, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";

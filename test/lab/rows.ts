@@ -1,4 +1,4 @@
-/** The layouts that the tests adopt. Their names and results are the table in docs/reference/adoption.md. */
+/** The layouts that the tests adopt. Their names and results are the table in docs/adopt.md. */
 import type { Row } from "./by-row.js";
 
 type Rows = Readonly<Record<string, Row>>;

@@ -38,7 +38,7 @@ async function install(home: string, cluster: string): Promise<void> {
 }
 
 test("the unit backs up over SSH as the owner of the records, with the agent of the guide, and comes back", async () => {
-  const guide = await readFile(join(project, "docs/guides/serve.md"), "utf8");
+  const guide = await readFile(join(project, "docs/serve.md"), "utf8");
   const agent = /```ini\n([^`]*)/.exec(guide)![1]!.replace("User=ann", "User=ops");
   await writeFile(join(machine.root, "etc/systemd/system/quorate-agent.service"), agent);
   const file = `name: lab\nallow-single: true\nmembers: { only: ${member.address} }\nssh: { user: root }\n${release("lab")}`;

@@ -1,4 +1,4 @@
-/** `quorate stop MEMBER` with real systemd, as docs/guides/patch-hosts.md uses it. etcdctl and systemctl judge. */
+/** `quorate stop MEMBER` with real systemd, as docs/members.md uses it. etcdctl and systemctl judge. */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { leadBy, members, nothingToDo, underLoad } from "./change.js";
 import type { LabHost } from "./host.js";

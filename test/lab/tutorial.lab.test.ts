@@ -1,10 +1,11 @@
-/** Follows docs/guides/from-the-tutorial.md: from the tutorial's environment.sh and CA to its own last loop. */
+/** Follows docs/tutorial.md: from the tutorial's environment.sh and CA to its own last loop. */
 import { X509Certificate } from "node:crypto";
 import { appendFile, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { gencert } from "../pki/real-cfssl.js";
 import { archivesOf } from "./archives.js";
+import { project } from "./folders.js";
 import { Guide } from "./guide.js";
 import { createLab, type Lab } from "./lab.js";
 import { Operator, said } from "./operator.js";
@@ -27,7 +28,7 @@ const loop = `for ip in \${NODE_IPS}; do
 
 const caFile = "/etc/kubernetes/ssl/ca.pem";
 const [oldVersion, newVersion] = ["3.4.23", "3.5.30"] as const;
-const guide: Guide = new Guide("from-the-tutorial");
+const guide: Guide = new Guide("tutorial");
 
 let lab: Lab;
 let operator: Operator;
@@ -109,6 +110,19 @@ test("the tutorial's loop passes on every node after `up`", async () => {
     thrice(`active\n${await local("ca.pem")}`),
   );
   await succeeds("plan");
+});
+
+test("the README has the same two commands, and its loop passes on every node", async () => {
+  const section =
+    /^## From the tutorial$(.*?)^## /ms.exec(await readFile(join(project, "README.md"), "utf8"))?.[1] ?? "";
+  const [commands = "", check = ""] = [...section.matchAll(/^```\n(.*?)\n```$/gms)].map(([, block]) => block);
+  const page = await readFile(join(project, "docs", "tutorial.md"), "utf8");
+  expect(commands.split("\n").map((line) => page.includes(`\n${line}\n`))).toEqual([true, true]);
+  for (const host of lab.hosts) {
+    await host.must("cat >/tmp/environment.sh", { input: environment });
+    const output = await host.must("cd /tmp; bash -e 2>&1; rm environment.sh", { input: check });
+    expect(output.match(/is healthy/g)).toHaveLength(3);
+  }
 });
 
 test("of the CA's certificates, the API server's reads a Secret, flanneld's its own keys, and others nothing", async () => {

@@ -14,7 +14,7 @@ test("the runbook has a section for every rule", async () => {
     return [`## ${rule.alert}`, paragraph(when), paragraph(description)];
   });
   const about =
-    "What to do about each alert of [`quorate export prometheus`](../guides/monitoring.md#prometheus-and-grafana). Run the commands in the " +
+    "What to do about each alert of [`quorate export prometheus`](../monitoring.md#prometheus-and-grafana). Run the commands in the " +
     "directory of the cluster file that the label `cluster` names. Alerts that begin with Quorate need `quorate serve`.";
   const page = `${["# Runbook", paragraph(about), ...sections].join("\n\n")}\n`;
   await expect(page).toMatchFileSnapshot("../../docs/reference/runbook.md");
@@ -30,7 +30,7 @@ test("the reference has every metric", async () => {
     return `| \`quorate_${name}\` | ${labels.join(", ")} | ${help} |\n`;
   });
   const about =
-    "What `quorate serve` has at `/metrics` ([guide](../guides/monitoring.md#prometheus-and-grafana)). Every sample has the label `cluster`. " +
+    "What `quorate serve` has at `/metrics` ([guide](../monitoring.md#prometheus-and-grafana)). Every sample has the label `cluster`. " +
     "Yes is 1 and no is 0. A value that is unknown has no sample. Values of members and hosts have none while their " +
     "observation is out of date.";
   const page = `# Metrics\n\n${paragraph(about)}\n\n| name | more labels | meaning |\n|---|---|---|\n${rows.join("")}`;

@@ -2,5 +2,5 @@ import { expect, test } from "vitest";
 import { installLineOf } from "./install-line.js";
 
 test("the guide installs with the README's line, which is tested", () => {
-  expect(installLineOf("docs/guides/install.md")).toBe(installLineOf("README.md"));
+  expect(installLineOf("docs/install.md")).toBe(installLineOf("README.md"));
 });

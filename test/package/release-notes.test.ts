@@ -34,10 +34,9 @@ test("the tag of another version is refused", () => {
   expect(stderr).toContain(`needs the tag v${version}`);
 });
 
-test.each([
-  "docs/guides/install.md",
-  "examples/kubernetes/backup-cronjob.yaml",
-  "examples/kubernetes/defrag-cronjob.yaml",
-])("%s names only the package's version", (path) => {
-  expect(new Set(textOf(path).match(/(?<=quorate[-:])\d+\.\d+\.\d+/g))).toEqual(new Set([version]));
-});
+test.each(["docs/install.md", "examples/kubernetes/backup-cronjob.yaml", "examples/kubernetes/defrag-cronjob.yaml"])(
+  "%s names only the package's version",
+  (path) => {
+    expect(new Set(textOf(path).match(/(?<=quorate[-:])\d+\.\d+\.\d+/g))).toEqual(new Set([version]));
+  },
+);

@@ -1,4 +1,4 @@
-/** Checks a plan against the rules of PROOF.md, before, during and after each step. */
+/** Checks a plan against the rules of docs/development/proof.md, before, during and after each step. */
 import type { Facts } from "../../src/engine/observe/facts.js";
 import type { Plan, Stage } from "../../src/engine/plan/plan.js";
 import type { PlanRequest } from "../../src/engine/plan/request.js";

@@ -1,4 +1,4 @@
-/** Rules of STYLE.md about files. The lists of exceptions may only become shorter. */
+/** Rules of docs/development/style.md about files. The lists of exceptions may only become shorter. */
 import { readdirSync, readFileSync } from "node:fs";
 import { basename, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";

@@ -1,4 +1,4 @@
-/** Runs the commands of docs/guides/company-ca.md. openssl signs through an intermediate, and etcdctl judges. */
+/** Runs the commands of docs/certificates.md. openssl signs through an intermediate, and etcdctl judges. */
 import { X509Certificate } from "node:crypto";
 import { appendFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { afterEach, beforeEach, expect, test } from "vitest";
@@ -9,7 +9,7 @@ import { openssl, opensslCa, opensslLeaf } from "../pki/openssl.js";
 import { etcdFolder } from "../support/etcd-binaries.js";
 
 const version = "3.5.30";
-const guide: string = readFileSync(new URL("../../docs/guides/company-ca.md", import.meta.url), "utf8");
+const guide: string = readFileSync(new URL("../../docs/certificates.md", import.meta.url), "utf8");
 
 let cluster: HandedCluster;
 let endpoints: string[];
