@@ -20,8 +20,7 @@ describe("`quorate explain`", () => {
       "Run\n[`quorate recover`](../recover.md#one), or [wait](#e_locked):\n\n* **One** item\n  of a list that is long\n* Two";
     expect(manualLines(section, 30)).toEqual([
       "Run `quorate recover`",
-      "(docs/recover.md), or",
-      "wait:",
+      "(docs/recover.md), or wait:",
       "",
       "* One item of a list that is",
       "  long",

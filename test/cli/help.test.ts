@@ -68,7 +68,7 @@ describe("help", () => {
   it("of a subcommand has only its own options", async () => {
     const [ls, issue] = await Promise.all([helpOf("keys ls"), helpOf("certs issue")]);
     expect(ls).toContain("--from <backup>");
-    expect(ls).not.toMatch(/--if-due|--system|--prefix/);
+    expect(ls).not.toMatch(/--if-due|--system|--overwrite/);
     expect(issue).toContain("--days");
     expect(issue).not.toMatch(/--force|--reason/);
   });

@@ -77,14 +77,14 @@ test.each([
     "a misspelled name",
     "snapshot-cuont",
     undefined,
-    "etcd 3.7.0 has no flag `snapshot-cuont`",
+    "no version of etcd has a flag `snapshot-cuont`",
     "did you mean `snapshot-count`?",
   ],
   [
     "a name unlike any flag",
     "zzzzzzzzzz",
     undefined,
-    "etcd 3.7.0 has no flag `zzzzzzzzzz`",
+    "no version of etcd has a flag `zzzzzzzzzz`",
     "remove it; `etcd --help` lists the flags",
   ],
   [

@@ -62,7 +62,7 @@ test("refuses plain text at the top level", () => {
 
 test("reports only the first error in invalid YAML, with its line", () => {
   expect(problemsIn("name: demo\nmembers: {a: 10.0.0.1, b: [\n")).toEqual([
-    "E_YAML 3:1  | not valid YAML: flow sequence in block collection must be sufficiently indented and end with a ] | found the end of the file | correct the named line",
+    "E_YAML 2:28  | not valid YAML: flow sequence in block collection must be sufficiently indented and end with a ] | found the end of the file | correct the named line",
   ]);
 });
 
@@ -74,7 +74,7 @@ test("says that a file is nested too deeply", () => {
 
 test("reports a missing closing quote", () => {
   expect(problemsIn("name: 'demo\n")).toEqual([
-    "E_YAML 2:1  | not valid YAML: missing closing 'quote | found the end of the file | correct the named line",
+    "E_YAML 1:12  | not valid YAML: missing closing 'quote | found the end of the file | correct the named line",
   ]);
 });
 

@@ -39,11 +39,11 @@ async function expectRepaired(ended: Ended): Promise<void> {
 test("offers the repair of a damaged member, changes nothing without consent, and then saves a copy and rebuilds it", async () => {
   await harm(cluster, "database overwritten", ["etcd-1"]);
   const list = await cluster.etcdctl("member", "list");
-  expect(said(await cluster.quorate("doctor", ...quickly))).toContain("`quorate doctor --fix` can rebuild etcd-1");
+  expect(said(await cluster.quorate("doctor", ...quickly))).toContain("`quorate rebuild etcd-1`");
   const watched = await quorate(["doctor", ...quickly], { cwd: cluster.folder, env: cluster.env, typed: [] });
   const [meanwhile, answer] = watched.out.split("\u001b[0J");
   expect(meanwhile).toMatch(/cause +.*etcd-1[^`]*plans the repair/);
-  expect(answer).toContain("can rebuild etcd-1");
+  expect(answer).toContain("`quorate rebuild etcd-1`");
   const planned = await cluster.quorate(...fixing, "--dry-run", "--json");
   expect([planned.code, planned.stdout]).toEqual([3, expect.stringContaining('"type":"repair-plan"')]);
   expect(said(await cluster.quorate(...fixing))).toContain("E_NOT_CONFIRMED");

@@ -39,11 +39,11 @@ test("root on the last host of three is told which hosts must be gone", () => {
   expect(refusal).toContain("a host that quorate does not reach");
 });
 
-test("hosts that were only read get a rebuild and --fix with the same hosts", () => {
+test("hosts that were only read get a rebuild with the same hosts, and no second command for it", () => {
   const access: Access = { kind: "connection", canRepair: true, flags: " --ssh a --ssh b --ssh c" };
   const { commands, offer } = answerTo(evidenceOf("a member on an older copy of its data (log", access));
   expect(commands[0]).toBe("quorate rebuild m3 --ssh a --ssh b --ssh c");
-  expect(offer).toContain("`quorate doctor --fix --ssh a --ssh b --ssh c` can rebuild m3");
+  expect(offer).toBe("");
 });
 
 test("without root on a member's host, the steps there and --fix begin with sudo", () => {
@@ -60,7 +60,7 @@ test("two voters under the alarm NOSPACE get --accept-downtime", () => {
   const [first] = seen.listed ?? [];
   const { commands, offer } = answerTo({ ...seen, listed: [first!, { ...first!, id: "2b", name: "other" }] });
   expect(commands).toEqual(["quorate recover-space --accept-downtime"]);
-  expect(offer).toContain("`quorate doctor --fix --accept-downtime`");
+  expect(offer).toBe("");
 });
 
 test.each([

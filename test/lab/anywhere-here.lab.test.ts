@@ -65,7 +65,7 @@ systemctl daemon-reload; systemctl enable --now etcd`);
 
   test("is recovered from a damaged database, only with the cluster's name, and stays on loopback", async () => {
     await here.host.must(`systemctl stop etcd; ${shred("/srv/solo")}; systemctl start etcd; true`);
-    expect(await here.must(doctor, 3)).toMatch(/the database of solo is damaged[^]*`quorate doctor --fix` can recover/);
+    expect(await here.must(doctor, 3)).toMatch(/the database of solo is damaged[^]*`quorate recover/);
     expect(await here.must(`${doctor} --fix`, 1)).toContain("E_NOT_CONFIRMED");
     expect(await here.host.must("ls /var/lib | grep quorate; true")).toBe("");
     expect(await here.must(fix, 1)).toContain("give --yes --name etcd");

@@ -1,6 +1,8 @@
 /** The blocks of docs/recipes.md, so that the tests run what the page shows. */
-import { readFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, symlinkSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { onTestFinished } from "vitest";
 import { project } from "../lab/folders.js";
 
 const page = readFileSync(join(project, "docs", "recipes.md"), "utf8");
@@ -15,6 +17,8 @@ export function blockOf(heading: string, language: string, index = 0): string {
 /** A script that stops at its first failure, and consents where a person would be asked. */
 export function scriptOf(heading: string, index = 0): string[] {
   const commands = blockOf(heading, "sh", index).replaceAll(/^quorate (up(?! --plan)|certs revoke)/gm, "$& --yes");
-  const script = `node=$1 main=$2\nquorate() { "$node" "$main" "$@"; }\n${commands}`;
-  return ["bash", "-eo", "pipefail", "-c", script, "recipe", process.execPath, join(project, "dist", "cli", "main.js")];
+  const bin = mkdtempSync(join(tmpdir(), "quorate-bin-"));
+  onTestFinished(() => rmSync(bin, { recursive: true, force: true }));
+  symlinkSync(join(project, "dist", "cli", "main.js"), join(bin, "quorate"));
+  return ["bash", "-eo", "pipefail", "-c", `PATH=$1:$PATH\n${commands}`, "recipe", bin];
 }

@@ -11,16 +11,11 @@ const hook = (member: string): Problem => ({
   next: "check the hook",
 });
 
-test("side effects with the same advice share one block, and a refusal keeps its own", () => {
+test("side effects with the same advice share one notice, and a refusal keeps its own", () => {
   const problems: Problem[] = [hook("a"), { ...hook("b"), severity: "refuse" }, hook("c")];
   const blocks = problemBlocks({ problems, version: "3.5.30" }, { style: plain, width: 100 });
   expect(blocks.map((lines) => lines.map((line) => line.replaceAll(/ +/g, " ")))).toEqual([
-    [
-      "! a, c stopping or starting the member has a side effect E_STOP_EFFECT",
-      " saw a stop of a runs its hook",
-      " a stop of c runs its hook",
-      " next check the hook",
-    ],
+    ["note a stop of a runs its hook", " a stop of c runs its hook", " check the hook (E_STOP_EFFECT)"],
     [
       "✗ b stopping or starting the member has a side effect E_STOP_EFFECT",
       " saw a stop of b runs its hook",

@@ -44,7 +44,7 @@ export function lossTrials(planned: Planned, stored: readonly MemberList[]): Tri
       member: member.name,
       run: async () => demandFound(member, left, stored),
     })),
-    { what: `the plan without the data and the answers of ${names.join(", ")}`, member: undefined, run: planAgain },
+    { what: `the plan for a loss of ${names.join(", ")}`, member: undefined, run: planAgain },
   ];
 }
 
