@@ -1,5 +1,5 @@
 /** What the terminal says on the way to a first cluster. The tests build on each other. */
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { LocalOperator, said } from "./quorate.js";
@@ -33,8 +33,14 @@ test("a cluster that does not exist yet has one next step", async () =>
   expect(await nextSteps()).toEqual([["up"], ["up"], ["up"]]));
 
 test("so has one of which only the first member was started", async () => {
-  const pidFile = join(operator.folder, ".quorate/trial/members/etcd-0/state/etcd.pid");
-  for (let boundary = 1; !existsSync(pidFile); boundary += 1) await operator.killedAt(boundary, "up", "--yes");
+  const pidFiles = [0, 1, 2].map((index) =>
+    join(operator.folder, `.quorate/trial/members/etcd-${index}/state/etcd.pid`),
+  );
+  for (let boundary = 1; !pidFiles.some(existsSync); boundary += 1) {
+    rmSync(join(operator.folder, ".quorate"), { recursive: true, force: true });
+    await operator.killedAt(boundary, "up", "--yes");
+  }
+  expect(pidFiles.filter(existsSync)).toHaveLength(1);
   expect(await nextSteps()).toEqual([["up"], ["up"], ["up"]]);
   expect((await print("doctor")).match(/^ +do {2}/gm)).toHaveLength(1);
 }, 300_000);
@@ -42,7 +48,7 @@ test("so has one of which only the first member was started", async () => {
 test("once it exists, only `advise` names the version's risks", async () => {
   await print("up", "--yes");
   expect(await print("plan")).not.toContain("E_VERSION_RISKY");
-  expect(await print("advise")).toContain("security-floor-3.5");
+  expect(await print("advise")).toContain("GHSA-6vch-q96h-7gc3");
 });
 
 test("`status` has the zones", async () =>

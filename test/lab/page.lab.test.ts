@@ -66,12 +66,12 @@ test("a dead member's view leads with the cause, Fix starts it, and the audit tr
 
 test("an incident that gets worse keeps both members, the outage, and what its recovery gave up", async () => {
   const page = await pageAt("clusters/lab/overview");
-  await lab.host("etcd-host1").must("kill -STOP $(systemctl show --value -p MainPID etcd)");
-  await expectText(page, /noticed\s+etcd-host1 does not respond/, ".incident");
-  await lab.host("etcd-host2").powerLoss();
-  await expectText(page, /worse\s+etcd-host2 does not respond/, ".incident");
+  await lab.host("etcd-host2").must("kill -STOP $(systemctl show --value -p MainPID etcd)");
+  await expectText(page, /noticed\s+etcd-host2 does not respond/, ".incident");
   await lab.host("etcd-host1").powerLoss();
-  await operator.quorate(["recover", "--gone", "etcd-host1", "--gone", "etcd-host2", "--yes", "--name", "lab"]);
+  await expectText(page, /worse\s+etcd-host1 does not respond/, ".incident");
+  await lab.host("etcd-host2").powerLoss();
+  await operator.quorate(["recover", "--gone", "etcd-host2", "--gone", "etcd-host1", "--yes", "--name", "lab"]);
   await expectText(page, /What was lost\s+any writes after entry \d+ of etcd-host0/, ".incident");
   await expectText(page, /worse\s+no quorum/, ".incident");
   await expectUsable(page, "worse-on-hosts");

@@ -84,4 +84,6 @@ it("says once in Japanese what stays in English, and has every tab on a phone's 
     const { x = 0, width = Infinity, height = 0 } = (await link.boundingBox()) ?? {};
     expect([x + width <= 360, height >= 24]).toEqual([true, true]);
   }
+  await page.getByRole("link", { name: "監査ログ" }).click();
+  await expectText(page, /サインイン\s+(結果\s+)?✓ 完了/);
 });

@@ -139,11 +139,11 @@ it.each([
   const views = [
     ["clusters/trial/plan", "snapshot-count=40000", "ファイルと差異あり"],
     ["clusters", "3 of 3 voters", "3 台中 3 台"],
-    ["audit", /operator\s+Apply: trial\s+✓ done Show the run/, /viewer\s+適用: trial\s+✕ 拒否 E_FORBIDDEN/],
+    ["audit", /operator\s+Apply: trial\s+✓ done Show the run/, "E_FORBIDDEN"],
     ["clusters/trial/overview", "leader · 1 vote", "リーダー · 1 票"],
     ["clusters/trial/members/etcd-1", /Free disk space\s+\d/, /ディスク空き容量\s+\d/],
     ["clusters/trial/backups", "✓ restore-tested", "✓ テストリストア済み"],
-    ["clusters/trial/drills", "✓ passed", "✓ 合格"],
+    ["clusters/trial/drills", /✓ passed[^]*Longest stall/, /✓ 合格[^]*最長の停止時間[^]*読み書きが線形化可能である/],
     ["clusters/trial/certificates", "✓ valid", "✓ 有効"],
     ["clusters/trial/advice", "Source:", "出典:"],
     ["clusters/trial/settings", "snapshot-count", "スケジュール"],

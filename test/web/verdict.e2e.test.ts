@@ -119,6 +119,10 @@ it("calls no member healthy under NOSPACE", async () => {
   expect((await ask(`${url}/metrics`)).text).toContain('quorate_member_healthy{cluster="trial",member="etcd-0"} 0');
   await eventually(async () => (await state()).alerts.map(({ kind }) => kind)).toContain("alarm");
   await eventually(async () => (await state()).alerts.map(({ kind }) => kind)).not.toContain("member-down");
+  await eventually(async () => (await state()).drift).toMatchObject({
+    drifted: false,
+    plan: { problems: [{ message: "the alarm NOSPACE" }] },
+  });
   await expectUsable(page, "nospace");
 });
 

@@ -137,7 +137,7 @@ export interface ClientState {
 }
 
 export interface DriftState {
-  /** The plan has steps, or problems that are more than warnings. */
+  /** The plan has steps, or problems that are more than warnings. A full database is none. */
   readonly drifted: boolean;
   readonly steps: number;
   /** Since when the cluster has differed from the file; absent when it does not. */

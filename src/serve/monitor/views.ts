@@ -34,6 +34,8 @@ export interface ProblemView {
   readonly member?: string | undefined;
   readonly message: string;
   readonly next: string;
+  /** The database is full, which is no difference from the cluster file. */
+  readonly isOfQuota?: true | undefined;
 }
 
 export interface PlanView {

@@ -2,14 +2,14 @@
 import { catalogue } from "../../../base/errors/catalogue.js";
 import { textOn } from "../../../engine/observe/observation.js";
 import { formatQuorum, observedQuorum } from "../../../engine/observe/quorum.js";
-import { isEmpty, refused, type Plan, type SettingChanges } from "../../../engine/plan/plan.js";
+import { isEmpty, refused, type Plan, type Problem, type SettingChanges } from "../../../engine/plan/plan.js";
 import { kindOf, type Step } from "../../../engine/steps/kinds.js";
 import type { Hosts } from "../../../jobs/run/survey/observe-hosts.js";
 import { unifiedDiff } from "../../../render/diff.js";
 import { editsOf, nothingToDo, signOf, summary } from "../../../render/plan-text.js";
 import { labelOf, valuesText } from "../../../render/setting-lines.js";
 import { withoutLogins } from "../problems.js";
-import type { PlanView, SettingsView, StepView } from "../state.js";
+import type { PlanView, ProblemView, SettingsView, StepView } from "../state.js";
 
 /** @param hosts have the present texts of files; without them, there are no diffs */
 export const planView = (plan: Plan, hosts?: Hosts): PlanView => ({
@@ -19,11 +19,23 @@ export const planView = (plan: Plan, hosts?: Hosts): PlanView => ({
   stages: plan.stages.map(({ title, quorum, steps }) => ({
     ...{ title, quorum, steps: steps.map((step) => stepView(step, hosts)) },
   })),
-  problems: plan.problems.map(({ code, severity, member, message, next = catalogue[code].next }) => ({
-    ...{ code, severity, member, message: withoutLogins(message), next },
-  })),
+  problems: plan.problems.map(problemView),
   settings: plan.settings && settingsView(plan.settings),
 });
+
+function problemView({
+  code,
+  severity,
+  member,
+  message,
+  found,
+  remedies,
+  next = catalogue[code].next,
+}: Problem): ProblemView {
+  const view = { code, severity, member, message: withoutLogins(message), next };
+  const isOfQuota = severity === "degraded" && remedies?.some(({ kind }) => kind === "recover-space") === true;
+  return isOfQuota ? { ...view, message: found ?? view.message, isOfQuota } : view;
+}
 
 const settingsView = ({ changed, unknown }: SettingChanges): SettingsView => ({
   changed: changed.map((change) => ({

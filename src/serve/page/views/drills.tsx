@@ -73,7 +73,7 @@ function Promises({ promises }: DrillState) {
     <Table
       rows={promises}
       columns={{
-        Promised: ({ promised }) => <Message text={promised} />,
+        Promised: ({ promised }) => (isWord(promised) ? t(promised) : <Message text={promised} />),
         Seen: ({ seen }) => <Message text={seen} />,
         Result: ({ isKept }) => <Status is={ifKnown(isKept, (is) => (is ? "kept" : "broken")) ?? "not shown"} />,
       }}
