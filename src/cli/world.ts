@@ -3,6 +3,7 @@ import type { Spec } from "../cluster-file/spec.js";
 import type { Context } from "../jobs/connect/context.js";
 import { fileContext } from "../jobs/connect/file-context.js";
 import { warningLines } from "../render/error-text.js";
+import { hanging } from "../render/wrap.js";
 import type { ClusterApi } from "../world/open.js";
 import { accessOf } from "./connection/access.js";
 import type { ConnectionFlags } from "./connection/flags.js";
@@ -20,7 +21,7 @@ export function contextOf(session: Session, flags: SecretOptions & VaultOptions 
     env,
     command: session.command,
     vaults: storeOptionsOf(session, flags),
-    warn: (line) => session.warn(`! ${line}`),
+    warn: (line) => session.warn(...hanging("! ", line, session.layout.width)),
     notice: interactive && !session.json ? (line) => session.warn(line) : undefined,
     onFileWarnings: (warnings) => session.note(...warningLines(warnings, session.layout)),
   });

@@ -33,7 +33,7 @@ test.each<[string, EndpointObservation[], string]>([
   [
     "only the leader can be reached",
     [leader, hanging, hanging],
-    "degraded: 1 of 3 voters serves, none to spare; no answer from b and c",
+    "degraded: 1 of 3 voters serves, although a quorum still commits; no answer from b and c",
   ],
   ["one survives", [answering("1", "0"), refusing, refusing], "down: no quorum: 1 of 3 voters answers, 2 are needed"],
   ["none knows a leader", all("0"), "down: no quorum: 3 of 3 voters answer, and none knows a leader"],

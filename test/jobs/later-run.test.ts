@@ -62,6 +62,12 @@ describe("a run of another operator", () => {
     ]);
   });
 
+  it("names the sections that differ", () => {
+    const later = { run: "r", operator: "a", machine: "m", command: "c", at: "t", sameFile: "no" } as const;
+    const [problem] = laterRunProblem(spec, { ...later, sections: ["etcd", "backup"] });
+    expect(problem?.message).toContain("differs from yours in etcd and backup;");
+  });
+
   it("causes a warning unless it is known to have applied the same cluster file", () => {
     const later = { run: "r", operator: "a", machine: "m", command: "c", at: "t" };
     expect(laterRunProblem(spec, { ...later, sameFile: "yes" })).toEqual([]);

@@ -136,7 +136,7 @@ test("the keys on a lost page of the only database come from a WAL that does not
   expect(exported.stdout).toContain("key-200");
   const [gap] = (await cluster.diagnosis()).choice?.mending?.gaps ?? [];
   expect(Number(gap?.before) - Number(gap?.after)).toBeGreaterThan(10);
-  expect(await text("doctor", "--sample", "0.5")).toContain("can recover the cluster from what is left");
+  expect(await text("doctor", "--sample", "0.5")).toContain("`quorate recover");
   expect(await text("doctor", "--sample", "0.5", "--fix", "--dry-run")).toContain("Repair: recover the cluster");
   await cluster.must(...recover);
   expect(await values()).toBe(before);

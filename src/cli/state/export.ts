@@ -24,7 +24,7 @@ export async function run(session: Session, [file]: readonly string[], options: 
     recipients.length > 0
       ? { recipients }
       : { passphrase: await secretsOf(session, options).statePassphrase("protect") };
-  const target = file ?? `${spec.name}-state.age`;
+  const target = file ?? `${spec.name}-${options.for ?? "state"}.age`;
   const exported = await exportState(context, {
     lock,
     ...{ for: options.for, withCaKey: options.withCaKey, withoutCaKey: options.withoutCaKey },

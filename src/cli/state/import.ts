@@ -4,6 +4,7 @@ import { importRecords } from "../../jobs/state/import.js";
 import { readIdentityFile, readStateFile } from "../../adapters/records/state-file.js";
 import { quorateText } from "../../base/errors/instructions.js";
 import { invocationOf } from "../connection/access.js";
+import { wrap } from "../../render/wrap.js";
 import { secretsOf, type SecretOptions } from "../secrets.js";
 import { exit, type Session } from "../session.js";
 
@@ -31,9 +32,8 @@ export async function run(session: Session, [file = ""]: readonly string[], opti
     replace: options.replace === true,
   });
   session.answer(done);
-  session.print(
-    `The records of ${done.cluster}, exported ${done.exportedAt} by ${done.exportedBy}, are in ${done.stateDir}.`,
-  );
+  const placed = `The records of ${done.cluster}, exported ${done.exportedAt} by ${done.exportedBy}, are in ${done.stateDir}.`;
+  session.print(...wrap(placed, session.layout.width));
   if (done.wroteClusterFile) session.print(`Wrote ${session.file}.`);
   if (done.clusterFileDiffers) session.note(`! ${session.file} differs from the exported one; it was not changed`);
   if (done.person !== undefined) session.print(`This machine connects with the certificate of ${done.person}.`);

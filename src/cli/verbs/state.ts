@@ -13,7 +13,7 @@ const exportState: Subcommand = {
   summary: "write the records to one encrypted file",
   declare(command) {
     declarePassphrase(command)
-      .argument("[file]", "default: NAME-state.age; - is standard output")
+      .argument("[file]", "default: NAME-state.age, or with --for NAME-PERSON.age; - is standard output")
       .option("--recipient <recipient>", "encrypt for this age recipient (age1…); repeatable", collect)
       .option("--for <name>", "give this person or runner a certificate of their own, and no other key to etcd")
       .option("--with-ca-key", "with --for: include the CA's private key")

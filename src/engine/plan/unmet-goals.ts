@@ -171,7 +171,7 @@ function forWaiting({ spec, trustAnchors }: PlanRequest, waiting: readonly strin
   const ca = spec.tls?.ca;
   if (ca?.kind === "given" && ca.key === undefined)
     return [byHand`give each a certificate from the new CA's owner, and run ${quorate("up", "--drop-old-ca")}`];
-  const issuing = withBlank(quorate("certs", "issue", "NAME"));
+  const issuing = withBlank(quorate("certs", "issue", "NAME", "--out", "DIRECTORY"));
   const people = waiting.filter((name) => trustAnchors?.waitingPeople?.includes(name));
   if (people.length === 0)
     return [

@@ -63,6 +63,8 @@ function counted(findings: Findings): string {
   if (members.some(({ voter, unseen }) => voter === true && unseen !== undefined))
     return `there is a quorum, and ${live} of ${voters} voters ${live === 1 ? "was" : "were"} seen to serve`;
   if (members.some(({ state }) => state === "unknown")) return serving;
+  // A member that is shutting down closes its client port first.
+  if (live > 0 && live < quorum.needed) return `${serving}, although a quorum still commits`;
   return `${serving}, ${spare === 0 ? "none" : spare} to spare`;
 }
 

@@ -1,12 +1,13 @@
 /** Whether another operator changed the cluster after this one did: the hosts keep the journals of all operators. */
 import { readFile } from "node:fs/promises";
 import { ownPerson } from "../../../adapters/pki/person.js";
-import { byHand, quorate } from "../../../base/errors/advice.js";
+import { byHand, namesText, quorate } from "../../../base/errors/advice.js";
 import type { Observation } from "../../../engine/observe/observation.js";
 import type { Problem } from "../../../engine/plan/plan.js";
 import { hasClusterFile } from "../../../cluster-file/connection.js";
 import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
 import { withoutPingUrl } from "../../../cluster-file/text/secret-ping.js";
+import { differingSections } from "../../../cluster-file/text/sections.js";
 import type { RunEvent } from "../../../engine/apply/events.js";
 import type { Ledger } from "../../../adapters/records/ledger.js";
 import { adviceFor } from "../../../platforms/of-cluster.js";
@@ -20,6 +21,8 @@ type Begun = Extract<RunEvent, { type: "run-started" }>;
 export interface LaterRun extends Pick<Begun, "run" | "operator" | "machine" | "command" | "at"> {
   /** Whether that run applied the same cluster file as is here; unknown when either cannot be read. */
   readonly sameFile: "yes" | "no" | "unknown";
+  /** The sections in which the files differ. */
+  readonly sections?: readonly string[] | undefined;
 }
 
 /**
@@ -44,9 +47,10 @@ export async function laterRun(spec: Spec, world: Records, { hosts }: Observatio
       // A runner that starts empty has none of its earlier runs.
       if (begun.operator === ownPerson(spec)?.name) return undefined;
       const here = await readFile(spec.file, "utf8").then(withoutPingUrl, () => undefined);
-      const sameFile = begun.file === undefined || here === undefined ? "unknown" : begun.file === here ? "yes" : "no";
+      const sections = begun.file === undefined || here === undefined ? undefined : differingSections(begun.file, here);
+      const sameFile = sections === undefined ? "unknown" : sections.length === 0 ? "yes" : "no";
       const { operator, machine, command, at } = begun;
-      return { run, operator, machine, command, at, sameFile };
+      return { run, operator, machine, command, at, sameFile, sections };
     }
   }
   return undefined;
@@ -59,13 +63,17 @@ async function lastApplied(ledger: Records["ledger"], runs: readonly string[]): 
 }
 
 /** A warning that the plan may undo another operator's last change; none if both have the same cluster file. */
-export function laterRunProblem(spec: Spec, { run, operator, machine, command, at, sameFile }: LaterRun): Problem[] {
+export function laterRunProblem(spec: Spec, later: LaterRun): Problem[] {
+  const { run, operator, machine, command, at, sameFile, sections } = later;
   if (sameFile === "yes") return [];
-  const file = sameFile === "no" ? "that differs from yours" : "that cannot be compared with yours";
+  const where = sections === undefined ? "" : ` in ${namesText(sections)}`;
+  const file = sameFile === "no" ? `that differs from yours${where}` : "that cannot be compared with yours";
   const message = `${operator} on ${machine} changed this cluster last, at ${at} (\`${command}\`), from a cluster file ${file}; this plan may undo it`;
   const advice = adviceFor(
     spec,
-    byHand`compare with ${quorate("log", "--hosts", run)}, or get that cluster file first`,
+    sections === undefined
+      ? byHand`compare with ${quorate("log", "--hosts", run)}, or get that cluster file first`
+      : byHand`go on if you mean these differences, or else get that cluster file first`,
   );
   return [{ code: "E_LATER_CHANGE", member: undefined, severity: "warn", message, ...advice }];
 }

@@ -226,8 +226,8 @@ export function planOf(surveyed: Survey, options: PlanOptions = {}): Plan {
   ];
   const fit = checkedPlan({ ...context, ...ownership, unresolved: surveyed.unresolved }, found);
   const planned = withSettingChanges(context, withDropIns(context, fit));
-  const later =
-    surveyed.later === undefined || planned.stages.length === 0 ? [] : laterRunProblem(spec, surveyed.later);
+  const mayUndo = planned.stages.length > 0 && goals[goal].changesNoHost !== true;
+  const later = surveyed.later !== undefined && mayUndo ? laterRunProblem(spec, surveyed.later) : [];
   const closed = closedPortHazards(context, planned);
   const stuck = [
     ...(unmended?.(spec, observation, planned) ?? []),
