@@ -246,6 +246,17 @@ describe("clearing a host", () => {
     expect(machine.files.text(ca)).toBe(await caOf(world));
   });
 
+  it("by `destroy` lists each link once, also where a member had another data directory", async () => {
+    const world = await formed();
+    const spec = specWith({}, { data: "/srv/etcd" });
+    expect((await attempt(world, { spec })).report?.outcome).toBe("done");
+    const { plan, report } = await attempt(world, { spec, goal: "absent" });
+    const steps = plan?.stages.flatMap((stage) => stage.steps) ?? [];
+    const listing = steps.filter((step) => step.kind === "remove-files" && step.links?.[etcdctl] !== undefined);
+    expect([report?.outcome, listing.map(({ member }) => member)]).toEqual(["done", ["a", "b", "c"]]);
+    expect(world.machines.map(targets)).toEqual([none, none, none]);
+  });
+
   it("by `destroy` also removes links that the file no longer names", async () => {
     const world = await formed();
     await attempt(world, { goal: "absent", spec: sampleSpec() });

@@ -40,7 +40,7 @@ const removeEverything: Rule = ({ spec, version }, now) => {
     const folders = Object.keys(facts.directories).filter((path) => !used.includes(path));
     const paths = [...folders, ...binaries(place, releases)];
     const data = dataFolders(place);
-    const linked = here.flatMap(({ name }) => Object.keys(now.members[name]?.links ?? {}));
+    const linked = here.flatMap((member) => Object.values(member.paths.links ?? {}));
     const own = Object.entries(facts.links ?? {}).filter(([path]) => !linked.includes(path));
     const links = own.length === 0 ? undefined : Object.fromEntries(own);
     return paths.length === 0 && links === undefined
