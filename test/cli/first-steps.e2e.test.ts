@@ -1,7 +1,8 @@
 /** What the terminal says on the way to a first cluster. The tests build on each other. */
-import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { until } from "../support/until.js";
 import { LocalOperator, said } from "./quorate.js";
 
 const operator = new LocalOperator();
@@ -36,10 +37,10 @@ test("so has one of which only the first member was started", async () => {
   const pidFiles = [0, 1, 2].map((index) =>
     join(operator.folder, `.quorate/trial/members/etcd-${index}/state/etcd.pid`),
   );
-  for (let boundary = 1; !pidFiles.some(existsSync); boundary += 1) {
-    rmSync(join(operator.folder, ".quorate"), { recursive: true, force: true });
-    await operator.killedAt(boundary, "up", "--yes");
-  }
+  const { stages } = await operator.json<{ stages: { steps: unknown[] }[] }>("plan");
+  // Each step has two boundaries. The second stage starts the first member.
+  await operator.killedAt(2 * stages.slice(0, 2).flatMap(({ steps }) => steps).length, "up", "--yes");
+  await until(() => pidFiles.some((path) => existsSync(path)));
   expect(pidFiles.filter(existsSync)).toHaveLength(1);
   expect(await nextSteps()).toEqual([["up"], ["up"], ["up"]]);
   expect((await print("doctor")).match(/^ +do {2}/gm)).toHaveLength(1);
