@@ -1,5 +1,5 @@
 /** Single views in a real browser, with states that the test sets. */
-import { afterAll, expect, it } from "vitest";
+import { afterAll, it } from "vitest";
 import type { ClusterState, RunView } from "../../src/serve/web/protocol.js";
 import { needProgram } from "../support/programs.js";
 import { expectText, expectUsable, newPage } from "./browser.js";
