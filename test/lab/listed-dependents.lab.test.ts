@@ -27,7 +27,7 @@ Before=docker.service
 EnvironmentFile=/etc/flannel/etcd/flanneld.env
 ExecStartPre=${check}
 ExecStartPre=${etcdctl} get \${FLANNELD_ETCD_PREFIX}/config
-ExecStart=${etcdctl} watch --prefix \${FLANNELD_ETCD_PREFIX}
+ExecStart=${etcdctl} watch --prefix \${FLANNELD_ETCD_PREFIX}/subnets
 Restart=${restart}
 RestartSec=5
 [Install]
