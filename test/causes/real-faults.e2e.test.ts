@@ -52,7 +52,7 @@ describe("on etcd 3.5", () => {
   test("two stopped members: status begins with the lost quorum, and its next step works", async () => {
     expect(await output("status")).toMatch(/^✓ trial is healthy: 3 of 3 voters serve, 1 to spare MEMBER/);
     for (const name of ["etcd-1", "etcd-2"]) await cluster.stopMember(name);
-    await eventually(verdict).toMatchObject({
+    await eventually(() => verdict()).toMatchObject({
       quorum: { answering: 1, live: 0 },
       summary: expect.stringMatching(/^no q/),
     });
@@ -60,7 +60,7 @@ describe("on etcd 3.5", () => {
       /^✗ trial is down: no quorum: 1 of 3 voters answers, 2 are needed cause etcd does not run on etcd-1 and etcd-2 next run `quorate up`/,
     );
     await cluster.must("up", "--yes");
-    await eventually(verdict).toMatchObject({ state: "healthy" });
+    await eventually(() => verdict()).toMatchObject({ state: "healthy" });
   });
 
   test("expired certificates of the members", async () => {
