@@ -1,5 +1,7 @@
 import { expect, it, onTestFinished, vi } from "vitest";
+import type { RunEvent } from "../../src/engine/apply/events.js";
 import { IncidentLog } from "../../src/serve/monitor/heal/incident-log.js";
+import { runRow } from "../../src/serve/monitor/runs/run-view.js";
 import { incidentViews } from "../../src/serve/monitor/heal/incidents.js";
 import type { Watched } from "../../src/serve/monitor/watched.js";
 
@@ -53,4 +55,21 @@ it("keeps what a repair has given up once, and counts a run that ends degraded a
   log.noteRun({ ...row, outcome: "degraded" });
   expect(view()?.losses).toEqual([{ run: "r", text: "later writes" }]);
   expect(view()?.entries.map(({ kind }) => kind)).toEqual(["noticed", "acting", "done"]);
+});
+
+it.each([
+  ["before", ["1.1"], undefined],
+  ["after", ["1.1", "2.1"], [{ run: "r", text: "later writes" }]],
+])("has a loss only if the data was replaced: a repair fails %s that step", (_, done, losses) => {
+  const { log, see, view } = newLog();
+  see(["a"]);
+  const stages = ["stop-member", "exchange-data", "start-member"].map((kind) => ({ steps: [{ kind, member: "a" }] }));
+  const events = [
+    { type: "run-started", command: "recover", operator: "me", machine: "m", plan: { stages }, loses: "later writes" },
+    ...done.map((step) => ({ type: "step-done", step, member: "a" })),
+    { type: "run-finished", outcome: "failed" },
+  ].map((event) => ({ ...event, run: "r", at: new Date().toISOString() }));
+  log.noteRun(runRow("r", events as RunEvent[], false));
+  expect(view()?.entries.at(-1)?.kind).toBe("failed");
+  expect(view()?.losses).toEqual(losses);
 });

@@ -103,6 +103,8 @@ export interface RunRow {
   readonly milliseconds?: number | undefined;
   /** Only for a repair: the writes that it gives up, as a phrase. */
   readonly loses?: string | undefined;
+  /** Only with `loses`: a step that moves or replaces a member's data is done, however the run ends. */
+  readonly hasMovedData?: boolean | undefined;
 }
 
 export interface RunView extends RunRow {

@@ -135,7 +135,7 @@ export class IncidentLog {
   }
 
   /** For a run that a person has started. One that has ended before the incident was opened is missed. */
-  noteRun({ run, at, command, operator, outcome, loses }: RunRow): void {
+  noteRun({ run, at, command, operator, outcome, loses, hasMovedData }: RunRow): void {
     const { open } = this;
     if (open === undefined || at < open.began) return;
     // An incident stays open for a while after its trouble has ended.
@@ -146,7 +146,9 @@ export class IncidentLog {
     // A degraded run has made its change. What remains, such as an alarm, is the incident's own trouble.
     const hasWorked = outcome === "done" || outcome === "degraded";
     if (outcome !== "running") kinds.push(hasWorked ? "done" : "failed");
-    if (hasWorked && loses !== undefined && open.losses?.some((loss) => loss.run === run) !== true)
+    // The run that finishes a failed repair names no loss, since it gives up nothing more.
+    const hasLost = hasWorked || hasMovedData === true;
+    if (hasLost && loses !== undefined && open.losses?.some((loss) => loss.run === run) !== true)
       open.losses = [...(open.losses ?? []), { run, text: loses }];
     for (const kind of kinds) {
       const entry = { at: kind === "acting" ? at : Date.now(), kind, reason, run };

@@ -1,5 +1,6 @@
 /** The events of a journal as the page shows them. */
-import type { RunEvent } from "../../../engine/apply/events.js";
+import { stepId, type RunEvent } from "../../../engine/apply/events.js";
+import { kindOf } from "../../../engine/steps/kinds.js";
 import { eventLines } from "../../../render/event-line.js";
 import { eventText, summarizeRun } from "../../../render/log-text.js";
 import { withoutLogins } from "../problems.js";
@@ -14,8 +15,16 @@ export function runRow(run: string, events: readonly RunEvent[], running: boolea
   return {
     ...{ ...summary, at: Date.parse(at) || 0, command: withoutLogins(command) },
     outcome: outcome ?? (running ? "running" : "unfinished"),
-    ...(typeof loses === "string" && { loses }),
+    ...(typeof loses === "string" && { loses, hasMovedData: ifReadable(() => hasMovedData(events)) ?? false }),
   };
+}
+
+function hasMovedData(events: readonly RunEvent[]): boolean {
+  const done = new Set(events.flatMap((event) => (event.type === "step-done" ? event.step : [])));
+  const stages = events.find((event) => event.type === "run-started")?.plan.stages ?? [];
+  return stages.some(({ steps }, stage) =>
+    steps.some((step, position) => done.has(stepId(stage, position)) && kindOf(step).risk === "data"),
+  );
 }
 
 export function runView(run: string, events: readonly RunEvent[], running: boolean): RunView {
