@@ -54,7 +54,7 @@ export const fullState: ClusterState = {
     ],
   },
   archive: { running: true, lagRevisions: 5, lagMs: 250 },
-  drills: (["violated", "held"] as const).map((verdict) => ({ name: "kill-leader", at: now, verdict, report: [] })),
+  drills: (["violated", "held"] as const).map((verdict) => ({ name: "kill-leader", at: now, verdict })),
   incidents: [{ id: "i", began: now, entries: [], left: "run `quorate doctor`" }],
   healing: {
     mode: "on",

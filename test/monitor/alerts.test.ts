@@ -78,7 +78,7 @@ test.each<[string, Part]>([
   ["backup-overdue", { backups: { overdue: true, list: [], vaults: [] } }],
   ["backup-damaged", { backups: { overdue: false, list: [], vaults: [{ name: "v", error: "altered" }] } }],
   ["archive-stopped", { archive: { running: false, error: "no space" } }],
-  ["drill-violated", { drills: [{ name: "", at: 0, verdict: "violated", report: [] }] }],
+  ["drill-violated", { drills: [{ name: "", at: 0, verdict: "violated" }] }],
   ["rehearsal-failed", rehearsed(false)],
 ])("raises %s, and nothing else", (kind, part) => {
   expect(after(part, part, part)).toMatchObject([{ kind }]);

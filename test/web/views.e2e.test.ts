@@ -66,7 +66,7 @@ it("gives a step for a certificate that expires soon, and its use in Japanese", 
 
 it("has a drill's verdict in its run, with a link to the report", async () => {
   const row = { run: "r1", at: 0, operator: "me", command: "quorate drill", outcome: "done", steps: 1 } as const;
-  const drills = [{ name: "kill-leader a", at: 0, run: "r1", verdict: "violated" as const, report: [] }];
+  const drills = [{ name: "kill-leader a", at: 0, run: "r1", verdict: "violated" as const }];
   const page = await viewOf("clusters/prod/runs/r1", { drills }, { ...row, stagesDone: 0, current: [], lines: [] });
   await expectText(page, /Drill\s+✕ violated/);
   await page.getByRole("link", { name: "Show the report" }).click();

@@ -199,9 +199,6 @@ export interface DrillState {
   readonly run?: string | undefined;
   /** Its process ended before the drill did. */
   readonly unfinished?: boolean | undefined;
-  /** Lines of plain text. */
-  readonly report: readonly string[];
-  /** The same as values, for a page that words them itself. */
   readonly measured?: DrillMeasures | undefined;
   readonly promises?: readonly DrillPromise[] | undefined;
   readonly members?: readonly DrilledMember[] | undefined;

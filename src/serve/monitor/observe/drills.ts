@@ -3,7 +3,6 @@ import type { DrillReport } from "../../../adapters/records/drill-report.js";
 import { drillName } from "../../../cluster-file/drill.js";
 import { drillCharts } from "../../../render/drill-charts.js";
 import { isUnfinished } from "../../../jobs/drill/report.js";
-import { drillLines } from "../../../render/drill-text.js";
 import type { World } from "../../../world/world.js";
 import type { DrillMeasures, DrillState } from "../state.js";
 
@@ -17,7 +16,6 @@ export const drillsOf = async (_: unknown, { ledger }: World): Promise<DrillStat
     run: drill.run,
     verdict: drill.verdict,
     ...(isUnfinished(drill) && { unfinished: true }),
-    report: drillLines(drill),
     measured: measuresOf(drill),
     promises: drill.promises,
     members: drill.members,
