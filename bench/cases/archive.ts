@@ -6,7 +6,7 @@ import { appendFileSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { setTimeout } from "node:timers/promises";
-import { generateIdentity, identityToRecipient } from "age-encryption";
+import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import type { ArchiveEvent } from "../../src/data/archive/events.js";
 import { openClient } from "../../test/etcd-client/client.js";
 import { until } from "../../test/support/until.js";
@@ -44,7 +44,7 @@ function cpuMs(pid: number | undefined): number {
 }
 
 async function measureOnce(cluster: LocalCluster) {
-  const identity = await generateIdentity();
+  const identity = await generateX25519Identity();
   writeFileSync(join(cluster.folder, "age"), identity, { mode: 0o600 });
   appendFileSync(
     cluster.file,

@@ -1,7 +1,7 @@
 /** A local cluster with encrypted backups, used through both the command line and the library. */
 import { appendFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { generateIdentity, identityToRecipient } from "age-encryption";
+import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import { expect } from "vitest";
 import type { ArchiveEvent } from "../../src/data/archive/events.js";
 import type { Moment } from "../../src/data/archive/moment.js";
@@ -33,7 +33,7 @@ export async function archivedCluster(
 ) {
   const operator = new DatabaseCluster(version);
   await operator.start(settings);
-  const [file, identity] = [join(operator.folder, "cluster.yaml"), await generateIdentity()];
+  const [file, identity] = [join(operator.folder, "cluster.yaml"), await generateX25519Identity()];
   writeFileSync(join(operator.folder, "identity"), identity, { mode: 0o600 });
   appendFileSync(
     file,

@@ -1,6 +1,6 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { generateIdentity, identityToRecipient } from "age-encryption";
+import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import { expect, test } from "vitest";
 import { readChain } from "../../src/data/archive/chain.js";
 import { levelVaults } from "../../src/data/archive/copy-chain.js";
@@ -33,7 +33,7 @@ async function inMemory(last = 29) {
 }
 
 test("a machine without an identity merges encrypted segments of several writers, and keeps their times", async () => {
-  const identity = await generateIdentity();
+  const identity = await generateX25519Identity();
   const encrypt = { recipients: [await identityToRecipient(identity)] };
   const { backup, write, folder } = await chainWith({ encrypt });
   await write(8, 17, { each: 2 });

@@ -3,6 +3,7 @@ import { execFileSync } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { Decrypter, generateHybridIdentity, identityToRecipient } from "age-encryption";
 import { expect, test } from "vitest";
 import { decrypted } from "../../src/data/backup/age-payload.js";
 import { readPart, writePart } from "../../src/data/backup/parts.js";
@@ -74,4 +75,28 @@ test("OpenSSL accepts a signature", async () => {
   const split = `head -1 m >content; tail -1 m | cut -d'"' -f8 | base64 -d >signature`;
   const check = "openssl pkeyutl -verify -pubin -inkey ../../signing/key.pub -rawin -in content -sigfile signature";
   expect(sh(`cd ${at("a")}; ${split}; ${check}`).toString()).toContain("Verified Successfully");
+});
+
+test("a header names the recipients, and nobody else", async () => {
+  const recipients = [newIdentity().recipient, newIdentity().recipient];
+  const { store, at } = await storeWith({ compress: "none", encrypt: { recipients } });
+  await writePart(store, store.vaults, "a/x", [Buffer.from("text")]);
+  const [header = ""] = readFileSync(at("a/x.age"), "latin1").split("\n--- ");
+  expect(header.match(/^-> \S+/gm)).toEqual(["-> X25519", "-> X25519"]);
+});
+
+test("a post-quantum identity opens a part, and its recipient is refused beside a classic one", async () => {
+  const identity = await generateHybridIdentity();
+  const recipient = await identityToRecipient(identity);
+  const { store, at } = await storeWith({ compress: "none", encrypt: { recipients: [recipient] } });
+  await writePart(store, store.vaults, "a/x", [Buffer.from("text")]);
+  const decrypter = new Decrypter();
+  decrypter.addIdentity(identity);
+  expect(await decrypter.decrypt(readFileSync(at("a/x.age")), "text")).toBe("text");
+
+  const mixed = await storeWith({ encrypt: { recipients: [recipient, newIdentity().recipient] } });
+  await expect(writePart(mixed.store, mixed.store.vaults, "a/x", [Buffer.from("text")])).rejects.toMatchObject({
+    code: "E_USAGE",
+    message: expect.stringContaining("post-quantum"),
+  });
 });

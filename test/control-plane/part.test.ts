@@ -1,7 +1,7 @@
 /** The part of a backup with the files of kubeadm's control plane. */
 import { readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { generateIdentity, identityToRecipient } from "age-encryption";
+import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import { expect, test } from "vitest";
 import { readCatalogue } from "../../src/data/backup/catalogue.js";
 import type { Store } from "../../src/data/backup/store.js";
@@ -50,7 +50,7 @@ test("a volume beyond the limits is named, and a needed file beyond them fails t
 });
 
 async function encryptedStore(more: object = {}): Promise<Awaited<ReturnType<typeof storeWith>> & { backup: object }> {
-  const [folder, identity] = [testFolder(), await generateIdentity()];
+  const [folder, identity] = [testFolder(), await generateX25519Identity()];
   writeFileSync(join(folder, "age.key"), identity, { mode: 0o600 });
   const encrypt = { recipients: [await identityToRecipient(identity)], identity: join(folder, "age.key") };
   const backup = { encrypt, ...more };

@@ -1,6 +1,6 @@
 import { mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { generateIdentity, identityToRecipient } from "age-encryption";
+import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import { expect } from "vitest";
 import { disastersOf } from "../disasters/disaster.js";
 import { backUp } from "../disasters/restoring.js";
@@ -12,7 +12,7 @@ const spares = [1, 2, 3, 4, 5, 6].map((number) => ({ name: `new${number}`, addre
 
 const disaster = disastersOf(
   async ({ folder }) => {
-    const identity = await generateIdentity();
+    const identity = await generateX25519Identity();
     writeFileSync(join(folder, "age.key"), identity);
     const encrypt = `{ recipients: [${await identityToRecipient(identity)}], identity: ${folder}/age.key }`;
     return { user: "ops", more: `backup: { to: [${folder}/vault], ca-key: true, encrypt: ${encrypt} }` };

@@ -4,7 +4,7 @@ import { createPrivateKey, X509Certificate } from "node:crypto";
 import { mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { generateIdentity, identityToRecipient } from "age-encryption";
+import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import { afterAll, expect, it } from "vitest";
 import { readKeyFile, readTlsFile } from "../../src/adapters/pki/key-file.js";
 import { readCertificateFile } from "../../src/adapters/pki/supplied-pem.js";
@@ -72,7 +72,7 @@ it.each([
 });
 
 it("a state file and an identity open as PowerShell saves them, and a recipient is no identity", async () => {
-  const identity = await generateIdentity();
+  const identity = await generateX25519Identity();
   const recipient = await identityToRecipient(identity);
   const windows = (text: string): Buffer => Buffer.from(`\uFEFF${text.replaceAll("\n", "\r\n")}`, "utf16le");
   const sealed = windows(await seal("records", { recipients: [recipient] }));

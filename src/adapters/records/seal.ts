@@ -16,7 +16,7 @@ export async function seal(text: string, lock: Lock): Promise<string> {
   return armor.encode(await (await encrypterFor(lock)).encrypt(text));
 }
 
-/** @throws QuorateError E_USAGE for a bad recipient or an empty passphrase */
+/** @throws QuorateError E_USAGE for a bad recipient, recipients of both kinds, or an empty passphrase */
 export async function encrypterFor(lock: Lock): Promise<Encrypter> {
   const encrypter = new (await import("age-encryption")).Encrypter();
   if ("passphrase" in lock) encrypter.setPassphrase(revealed(lock.passphrase) ?? emptyPassphrase());
@@ -32,7 +32,20 @@ export async function encrypterFor(lock: Lock): Promise<Encrypter> {
         });
       }
     }
+  if ("recipients" in lock) demandOneKind(lock.recipients);
   return encrypter;
+}
+
+export const isPostQuantum = (recipient: string): boolean => /^age1(tag)?pq1/.test(recipient);
+
+/** age refuses the mixture, since the classic recipient would undo what the other protects against. */
+function demandOneKind(recipients: readonly string[]): void {
+  const classic = recipients.filter((recipient) => !isPostQuantum(recipient));
+  if (classic.length === 0 || classic.length === recipients.length) return;
+  throw new QuorateError("E_USAGE", "age does not encrypt for post-quantum and classic recipients together", {
+    found: `the classic ${classic.join(", ")}`,
+    next: "name only recipients that begin with age1pq1 or age1tagpq1, or only others",
+  });
 }
 
 /** @throws QuorateError E_USAGE for an empty passphrase or a bad identity */

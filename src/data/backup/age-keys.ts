@@ -1,9 +1,11 @@
 /** The headers of age files, by the age library. */
+import { createHmac, hkdfSync } from "node:crypto";
+import type { Encrypter } from "age-encryption";
 import type { BackupSpec } from "../../cluster-file/backup-spec.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { readSecretLine } from "../../base/files/secret-file.js";
 import { Secret } from "../../adapters/pki/secret.js";
-import { decrypterFor, encrypterFor, type Key, type Lock } from "../../adapters/records/seal.js";
+import { decrypterFor, encrypterFor, isPostQuantum, type Key, type Lock } from "../../adapters/records/seal.js";
 import { headerLength } from "./age-payload.js";
 import { readKeyFile, unreadableKey } from "./signing-key.js";
 import type { Envelope, Keyring, StoreOptions } from "./store.js";
@@ -54,19 +56,42 @@ function readPassphrase(path: string): Secret {
   }
 }
 
-/** The library encrypts an empty file, of which only the header is used. */
 async function envelopeFor(lock: Lock): Promise<Envelope> {
-  const encrypter = await encrypterFor(lock);
+  if ("recipients" in lock) return envelopeForRecipients(lock.recipients);
+  const header = await headerBy(await encrypterFor(lock));
+  return { header, fileKey: await opened(header, lock) };
+}
+
+/**
+ * The library tells the file key only to a recipient, so one more is added. Beside classic recipients it must look like
+ * one of them, so it writes a stanza, which is taken out again.
+ */
+async function envelopeForRecipients(recipients: readonly string[]): Promise<Envelope> {
+  const { Stanza } = await import("age-encryption");
+  const encrypter = await encrypterFor({ recipients });
   let fileKey: Uint8Array = new Uint8Array();
-  const wrapFileKey = (key: Uint8Array): [] => {
-    fileKey = key.slice();
-    return [];
-  };
-  // A recipient that adds nothing to the header learns the key. Beside a passphrase the library allows none.
-  if ("recipients" in lock) encrypter.addRecipient({ wrapFileKey });
+  encrypter.addRecipient({
+    wrapFileKey(key) {
+      fileKey = key.slice();
+      return recipients.some(isPostQuantum) ? [] : [new Stanza(["X25519"], new Uint8Array())];
+    },
+  });
+  const header = (await headerBy(encrypter)).toString("latin1").replace("-> X25519\n\n", "");
+  return { header: withNewMac(header, fileKey), fileKey };
+}
+
+/** The library encrypts an empty file, of which only the header is used. */
+async function headerBy(encrypter: Encrypter): Promise<Buffer> {
   const file = Buffer.from(await encrypter.encrypt(""));
-  const header = file.subarray(0, headerLength(file));
-  return { header, fileKey: "recipients" in lock ? fileKey : await opened(header, lock) };
+  return file.subarray(0, headerLength(file));
+}
+
+/** As c2sp.org/age has it: the MAC covers the header up to the three dashes. */
+function withNewMac(header: string, fileKey: Uint8Array): Buffer {
+  const covered = header.slice(0, header.lastIndexOf(" "));
+  const key = Buffer.from(hkdfSync("sha256", fileKey, "", "header", 32));
+  const mac = createHmac("sha256", key).update(covered, "latin1").digest("base64").replace(/=$/, "");
+  return Buffer.from(`${covered} ${mac}\n`, "latin1");
 }
 
 async function opened(header: Buffer, key: Key): Promise<Uint8Array> {

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { request } from "node:https";
 import { text } from "node:stream/consumers";
-import { generateIdentity, identityToRecipient } from "age-encryption";
+import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { openPasswords } from "../../../src/adapters/pki/user-passwords.js";
 import { openLedger } from "../../../src/adapters/records/folder-ledger.js";
@@ -44,7 +44,7 @@ export function laterFormatsOf(release: Release): void {
   }
 
   beforeAll(async () => {
-    const identity = await generateIdentity();
+    const identity = await generateX25519Identity();
     writeFileSync(cluster.at("age.key"), identity, { mode: 0o600 });
     writeFileSync(cluster.at("password"), "correct horse battery\n", { mode: 0o600 });
     const encrypt = { recipients: [await identityToRecipient(identity)], identity: "age.key" };

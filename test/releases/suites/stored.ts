@@ -1,6 +1,6 @@
 /** Backups, archives, exports, the state of `serve`, and unfinished work of each release, opened by today's build. */
 import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { generateIdentity, identityToRecipient } from "age-encryption";
+import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { LocalOperator, said } from "../../cli/quorate.js";
 import { recover } from "../../recovery/broken-cluster.js";
@@ -43,7 +43,7 @@ export function storedBy(release: Release): void {
   });
 
   it("the exported records let another operator use the cluster", async () => {
-    const identity = await generateIdentity();
+    const identity = await generateX25519Identity();
     writeFileSync(cluster.at("identity"), identity, { mode: 0o600 });
     await cluster.releasedMust("state", "export", "state.age", "--recipient", await identityToRecipient(identity));
     const other = new LocalOperator();
