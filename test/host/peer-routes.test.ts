@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { connect, createServer, type AddressInfo, type Socket } from "node:net";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { PeerRoutes, type PeerHost } from "../../src/adapters/host/ssh/peer-routes.js";
 import type { Port } from "../../src/adapters/host/ssh/tunnel.js";
 import { fakeSsh } from "./fake-ssh.js";
@@ -88,6 +88,17 @@ test("one session of the member's host serves all connections, also after a gree
   const { read, logins } = await sceneOf(await serving(), { a: "printf Welcome; run" });
   expect([await read(), await read()]).toEqual(["from a host", "from a host"]);
   expect(logins().filter((host) => host === "a")).toEqual(["a"]);
+});
+
+test("a session that is not used ends, and the next connection opens another", async () => {
+  const { read, logins } = await sceneOf(await serving());
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+  onTestFinished(() => void vi.useRealTimers());
+  for (const pauseMs of [20_000, 20_000, 30_000, 0]) {
+    expect(await read()).toBe("from a host");
+    vi.advanceTimersByTime(pauseMs);
+  }
+  expect(logins().filter((host) => host === "a")).toEqual(["a", "a"]);
 });
 
 test.each([

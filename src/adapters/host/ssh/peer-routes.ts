@@ -34,6 +34,8 @@ const ownLoginMs = 1_000;
 const anyLoginMs = 5_000;
 /** A host may ban a machine whose logins keep failing. */
 const loginPauseMs = 30_000;
+/** Milliseconds without a dial after which the relays end. In `serve`, each has a login of its own. */
+const idleMs = 30_000;
 
 export class PeerRoutes {
   readonly #members: readonly PeerHost[];
@@ -43,6 +45,7 @@ export class PeerRoutes {
   readonly #servers: Server[] = [];
   readonly #sockets = new Set<Socket>();
   #folder: string | undefined;
+  #idle: NodeJS.Timeout | undefined;
   #isClosed = false;
 
   /** Connects on first use. @param fromHere how this machine reaches a port; directly by default */
@@ -59,6 +62,7 @@ export class PeerRoutes {
   /** Waits up to 6 s for a host that can dial, so that a login does not use up the deadline of a check. */
   async through(port: Port): Promise<string | undefined> {
     if (this.#isClosed || (this.#folder === undefined && !canHaveControlSocket())) return this.#fromHere?.(port);
+    this.#noteUse();
     const folder = (this.#folder ??= privateFolder());
     const key = `${port.host} ${port.port}`;
     const path = this.#paths.get(key) ?? this.#listen(join(folder, String(this.#paths.size)), port);
@@ -69,10 +73,16 @@ export class PeerRoutes {
 
   close(): void {
     this.#isClosed = true;
+    clearTimeout(this.#idle);
     for (const server of this.#servers) server.close();
     for (const socket of this.#sockets) socket.destroy();
     for (const vantage of this.#vantages.values()) vantage.close();
     if (this.#folder !== undefined) rmSync(this.#folder, { recursive: true, force: true });
+  }
+
+  #noteUse(): void {
+    clearTimeout(this.#idle);
+    this.#idle = setTimeout(() => this.#vantages.forEach((vantage) => vantage.endRelay()), idleMs).unref();
   }
 
   /** Of the others, those that are ready come first. */
@@ -103,6 +113,7 @@ export class PeerRoutes {
   }
 
   async #serve(socket: Socket, port: Port): Promise<void> {
+    this.#noteUse();
     const ending = new AbortController();
     this.#sockets.add(socket.on("error", () => undefined));
     socket.once("close", () => {
@@ -169,7 +180,7 @@ export class PeerRoutes {
   }
 }
 
-/** A host from which ports are dialled. Its relay starts on first use, and again after it was lost. */
+/** A host from which ports are dialled. Its relay starts on first use, and again after it has ended. */
 class Vantage {
   readonly #target: SshTarget;
   readonly #options: SshOptions;
@@ -212,9 +223,13 @@ class Vantage {
     return (await this.#relay?.dial(port, signal)) ?? "unknown";
   }
 
+  endRelay(): void {
+    this.#relay?.close();
+  }
+
   close(): void {
     this.#isClosed = true;
-    this.#relay?.close();
+    this.endRelay();
   }
 
   #isDue(): boolean {
