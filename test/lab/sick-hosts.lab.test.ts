@@ -55,7 +55,8 @@ test("full disks are named by status and doctor, and refuse a defragmentation ov
 
   const refused = await operator.quorate(["recover-space", ...sshFlags, "--yes"]);
   expect(refused.code, said(refused)).toBe(1);
-  expect(said(refused).match(/E_NO_SPACE/g)?.length).toBeGreaterThanOrEqual(3);
+  expect(said(refused).match(/E_NO_SPACE/g), said(refused)).toHaveLength(1);
+  for (const name of names) expect(said(refused).replaceAll(/\s+/g, " ")).toContain(`/var/lib/etcd on ${name} `);
   expect(said(refused)).not.toContain("is unknown");
 
   const doctor = await operator.quorate(["doctor", ...sshFlags, "--json"]);
