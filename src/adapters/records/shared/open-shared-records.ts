@@ -158,10 +158,17 @@ export function openSharedRecords(sources: SharedSources): SharedRecords {
   }
 
   return {
+    isSigned,
     areKept: async () => (await ledger.formed()) !== undefined || (hasOwnCa && trusted().length > 0),
     // Parts of one command may read the hosts side by side.
     take: (hostCopies) => (taking = taking.catch(() => false).then(() => take(hostCopies))),
     answering: () => copies.map(({ member }) => member),
+    claims: (name) =>
+      copies
+        .flatMap((copy) => fileIn(copy)?.content ?? [])
+        .filter(({ cluster }) => cluster === spec.name)
+        .flatMap((content) => content.values[name] ?? [])
+        .map(({ value }) => value),
     async behind() {
       const signer = await signing();
       return signer && hostsBehind((await draft()).content, signer.key);

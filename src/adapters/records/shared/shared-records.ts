@@ -35,6 +35,8 @@ export interface HostCopy {
 
 /** This machine's side of the records that operators share through the hosts. It reaches no host itself. */
 export interface SharedRecords {
+  /** Whether a copy counts by an operator's signature. Otherwise it counts if most hosts have the same. */
+  readonly isSigned: boolean;
   /** Whether this machine has records of the cluster. Without them, it takes nothing from the hosts. */
   areKept(): Promise<boolean>;
   /**
@@ -44,6 +46,11 @@ export interface SharedRecords {
   take(copies: readonly HostCopy[]): Promise<boolean>;
   /** The members whose copies were taken last. */
   answering(): readonly string[];
+  /**
+   * The value of that name in each copy last taken that is of this cluster, whether or not the copy counts. Root on a
+   * host may have written it, so it can be the reason for a refusal, but never supplies a value.
+   */
+  claims(name: string): readonly unknown[];
   /** The members whose hosts lack something, by the copies last taken; undefined when this machine may store nothing. */
   behind(): Promise<readonly string[] | undefined>;
   /** The signed text for those hosts. This machine's changes count as shared from now on. */
