@@ -32,12 +32,15 @@ function postgresPrograms(): string {
 
 export class PatroniNodes {
   readonly #etcd: DatabaseCluster;
+  readonly #exported: object | undefined;
   readonly #bin = postgresPrograms();
   readonly #running = new Map<NodeName, ChildProcess>();
   #ports: readonly number[] = [];
 
-  constructor(etcd: DatabaseCluster) {
+  /** @param exported the section `etcd3` of an export; by default, the nodes connect with root's certificate */
+  constructor(etcd: DatabaseCluster, exported?: object) {
     this.#etcd = etcd;
+    this.#exported = exported;
   }
 
   /** Afterwards p1 leads, and the table is empty. @param settings Patroni's dynamic configuration */
@@ -199,7 +202,7 @@ export class PatroniNodes {
     return JSON.stringify({
       scope,
       name: node,
-      etcd3: { hosts, protocol: "https", cacert: files?.ca, cert: files?.cert, key: files?.key },
+      etcd3: this.#exported ?? { hosts, protocol: "https", cacert: files?.ca, cert: files?.cert, key: files?.key },
       restapi: { listen: this.#addressOf(node, "api"), connect_address: this.#addressOf(node, "api") },
       watchdog: { mode: "off" },
       bootstrap: {

@@ -105,8 +105,8 @@ describe("the survivor", () => {
     expect(diagnosed([...two, survivor("c", 2n, 5n, 5n)])).toMatchObject({ case: "stopped", members: ["b", "a", "c"] });
   });
 
-  it("continues far beyond the terms and revisions that anybody has", () => {
-    expect(diagnosed(two).record).toMatchObject({ term: "100000009", bumpTo: "1014" });
+  it("continues far beyond the terms, indexes and revisions that anybody has", () => {
+    expect(diagnosed(two).record).toMatchObject({ term: "100000009", index: "10000014", bumpTo: "1010000014" });
   });
 
   it("is the best database when no log is sound", () => {

@@ -31,6 +31,8 @@ export interface SalvageOrder {
   /** "0" for none. */
   readonly bumpTo: string;
   readonly term: string;
+  /** The Raft index at which the cluster continues, if that is beyond `keep`. */
+  readonly index?: string | undefined;
   /** IDs of members that the new cluster must refuse. */
   readonly removed: readonly string[];
   /** Writes may be lost, so the data may name a leader of the past. Without this, no key is judged or changed. */

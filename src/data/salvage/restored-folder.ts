@@ -21,6 +21,8 @@ export interface RestoredCluster extends Pick<DatabaseState, "bumpTo" | "puts"> 
   /** It replaces the users and roles of the snapshot, and is enabled. */
   readonly auth?: AuthData | undefined;
   readonly members: readonly ListedMember[];
+  /** The Raft index at which the log begins, if that is more than the number of members. */
+  readonly index?: bigint | undefined;
   readonly v2Keys: readonly V2Key[] | undefined;
   /** Milliseconds since the epoch, from which the TTLs of `v2Keys` run. */
   readonly now: number;
@@ -39,6 +41,7 @@ export async function writeRestoredFolders(
 ): Promise<void> {
   const {
     members,
+    index = 0n,
     bumpTo,
     leftOut = new Set(),
     puts,
@@ -49,8 +52,9 @@ export async function writeRestoredFolders(
     takesSnapshot = false,
   } = cluster;
   const membership: Membership = { members, removed: [], clusterVersion: undefined };
-  // As if each member had been added by one entry, and a snapshot had been taken then.
-  const start = snapshotAt({ term: 1n, index: BigInt(members.length) }, membership, v2Keys && v2StoreOf(v2Keys, now));
+  // At the least, as if each member had been added by one entry, and a snapshot had been taken then.
+  const position = { term: 1n, index: index > members.length ? index : BigInt(members.length) };
+  const start = snapshotAt(position, membership, v2Keys && v2StoreOf(v2Keys, now));
   const onWritten = (done: number, total: number): void => progress?.(done, total, "writing the database");
   let database: string | undefined;
   for (const [{ id, name }, folder] of folders) {

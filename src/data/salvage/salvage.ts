@@ -1,7 +1,7 @@
 /**
  * Makes the data of a cluster of one from a member's files, on this machine. The member is only read, and may run.
- * The result has the keys, leases and users of the member, a higher revision and term, and a log without entries, so
- * that members who join get the whole database.
+ * The result has the keys, leases and users of the member, a higher revision, term and index, and a log without
+ * entries, so that members who join get the whole database.
  */
 import { cp, readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
@@ -117,7 +117,9 @@ export async function makeAlone(data: string, member: MemberSpec, order: Salvage
   removed.delete(id);
   const membership = { members: [self], removed: [...removed], clusterVersion: content.clusterVersion };
   const bumpTo = BigInt(order.bumpTo) > content.revision ? BigInt(order.bumpTo) : undefined;
-  const position = { index: BigInt(order.keep) + 1n, term: BigInt(order.term) };
+  const next = BigInt(order.keep) + 1n;
+  const index = BigInt(order.index ?? next);
+  const position = { index: index > next ? index : next, term: BigInt(order.term) };
   const store = bumpTo === undefined ? v2 : withSkippedIndexes(v2, skippedV2Indexes);
   setDatabaseState(databaseIn(data), { ...position, membership, clearsAlarms: true, bumpTo });
   await writeRaftFiles(data, order, snapshotAt(position, membership, store));

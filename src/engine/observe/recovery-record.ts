@@ -30,6 +30,8 @@ export interface RecoveryRecord {
   readonly bumpTo: string;
   /** Raft term (decimal) in which the cluster continues; absent in the records of earlier releases. */
   readonly term?: string;
+  /** Raft index (decimal) at which the cluster continues; absent in the records of earlier releases. */
+  readonly index?: string;
   /** Absent in the records of earlier releases, which bump the revision and let the members join behind the fence. */
   readonly fence?: false;
   /** The operator asked for the data as it was. */
@@ -59,7 +61,7 @@ export function readRecovery(text: string | undefined, clusterId: string): Recov
     Number.isSafeInteger(record.serial) &&
     phases.includes(record.phase) &&
     [record.survivor, record.copy].every(fits(/^[\w.-]+$/)) &&
-    [record.revision, record.bumpTo, record.term ?? "0"].every(fits(/^\d{1,19}$/)) &&
+    [record.revision, record.bumpTo, record.term ?? "0", record.index ?? "0"].every(fits(/^\d{1,19}$/)) &&
     [record.removes, record.removedBefore].every((ids) => Array.isArray(ids) && ids.every(fits(/^[\da-f]{1,16}$/)));
   return isValid && record.clusterId === clusterId ? record : undefined;
 }

@@ -26,6 +26,8 @@ export interface RestoreRecord {
   /** Revision (decimal) of the restored data, and the one at which the cluster continues. */
   readonly revision: string;
   readonly bumpedTo: string;
+  /** Raft index (decimal) at which the cluster continues; absent in the records of earlier releases. */
+  readonly index?: string | undefined;
   readonly keys: number;
   readonly version: string;
   /** Milliseconds since the epoch. */
@@ -71,7 +73,7 @@ export const keptPath = ({ paths }: MemberSpec): string => join(paths.state, "re
 
 type RequiredField = Exclude<
   keyof PhasedRecord,
-  "backup" | "tried" | "fenced" | "leavesOutKeys" | "missing" | "unsetPasswords" | "undone"
+  "backup" | "index" | "tried" | "fenced" | "leavesOutKeys" | "missing" | "unsetPasswords" | "undone"
 >;
 
 /** Some fields become parts of paths. */
@@ -88,7 +90,8 @@ export function restoreOn(observation: Observation, member: MemberSpec): PhasedR
   const record = parseRecord("restore.json", text).value as PhasedRecord;
   try {
     const fields = Object.keys(forms) as RequiredField[];
-    return fields.every((field) => forms[field].test(record[field].toString())) ? record : undefined;
+    const isValid = fields.every((field) => forms[field].test(record[field].toString()));
+    return isValid && /^\d+$/.test(record.index ?? "0") ? record : undefined;
   } catch {
     return undefined;
   }

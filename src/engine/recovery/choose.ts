@@ -2,9 +2,10 @@
 import { snapshotName } from "../../adapters/etcd/wal/raft-snapshot.js";
 import { highestRevision } from "../copies/continuation.js";
 import { judgeCopies, losesWrites } from "../copies/judge-copies.js";
-import { membersOf } from "../copies/rank.js";
+import { endOf, membersOf } from "../copies/rank.js";
 import { highest } from "../observe/observation.js";
 import { removedBy, type RecoveryRecord } from "../observe/recovery-record.js";
+import { positionAfter, positionAt, type DataPosition } from "../plan/index-jump.js";
 import { compareVersions } from "../../base/versions/versions.js";
 import { skippedTerms } from "../../data/lineage/compare.js";
 import type { Choice, Diagnosis } from "./diagnosis.js";
@@ -33,6 +34,7 @@ export function choose(
   const exact = options.exact ?? (isContinued && before.exact === true);
   const stamp = new Date(observation.at).toISOString().replace(/[:.]/g, "-");
   const terms = survivors.flatMap((one) => [one.log?.term ?? 0n, one.snapshot?.term ?? 0n, one.store?.term ?? 0n]);
+  const position = positionOf(situation, chosen, survivors);
   const record: RecoveryRecord = {
     clusterId: facts.formed,
     serial: (before?.serial ?? 0) + 1,
@@ -47,7 +49,8 @@ export function choose(
     removedBefore: others(before === undefined ? [] : removedBy(before)),
     revision: String(loss.revision),
     hash: "",
-    bumpTo: String(bumpOf(situation, chosen, survivors)),
+    bumpTo: String(position.revision),
+    index: String(position.index),
     term: String(highest([...terms, BigInt(before?.term ?? 0)]) + skippedTerms),
     fence: false,
     ...(exact && { exact }),
@@ -62,6 +65,16 @@ function mayLoseWrites({ loss, source, saved }: Choice): boolean {
   const isBehindBackups = typeof saved === "bigint" && saved > loss.revision + loss.unapplied;
   const isIncomplete = source.mayLackV2 || source.mending !== undefined;
   return isBehind || isBehindBackups || isIncomplete || loss.dropped.length > 0;
+}
+
+function positionOf(situation: Situation, chosen: Salvageable, all: readonly Survivor[]): DataPosition {
+  const { facts, observation, options } = situation;
+  const before = facts.recovery?.phase === "begun" ? undefined : facts.recovery;
+  const indexes = [...all.flatMap((one) => [endOf(one), one.namedIndex ?? 0n]), BigInt(before?.index ?? 0)];
+  const revision = bumpOf(situation, chosen, all);
+  return options.bumpRevision === undefined
+    ? positionAfter(revision, { indexes, now: observation.at })
+    : positionAt(revision, indexes, true);
 }
 
 function bumpOf(

@@ -68,8 +68,14 @@ export async function hasRevision(
   return name === "Compacted" || name === "FutureRev" ? false : undefined;
 }
 
+/** A repair skips at least this many revisions, and skips Raft indexes too. */
+const skippedByRepair = 1_000_000_000n;
+
 /** Each Raft entry makes at most one revision, so the revisions before those were brought in or skipped by a restore. */
 export async function mayHaveWritten(member: Member, revision: bigint): Promise<boolean> {
   const status = await member.status(requestMs).catch(ifEtcdFails(undefined));
-  return status === undefined || (revision <= status.revision && revision > status.revision - status.raftIndex);
+  if (status === undefined) return true;
+  const isRepaired = 2n * (status.revision - status.raftIndex) > skippedByRepair;
+  const entries = isRepaired && status.raftIndex > skippedByRepair ? skippedByRepair : status.raftIndex;
+  return revision <= status.revision && revision > status.revision - entries;
 }

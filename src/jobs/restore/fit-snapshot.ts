@@ -30,6 +30,8 @@ interface Fitting extends Pick<DatabaseState, "puts">, Pick<RestoreChoices, "def
   readonly auth?: AuthData | undefined;
   readonly version: string;
   readonly bumpedTo: bigint;
+  /** The Raft index at which the cluster continues. */
+  readonly index?: bigint | undefined;
   /** The keys of the v3 API that the new cluster must not have. */
   readonly leftOut: ReadonlySet<string>;
   readonly folder: string;
@@ -73,11 +75,11 @@ type Fitted = Tried & Pick<PreparedRestore, "snapshot" | "newData">;
  */
 export async function fitSnapshot(fitting: Fitting): Promise<Fitted> {
   await demandUsable(fitting);
-  const { spec, fetched, content, bumpedTo, leftOut, puts, auth, v2Keys, folder, token, at } = fitting;
+  const { spec, fetched, content, bumpedTo, index, leftOut, puts, auth, v2Keys, folder, token, at } = fitting;
   const bumpTo = bumpedTo === content.revision ? undefined : bumpedTo;
   // Nearer to the quota, a defragmented copy is worth its time.
   const takesSnapshot = fetched.isTemporary === true && 2 * (await stat(fetched.file)).size < quotaIn(spec);
-  const cluster = { token, bumpTo, leftOut, puts, auth, v2Keys, now: at, takesSnapshot };
+  const cluster = { token, bumpTo, index, leftOut, puts, auth, v2Keys, now: at, takesSnapshot };
   const members = await makeMembers(spec, fetched.file, cluster, folder).catch(asUnfit(fetched));
   demandBelowQuota(fitting, members.databaseBytes);
   if (fetched.isTemporary === true) await rm(fetched.file, { force: true });

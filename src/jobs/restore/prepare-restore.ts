@@ -13,6 +13,7 @@ import { servedCopy } from "../../engine/copies/served-copy.js";
 import { factsOf, plannedClusterId } from "../../engine/observe/facts-of.js";
 import { servingIn } from "../../engine/observe/observation.js";
 import { latestRestore, pointOf, type RestoreRecord } from "../../engine/observe/restore-record.js";
+import { positionAfter, positionAt } from "../../engine/plan/index-jump.js";
 import type { ChangedPeerUrl, PreparedRestore } from "../../engine/plan/restoration.js";
 import { revisionAfter, type KnownRevision } from "../../engine/plan/revision-bump.js";
 import { platformKeeps, platformOfCluster } from "../../platforms/of-cluster.js";
@@ -83,8 +84,16 @@ export async function prepareRestore(
   const at = Math.floor(world.clock.now());
   const live = servingIn(observation.etcd).map(({ status }) => ({ revision: status.revision, at: observation.at }));
   const known = [{ revision: content.revision, at: fetched.at }, ...fetched.others, ...live, ...jumps];
-  const bumpedTo =
-    choices.bumpRevision === undefined ? revisionAfter(known, at) : content.revision + choices.bumpRevision;
+  const indexes = [
+    content.consistentIndex,
+    ...servingIn(observation.etcd).map(({ status }) => status.raftIndex),
+    ...[earlier, recovery].map((repair) => BigInt(repair?.index ?? 0)),
+  ];
+  const hasLogins = content.authEnabled || auth.data !== undefined;
+  const { revision: bumpedTo, index } =
+    choices.bumpRevision === undefined
+      ? positionAfter(revisionAfter(known, at), { indexes, now: at })
+      : positionAt(content.revision + choices.bumpRevision, indexes, hasLogins);
   const token = `restore-${new Date(at).toISOString().replace(/[-:]|\.\d+/g, "")}-${randomBytes(2).toString("hex")}`;
   const v2 = prepareV2Keys(spec, fetched, version, choices);
   const { snapshot, newData, keys, measuredMs } = await fitSnapshot({
@@ -95,6 +104,7 @@ export async function prepareRestore(
     auth: auth.data,
     version,
     bumpedTo,
+    index,
     leftOut: leftOutOf(coordination, "v3"),
     puts: putsOf(values, bumpedTo > content.revision ? bumpedTo : content.revision + 1n),
     folder: choices.folder,
@@ -116,6 +126,7 @@ export async function prepareRestore(
     keys,
     revision: String(content.revision),
     bumpedTo: String(bumpedTo),
+    index: String(index),
     tried: true,
     ...(choices.fence === true && { fenced: true }),
     ...((coordination.leftOut.length > 0 || keepsPresent) && { leavesOutKeys: true }),

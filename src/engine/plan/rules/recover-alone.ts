@@ -55,7 +55,7 @@ export const stageSurvivor: RecoveryRule = ({ spec, diagnosis, version }, now, r
   const { choice, folders = [] } = diagnosis ?? {};
   if (choice === undefined || factsAbout(now, survivor).staged === record.copy) return undefined;
   const { memberId, database, snapshot, replaysV2 } = choice.source;
-  const { clusterId, revision, bumpTo, term = "1" } = record;
+  const { clusterId, revision, bumpTo, term = "1", index } = record;
   const keep = String(choice.loss.keep);
   const removed = removedBy({ ...record, phase: "alone" });
   const mends = choice.source.mending && ({ mends: true } as const);
@@ -74,6 +74,7 @@ export const stageSurvivor: RecoveryRule = ({ spec, diagnosis, version }, now, r
       revision,
       bumpTo,
       term,
+      ...(index !== undefined && { index }),
       removed,
       ...mends,
       ...(choice.setsBack === true && { setsBack: { exact: record.exact === true } }),

@@ -11,6 +11,7 @@ import { newMembers } from "../../../data/salvage/new-members.js";
 import { writeRestoredFolders } from "../../../data/salvage/restored-folder.js";
 import { leftOutOf } from "../../../data/coordination/coordination.js";
 import { coordinationIn, v2KeysWithout } from "../../../data/coordination/old-data.js";
+import { positionAfter, positionAt } from "../../../engine/plan/index-jump.js";
 import { revisionAfter } from "../../../engine/plan/revision-bump.js";
 import type { RestoreChoices } from "../options.js";
 import type { FetchedSnapshot } from "../restore-source.js";
@@ -79,13 +80,16 @@ export async function writeFolders(
 ): Promise<RestoredFolders> {
   const { folder, token, members, written, bumpRevision } = plan;
   const storedV2Keys = plan.dropV2 === true || fetched.v2Keys?.length === 0 ? undefined : fetched.v2Keys;
-  const { revision, clusterVersion } = snapshotContent(fetched.file);
+  const { revision, consistentIndex, authEnabled, clusterVersion } = snapshotContent(fetched.file);
   const known = [{ revision, at: fetched.at }, ...fetched.others];
-  const bumpedTo = bumpRevision === undefined ? revisionAfter(known, now) : revision + bumpRevision;
+  const { revision: bumpedTo, index } =
+    bumpRevision === undefined
+      ? positionAfter(revisionAfter(known, now), { indexes: [consistentIndex], now })
+      : positionAt(revision + bumpRevision, [consistentIndex], authEnabled);
   const coordination = coordinationIn(fetched.file, storedV2Keys ?? [], plan);
   const leftOut = leftOutOf(coordination, "v3");
   const v2Keys = storedV2Keys && v2KeysWithout(storedV2Keys, coordination);
-  const cluster = { members, bumpTo: bumpedTo === revision ? undefined : bumpedTo, leftOut, v2Keys, now };
+  const cluster = { members, index, bumpTo: bumpedTo === revision ? undefined : bumpedTo, leftOut, v2Keys, now };
   const names = written.map(({ name }) => name);
   await createFolders(folder, names, async (pathOf) => {
     const folders = new Map(written.map((member) => [member, pathOf(member.name)]));
