@@ -42,6 +42,9 @@ export const repeating = (texts: TemplateStringsArray, ...values: readonly (stri
   words: byHand(texts, ...values).words,
 });
 
+/** Marks a clause that restarts these members in its own words, so that it is ordered like any restart. */
+export const restarting = (members: readonly string[], clause: ByHand): ByHand => ({ ...clause, restarts: members });
+
 export const onlyIf = <R extends Remedy>(condition: string, remedy: R): R => ({ ...remedy, if: condition });
 
 export const otherwise = <R extends Remedy>(remedy: R): R => ({ ...remedy, otherwise: true });

@@ -154,6 +154,8 @@ export type RemedyOf<Kind extends Action["kind"]> = Remedy & { readonly kind: Ki
 export interface ByHand {
   readonly kind: "by-hand";
   readonly words: readonly (string | Command)[];
+  /** The members that the clause restarts. An empty list means all of them. */
+  readonly restarts?: readonly string[] | undefined;
 }
 
 /** The command that has failed, as it was or with another flag. */

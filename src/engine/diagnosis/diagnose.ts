@@ -11,6 +11,7 @@ import type { Diagnosis } from "./diagnosis.js";
 import { everyJudge } from "./judges/every-judge.js";
 import type { Finding, Judge } from "./finding.js";
 import { findingsIn, ranked, withoutConsequences, withoutGeneral } from "./rank.js";
+import { withRestartsLast } from "./restart-last.js";
 import { withSavedCauses } from "./saved-causes.js";
 import { stepToKnowMore, unexplainedSigns } from "./unexplained.js";
 import { unusedLines } from "./unused-lines.js";
@@ -23,7 +24,7 @@ export function diagnose(evidence: ClusterEvidence, judges: readonly Judge[] = e
   const doubts = { findings: roots.filter(isFault).filter(lasts), unexplainedOn };
   const all = roots.map((finding) => (lasts(finding) ? earned(finding, evidence, doubts) : finding));
   const faults = all.filter(isFault);
-  const findings = ranked(faults.filter(lasts), judges);
+  const findings = withRestartsLast(ranked(faults.filter(lasts), judges), siteOf(evidence));
   const obstacles = all.filter(({ onlyQuorate }) => onlyQuorate === true);
   const unexplained = unexplainedSigns(evidence, found);
   const answer = { findings, unexplained, obstacles };

@@ -1,5 +1,5 @@
 /** Dials that end at an HTTP proxy instead of the peer. */
-import { byHand } from "../../../../base/errors/advice.js";
+import { byHand, restarting } from "../../../../base/errors/advice.js";
 import type { ClusterEvidence } from "../../evidence/cluster-evidence.js";
 import type { Found, Judge } from "../../finding.js";
 import { installedOf, judgeBySight } from "../of-observed.js";
@@ -22,7 +22,7 @@ const inEnvironment = judgeBySight({
       const dial = dials.find(({ from }) => from.name === name);
       if (dial === undefined) return [];
       // `up` restarts no member whose own files are unchanged, and kubelet restarts a pod whose manifest has changed.
-      const restart = node === undefined ? [byHand`restart that unit`] : [];
+      const restart = node === undefined ? [restarting([name], byHand`restart that unit`)] : [];
       return {
         members: [name],
         what: `the environment of ${name} sets ${variables.join(" and ")}, and etcd dials its peers through that proxy`,

@@ -1,5 +1,5 @@
 /** Faults of TLS that one side's log shows alone, as an excerpt does. */
-import { byHand, namesText, onlyIf } from "../../../../base/errors/advice.js";
+import { byHand, namesText, onlyIf, restarting } from "../../../../base/errors/advice.js";
 import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
 import type { LogEvent } from "../../evidence/log-evidence.js";
 import type { Reason } from "../../evidence/log/patterns/peer-failure.js";
@@ -163,7 +163,10 @@ export const schemeMismatch: Judge = {
         remedies: [
           onlyIf(
             "there is no quorum",
-            byHand`set --listen-peer-urls and --initial-advertise-peer-urls back to the scheme (http or https) that the member list has, and restart the members`,
+            restarting(
+              [],
+              byHand`set --listen-peer-urls and --initial-advertise-peer-urls back to the scheme (http or https) that the member list has, and restart the members`,
+            ),
           ),
           byHand`use the scheme (http or https) at which the members listen in the clients' endpoints and in the member list; change the listed peer URLs with etcdctl member update, one member at a time`,
         ],

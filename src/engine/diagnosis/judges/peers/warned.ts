@@ -1,5 +1,5 @@
 /** Warnings that name their cause. A few of them are part of any change; they are a fault when they go on. */
-import { byHand, command, etcdctl, onlyIf, otherwise } from "../../../../base/errors/advice.js";
+import { byHand, command, etcdctl, onlyIf, otherwise, restarting } from "../../../../base/errors/advice.js";
 import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
 import type { LogEvent } from "../../evidence/log-evidence.js";
 import type { Found, Judge } from "../../finding.js";
@@ -175,7 +175,7 @@ export const tokenOfOtherKey = judgeOf({
     certainty: "likely",
     what: `the token was signed with another key than ${name} has: the members' keys differ, or the key was replaced`,
     remedies: [
-      byHand`give all members the same pair of keys in auth-token, and restart them one at a time`,
+      restarting([], byHand`give all members the same pair of keys in auth-token, and restart them one at a time`),
       byHand`restart that client, so that it logs in again`,
     ],
     restoreIsUseless: true,

@@ -1,5 +1,5 @@
 /** Go demands an extended key usage of every certificate in a chain, and its error does not say which one lacks it. */
-import { byHand, command, namesText, withBlank } from "../../../../base/errors/advice.js";
+import { byHand, command, namesText, withBlank, restarting } from "../../../../base/errors/advice.js";
 import type { Usage } from "../../../../base/tls/certificate.js";
 import type { CertificateEvidence } from "../../evidence/api-evidence.js";
 import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
@@ -46,7 +46,10 @@ function blameOnCa(evidence: ClusterEvidence, names: readonly string[]): Blame |
   const limited = suspects.flatMap(authoritiesOf).find((ca) => lackedBy(ca).length > 0);
   const remedies = [
     byHand`get the members' certificates from a CA that has both serverAuth and clientAuth, or no extended key usage at all; etcd also dials with them`,
-    byHand`if that CA is not in the members' trusted CA files yet, add it there, and restart the members`,
+    restarting(
+      [],
+      byHand`if that CA is not in the members' trusted CA files yet, add it there, and restart the members`,
+    ),
   ];
   if (limited !== undefined) {
     const what = `the CA "${limited.subject}" lacks the extended key usage ${namesText(lackedBy(limited))}, which limits every certificate below it`;

@@ -9,6 +9,7 @@ import {
   quorate,
   withBlank,
   withFile,
+  restarting,
 } from "../../../../base/errors/advice.js";
 import type { Command, Remedy } from "../../../../base/errors/remedy.js";
 import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
@@ -72,7 +73,7 @@ export const unknownAuthority: Judge = {
         what: odd === undefined ? `${namesText(members)} do not trust the same CA for peers` : faultOf(odd, links),
         remedies: [
           byHand`${next}`,
-          byHand`check the certificates on the host with ${verification(odd)}, and restart etcd`,
+          restarting(members, byHand`check the certificates on the host with ${verification(odd)}, and restart etcd`),
           seeThemAll,
         ],
       },
