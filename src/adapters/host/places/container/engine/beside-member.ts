@@ -46,7 +46,7 @@ async function startHelper(
   const user = given ?? (/^\d+(?::\d+)?$/.test(ofMember) ? ofMember : "0");
   const [entrypoint = "", ...args] = helperCommand(request);
   const options = ["--detach", "--rm", "--label=quorate=helper", `--name=${name}`];
-  if (isRelay === true) options.push(`--network=container:${nameOf(member)}`, "--cap-drop=ALL");
+  if (isRelay === true) options.push(...networkOptions(member), "--cap-drop=ALL");
   else options.push("--network=none", `--volumes-from=${nameOf(member)}`);
   if (privileged !== undefined) options.push(...privileges);
   options.push(...labelOptions(member, privileged !== undefined), `--user=${user}`, `--entrypoint=${entrypoint}`);
@@ -63,6 +63,29 @@ async function startHelper(
   });
 }
 
+/**
+ * Names a namespace of the member for `run`. Podman does not remove a container that another names with `container:`,
+ * so a unit could not replace a member that has crashed. A path makes no such dependency. Docker takes no path, and
+ * removes the member anyway.
+ */
+function namespaceOf(member: Inspected, kind: "net" | "pid"): string {
+  if (!isPodmans(member)) return `container:${nameOf(member)}`;
+  // Unlike the ID of a process, that file is never used again for another container.
+  const file = kind === "net" ? member.NetworkSettings?.SandboxKey : undefined;
+  return `ns:${file || `/proc/${member.State.Pid}/ns/${kind}`}`;
+}
+
+const isPodmans = ({ OCIRuntime }: Inspected): boolean => OCIRuntime !== undefined;
+
+/** Puts a helper into the member's network. Only `container:` also gives it the files by which names are resolved. */
+function networkOptions(member: Inspected): string[] {
+  const files = isPodmans(member) ? { "/etc/hosts": member.HostsPath, "/etc/resolv.conf": member.ResolvConfPath } : {};
+  const mounts = Object.entries(files).flatMap(([target, source]) =>
+    source ? [`--mount=type=bind,source=${source},target=${target},readonly`] : [],
+  );
+  return [`--network=${namespaceOf(member, "net")}`, ...mounts];
+}
+
 /** From this exit status on, `run` itself has failed, and not its program. */
 const notStarted = 125;
 
@@ -75,7 +98,7 @@ export async function readInside(
 ): Promise<string | undefined> {
   if (!isRunning(member)) return undefined;
   const options = ["--rm", "--label=quorate=helper", "--network=none", "--log-driver=none", "--user=0"];
-  options.push(`--pid=container:${nameOf(member)}`, "--cap-add=SYS_PTRACE", ...labelOptions(member, false));
+  options.push(`--pid=${namespaceOf(member, "pid")}`, "--cap-add=SYS_PTRACE", ...labelOptions(member, false));
   for (const way of helperWays(image, member.Config.Image)) {
     const words = [...options, "--entrypoint=cat", ...way.options, "--", way.image, posix.join("/proc/1/root", path)];
     const { status = notStarted, stdout } = await engine.attempt("run", ...words);

@@ -13,8 +13,15 @@ export interface Inspected {
   /** The SELinux label of its processes is empty where the engine sets none. */
   readonly ProcessLabel?: string;
   readonly RestartCount?: number;
+  /** Only Podman has this field, also where it is called `docker`. */
+  readonly OCIRuntime?: string;
+  /** Its /etc/hosts and /etc/resolv.conf on the engine's machine. Each is empty where the engine has made none. */
+  readonly HostsPath?: string;
+  readonly ResolvConfPath?: string;
   readonly State: {
     readonly Status: string;
+    /** Of its first process, on the engine's machine. */
+    readonly Pid?: number;
     readonly ExitCode?: number;
     readonly OOMKilled?: boolean;
     readonly Error?: string;
