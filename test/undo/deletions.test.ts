@@ -3,6 +3,7 @@ import { compare, op } from "../../src/adapters/etcd/keys/txn.js";
 import { decodeObject } from "../../src/data/kubernetes/decode/decode-object.js";
 import { editedValue } from "../../src/data/kubernetes/decode/edit-value.js";
 import { candidatesIn, obviousCandidate, type Candidate } from "../../src/data/undo/candidates.js";
+import { doubtAbout } from "../../src/data/undo/doubts.js";
 import { deletionLines } from "../../src/render/deletion-lines.js";
 import { styleOf } from "../../src/cli/terminal.js";
 import { connect } from "../../src/index.js";
@@ -75,6 +76,20 @@ describe("after a compaction", () => {
   it("takes a backup's values as old, and says that later keys may be missing", () => {
     const [found] = candidatesIn([compacted, backup]);
     expect(found?.deletion).toMatchObject({ id: "3-900", mayBeOld: ["a", "b"], mayLackKeys: true });
+  });
+
+  it("calls the undo whole only if no revision but the deletion's lies after the backup", () => {
+    const doubtAt = (revision: number): string | undefined =>
+      doubtAbout(candidatesIn([stored("history", { [revision]: {} }), backup]), false);
+    expect(doubtAt(4)).toBeUndefined();
+    expect(doubtAt(5)).toContain("the value of 2 keys is not certain; more keys may have been deleted");
+  });
+
+  it("has no doubt about a value that a later deletion replaces, or that the operator does not want", () => {
+    const [gap] = candidatesIn([stored("history", { 900: { b: "old" }, 901: { a: "new" } }), backup]);
+    const named = { ...gap!, deletion: { ...gap!.deletion, mayLackKeys: false } };
+    expect([doubtAbout([named], false), doubtAbout([named], true)]).toEqual([expect.any(String), undefined]);
+    expect(doubtAbout([...inHistory({ 1: { a: "new" }, 2: { a: null } }), named], false)).toBeUndefined();
   });
 
   it("follows the archive from the backup to the history", () => {

@@ -43,7 +43,7 @@ it("says at the end which keys are missing", async () => {
   await compactAll();
   const ended = await undo("/ten/");
   expect(await valuesBelow("/ten/"), said(ended)).toEqual(["late", "late", "late", "late"]);
-  expect(ended.stdout.split("The keys are written")[1]).toContain("6 of 10");
+  expect([ended.code, ended.stdout]).toEqual([3, expect.stringContaining("It lacks 6 of 10")]);
 });
 
 it("saves both possible values in a private file, and shows them", async () => {

@@ -1,6 +1,8 @@
 /** Deletions on real etcd, undone by the command line and judged with etcdctl. */
+import { execFile } from "node:child_process";
 import { rmSync, statSync } from "node:fs";
 import { join } from "node:path";
+import { promisify } from "node:util";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { compare, op } from "../../src/adapters/etcd/keys/txn.js";
 import { editedValue } from "../../src/data/kubernetes/decode/edit-value.js";
@@ -9,6 +11,7 @@ import { archivedCluster, type ArchivedCluster } from "../archive/archived-clust
 import { said } from "../cli/quorate.js";
 import { stored } from "../kubernetes/captured.js";
 import { manifest } from "../kubernetes/manifests.js";
+import { etcdFolder } from "../support/etcd-binaries.js";
 
 let cluster: ArchivedCluster;
 
@@ -111,6 +114,35 @@ it("keeps a backup's values without the flag and names it, and reaches a revisio
   expect((await intoLive("/rev/", "--revision", "99999")).stdout).toContain("E_NOT_ARCHIVED");
   const ended = await intoLive("/rev/", "--revision", before);
   expect(await keysBelow("/rev/"), said(ended)).toEqual({ "/rev/a": "new", "/rev/b": "new" });
+});
+
+/** Without the cluster file, no WAL is read, so the snapshot is the only source of compacted values. */
+async function undeleteFromSnapshot(prefix: string, change: () => Promise<unknown>) {
+  const snapshot = join(cluster.operator.folder, "before.db");
+  const live = (name: string): string => join(cluster.spec.stateDir, "pki", "client", "live", name);
+  const login = ["--cacert", live("ca.pem"), "--cert", live("root.pem"), "--key", live("root-key.pem")];
+  const target = ["--endpoints", cluster.spec.members[0]!.client.url, ...login];
+  await promisify(execFile)(join(etcdFolder("3.5.30"), "etcdctl"), [...target, "snapshot", "save", snapshot]);
+  await change();
+  await cluster.kv.compact(await cluster.revision(), { physical: true });
+  return run("keys", "undelete", "--prefix", prefix, "--from", snapshot, ...target);
+}
+
+it("exits with 3 where a key may have changed, or been created, between the snapshot and its deletion", async () => {
+  await cluster.kv.put("/gap/changed", "old");
+  const ended = await undeleteFromSnapshot("/gap/", async () => {
+    await cluster.kv.put("/gap/changed", "new");
+    await cluster.kv.put("/gap/created", "new");
+    await deletePrefix("/gap/");
+  });
+  expect(await keysBelow("/gap/"), said(ended)).toEqual({ "/gap/changed": "old" });
+  expect([ended.code, ended.stdout]).toEqual([3, expect.stringContaining("E_UNDO_INCOMPLETE")]);
+});
+
+it("exits with 0 where the deletion is the only revision after the snapshot", async () => {
+  await cluster.kv.put("/next/a", "1");
+  const ended = await undeleteFromSnapshot("/next/", () => deletePrefix("/next/"));
+  expect([ended.code, await keysBelow("/next/")], said(ended)).toEqual([0, { "/next/a": "1" }]);
 });
 
 async function asApiServer(key: string, value?: Uint8Array): Promise<void> {

@@ -224,6 +224,7 @@ export const catalogue = define({
   E_KEYS_WRITE: { title: "keys could not be written", ...step(byHand`read etcd's message`, joined(", and ", repeating`run the same command again: it plans only what still differs`)) },
   E_KEYS_CHANGED: { title: "a key changed after the plan was made", ...step(repeating`run the same command again and check the new plan`) },
   E_KEYS_KEPT: { title: "keys that were written anew keep their values", ...step(repeating`to replace the newer values by the deleted ones, run the same command with --overwrite`) },
+  E_UNDO_INCOMPLETE: { title: "the undo of a deletion may lack keys, or give them outdated values", next: "check the keys that the output names; another backup or snapshot, or the members' WALs, may have more" },
   E_KEYS_FILE: { title: "the file is not a complete export of keys", next: "export the keys again; for a file that you shortened yourself, add --partial" },
   E_NAMESPACE: { title: "the namespace cannot be restored with these options", ...step(byHand`correct what the message names`, again) },
   E_NO_DELETION: { title: "no deletion was found that can be undone", next: "check the prefix or the namespace; name an older backup, or a file with --snapshot" },

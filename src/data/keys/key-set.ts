@@ -21,6 +21,8 @@ export interface KeySet {
   readonly exceedsScope?: boolean;
   /** It says nothing about keys that it does not have, and may have none. */
   readonly isPartial?: boolean;
+  /** Why it may lack keys or have outdated values, as a sentence. A write of its keys is then a partial success. */
+  readonly doubt?: string | undefined;
   /**
    * The keys with this prefix, in the order of their bytes.
    * @param only gets a key with one character per byte. Those that it refuses need not be read, but may be listed

@@ -10,7 +10,8 @@ export function joinHistories(histories: readonly KeyHistory[]): Step[] {
     const start = stateAfter(history.steps.slice(0, 1));
     const changes: Change[] = Array.from(start, ([key, value]) => ({ key, value }));
     for (const key of stateAfter(joined).keys()) if (!start.has(key)) changes.push({ key, value: undefined });
-    const gapAfter = before !== undefined && before.last < history.first ? before.last : undefined;
+    // One revision changes a key only once, so the states before and after it show all that it has done.
+    const gapAfter = before !== undefined && before.last + 1n < history.first ? before.last : undefined;
     joined.push({
       position: history.first,
       changes,

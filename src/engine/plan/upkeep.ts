@@ -41,7 +41,7 @@ export interface Upkeep {
 
 interface Shortfall {
   /** Absent: it is of a namespace. */
-  readonly code?: "E_KEYS_KEPT";
+  readonly code?: "E_KEYS_KEPT" | "E_UNDO_INCOMPLETE";
   readonly message: string;
   readonly next: string;
   readonly remedy?: ByHand;

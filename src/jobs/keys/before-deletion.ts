@@ -8,6 +8,7 @@ import { keyArgument, keyText } from "../../data/keys/key-text.js";
 import { commandOn } from "../../data/keys/origin-command.js";
 import { obviousCandidate, type Candidate } from "../../data/undo/candidates.js";
 import type { Deletion } from "../../data/undo/deletion-report.js";
+import { doubtAbout } from "../../data/undo/doubts.js";
 import type { Change, KeyHistory, Subject } from "../../data/undo/history.js";
 import type { MemberPlace } from "../../data/undo/member-wals.js";
 import type { NamespacePlace } from "../../data/undo/namespace-deletions.js";
@@ -21,6 +22,7 @@ import { dataPlaceOf } from "../connect/discovery/discovered-member.js";
 import { withSnapshotFile } from "../connect/snapshot/snapshot-file.js";
 import type { ReadingChoice } from "../connect/snapshot/source-choice.js";
 import { inTransfer, type JobOptions } from "../run/job.js";
+import type { KeyChoice } from "./key-choice.js";
 import { searchDeletions, type FoundDeletions } from "./search-deletions.js";
 
 /** What is restored. */
@@ -34,7 +36,7 @@ export interface Target {
 /** @throws QuorateError E_NO_DELETION, E_WHICH_DELETION; like `searchDeletions`; the errors of `work` */
 export function withKeysBeforeDeletion<T>(
   context: Context,
-  options: ReadingChoice & DeletionChoice & JobOptions,
+  options: ReadingChoice & DeletionChoice & JobOptions & Pick<KeyChoice, "missingOnly">,
   target: Target,
   work: (keys: KeySet, undone: readonly Deletion[]) => Promise<T>,
 ): Promise<T> {
@@ -54,9 +56,10 @@ export function withKeysBeforeDeletion<T>(
         onSaved: (path) => void onEvent?.({ type: "history-saved", path }),
       }),
     );
-    const chosen = chosenAmong(found.candidates, options.deletions ?? [], target);
+    const candidates = target.names === undefined ? found.candidates : found.candidates.map(ofNamedKeys);
+    const chosen = chosenAmong(candidates, options.deletions ?? [], target);
     const undone = chosen.map(({ deletion }) => deletion);
-    const deletions = found.candidates.map(({ deletion }) => deletion);
+    const deletions = candidates.map(({ deletion }) => deletion);
     if (chosen.some(({ isHidden }) => isHidden))
       throw new QuorateError(
         "E_NAMESPACE",
@@ -73,9 +76,13 @@ export function withKeysBeforeDeletion<T>(
       onEvent?.({ type: "possible-values", path, keys: openKeys(possible, subject.kubernetesRoot) });
     }
     const present = place && (await clusterKeys(connection, world, undefined, place.root));
-    return work({ ...undoingKeys(chosen, found.histories, present), locate: locateIn(found.histories) }, undone);
+    const doubt = doubtAbout(chosen, options.missingOnly === true);
+    return work({ ...undoingKeys(chosen, found.histories, present), locate: locateIn(found.histories), doubt }, undone);
   });
 }
+
+/** Where the operator names each key, no key without a name can be lacking. */
+const ofNamedKeys = (one: Candidate): Candidate => ({ ...one, deletion: { ...one.deletion, mayLackKeys: false } });
 
 /** @returns none unless all that are named were found */
 function chosenAmong(candidates: readonly Candidate[], ids: readonly string[], { names }: Target): Candidate[] {

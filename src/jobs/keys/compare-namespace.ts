@@ -19,6 +19,7 @@ import type { KeyWriter, World } from "../../world/world.js";
 import type { Survey } from "../run/survey/survey.js";
 import { clusterKeys } from "../connect/cluster-keys.js";
 import { summaryOf } from "./compare-keys.js";
+import { shortfallsOfSource } from "./write-keys.js";
 
 export interface NamespaceSurvey<C extends Connection> {
   readonly survey: Survey<C>;
@@ -45,7 +46,10 @@ export async function surveyNamespace<C extends Connection>(
   const source = { get: async (key: Uint8Array) => values.get(nameOfKey(key)), ttlOf: from.ttlOf };
   const keys = differences.length === 0 ? undefined : summaryOf(from.source, Buffer.from(root), differences);
   return {
-    survey: { ...surveyed, upkeep: { ...noUpkeep, keys, shortfalls: plan.shortfalls } },
+    survey: {
+      ...surveyed,
+      upkeep: { ...noUpkeep, keys, shortfalls: [...plan.shortfalls, ...shortfallsOfSource(from)] },
+    },
     plan,
     keyWriter: writerOf({ source, waves }, root, world.clock),
   };

@@ -33,15 +33,27 @@ export async function surveyKeys<C extends Connection = Spec>(
 ): Promise<KeySurvey<C>> {
   const { writes, summary, extra, skipped, locks } = await compareKeys(surveyed.spec, world, from, choice);
   const upkeep = writes.differences.length === 0 ? noUpkeep : { ...noUpkeep, keys: summary };
-  const shortfalls = keptAmong(skipped ?? []);
-  return { ...surveyed, upkeep: { ...upkeep, ...(shortfalls && { shortfalls }) }, writes, extra, skipped, locks };
+  const shortfalls = [...keptAmong(skipped ?? []), ...shortfallsOfSource(from)];
+  return {
+    ...surveyed,
+    upkeep: { ...upkeep, ...(shortfalls.length > 0 && { shortfalls }) },
+    writes,
+    extra,
+    skipped,
+    locks,
+  };
 }
+
+type Shortfalls = NonNullable<Upkeep["shortfalls"]>;
+
+export const shortfallsOfSource = ({ doubt }: KeySet): Shortfalls =>
+  doubt === undefined ? [] : [{ code: "E_UNDO_INCOMPLETE", message: doubt, next: catalogue.E_UNDO_INCOMPLETE.next }];
 
 const mostNamed = 20;
 
-function keptAmong(skipped: readonly SkippedKey[]): Upkeep["shortfalls"] {
+function keptAmong(skipped: readonly SkippedKey[]): Shortfalls {
   const kept = skipped.filter(({ cause }) => cause === "written-anew");
-  if (kept.length === 0) return undefined;
+  if (kept.length === 0) return [];
   const names = kept.slice(0, mostNamed).map(({ key }) => keyText(key));
   const more = kept.length > mostNamed ? `, and ${kept.length - mostNamed} more, which --json lists` : "";
   const message = `the newer value stays in ${count(kept.length, "key")} written since the deletion: ${names.join(", ")}${more}`;
