@@ -40,25 +40,16 @@ export function readEnvironment(
   };
   const nodes = words(variables.ETCD_NODES).flatMap((entry) => node(entry, report));
   const endpoints = words(variables.ETCD_ENDPOINTS).flatMap((entry) => url("ETCD_ENDPOINTS", entry, report));
-  const ips = words(variables.NODE_IPS);
-  const addresses = ips.length > 0 || !needsMembers ? ips : endpoints.map(({ host }) => host);
-  if (nodes.length === 0 && addresses.length === 0 && problems.length === 0) return undefined;
-  for (const ip of ips)
-    if (parseAddress(ip).kind === "wrong")
-      report("NODE_IPS", `${ip} is not an address`, ip, "IP addresses with spaces between");
-  const names = words(variables.NODE_NAMES);
-  if (nodes.length === 0 && names.length > 0 && names.length !== addresses.length)
-    report(
-      "NODE_NAMES",
-      `has ${names.length} names for ${addresses.length} addresses`,
-      names.join(" "),
-      `one name for each of ${ips.length > 0 ? "NODE_IPS" : "ETCD_ENDPOINTS"}`,
-    );
+  // In many files, NODE_IPS has the workers or all machines, so etcd's own variables come first.
+  const hasEndpoints = endpoints.length > 0 && (needsMembers || words(variables.NODE_IPS).length > 0);
   const members =
     nodes.length > 0
       ? nodes.map(({ name, host, port }) => member(name, host, port, endpoints))
-      : addresses.map((ip, index) => member(names[index] ?? nameOf(variables, ip, index), ip, 2380, endpoints));
-  if (nodes.length > 0) agree(variables, ips, members, report);
+      : hasEndpoints
+        ? membersAt(endpoints, variables, report)
+        : membersOfNodes(variables, endpoints, report);
+  if (members.length === 0 && problems.length === 0) return undefined;
+  if (nodes.length > 0) checkOwnNode(variables, members, report);
   const schemes = new Set([...nodes, ...endpoints].map((each) => each.scheme));
   if (schemes.size > 1)
     report(
@@ -119,24 +110,47 @@ function nameOf(variables: TutorialEnvironment, ip: string, index: number): stri
     : `etcd-host${index}`;
 }
 
-/** Checks that NODE_IPS has the same hosts as ETCD_NODES, and that NODE_NAME and NODE_IP are one of them. */
-function agree(
-  variables: TutorialEnvironment,
-  ips: readonly string[],
-  members: readonly DraftMember[],
-  report: Say,
-): void {
-  const addresses = members.map((each) => each.address ?? "");
-  const shown = addresses.join(" ");
-  const odd = [
-    ...ips.filter((ip) => !addresses.includes(canonical(ip))),
-    ...(ips.length === 0 ? [] : addresses.filter((address) => !ips.map(canonical).includes(address))),
-  ];
-  if (odd.length > 0)
-    report("NODE_IPS", `does not name the same hosts as ETCD_NODES: ${odd.join(", ")}`, ips.join(" "), shown);
+/** The names of NODE_NAMES by address. They belong to NODE_IPS or, without that, to these addresses. */
+function namesByAddress(variables: TutorialEnvironment, others: readonly string[], report: Say): Map<string, string> {
+  const ips = words(variables.NODE_IPS).map(canonical);
+  const addresses = ips.length > 0 ? ips : others;
+  const names = words(variables.NODE_NAMES);
+  if (names.length > 0 && addresses.length > 0 && names.length !== addresses.length)
+    report(
+      "NODE_NAMES",
+      `has ${names.length} names for ${addresses.length} addresses`,
+      names.join(" "),
+      `one name for each of ${ips.length > 0 ? "NODE_IPS" : "ETCD_ENDPOINTS"}`,
+    );
+  return new Map(names.map((name, index) => [addresses[index] ?? "", name]));
+}
+
+function membersAt(endpoints: readonly Url[], variables: TutorialEnvironment, report: Say): DraftMember[] {
+  const names = namesByAddress(
+    variables,
+    endpoints.map(({ host }) => host),
+    report,
+  );
+  return endpoints.map((one, index) =>
+    member(names.get(one.host) ?? nameOf(variables, one.host, index), one.host, 2380, [one]),
+  );
+}
+
+function membersOfNodes(variables: TutorialEnvironment, endpoints: readonly Url[], report: Say): DraftMember[] {
+  const names = namesByAddress(variables, [], report);
+  return words(variables.NODE_IPS).map((ip, index) => {
+    if (parseAddress(ip).kind === "wrong")
+      report("NODE_IPS", `${ip} is not an address`, ip, "IP addresses with spaces between");
+    return member(names.get(canonical(ip)) ?? nameOf(variables, ip, index), ip, 2380, endpoints);
+  });
+}
+
+/** Checks that NODE_NAME and NODE_IP are a member of ETCD_NODES, unless they are a machine without etcd. */
+function checkOwnNode(variables: TutorialEnvironment, members: readonly DraftMember[], report: Say): void {
   const { NODE_NAME: name, NODE_IP: ip } = variables;
   const self = members.find((each) => each.name === name);
-  if (name && self === undefined)
+  const isWorker = ip !== undefined && ip !== "" && members.every(({ address }) => address !== canonical(ip));
+  if (name && self === undefined && !isWorker)
     report("NODE_NAME", `${name} is not in ETCD_NODES`, name, members.map((each) => each.name).join(", "));
   if (name && ip && self !== undefined && self.address !== canonical(ip))
     report("NODE_IP", `${name} is ${self.address} in ETCD_NODES`, ip, self.address ?? "");

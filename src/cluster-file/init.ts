@@ -10,7 +10,8 @@ import {
   type PartialDraft,
   type TutorialEnvironment,
 } from "./environment.js";
-import { parseEnvironmentFile } from "./environment-file.js";
+import { parseEnvironmentFile, type Assigned } from "./environment-file.js";
+import { canonical } from "./resolve/endpoint.js";
 import { localPorts, localSlots } from "./resolve/member.js";
 import { createServer } from "node:net";
 
@@ -81,14 +82,44 @@ function environmentOf(
   needsMembers: boolean,
 ): PartialDraft | undefined {
   if (file === undefined) return readEnvironment(tutorialPart(environment), "the environment", needsMembers);
-  const assigned = parseEnvironmentFile(file.text, file.file, readVariables, environment);
+  const assigned = usedVariables(file, environment, needsMembers);
   const values = Object.fromEntries(Object.entries(assigned).map(([name, { value }]) => [name, value]));
   try {
-    return readEnvironment({ ...tutorialPart(environment), ...values }, file.file, needsMembers) ?? settingsOf(values);
+    const found = readEnvironment({ ...tutorialPart(environment), ...values }, file.file, needsMembers);
+    if (needsMembers) demandSameHosts(values, found, file.file);
+    return found ?? settingsOf(values);
   } catch (error) {
     if (!(error instanceof QuorateErrors)) throw error;
     throw new QuorateErrors(error.problems.map((problem) => inFile(problem, assigned)));
   }
+}
+
+/** The file's variables that decide something. What only a shell could make of the others does not matter. */
+function usedVariables(
+  { text, file }: NonNullable<InitSources["environmentFile"]>,
+  environment: Readonly<Record<string, string | undefined>>,
+  needsMembers: boolean,
+): Record<string, Assigned> {
+  const read = (names: readonly string[]): Record<string, Assigned> =>
+    parseEnvironmentFile(text, file, names, environment);
+  const ofEtcd = read(readVariables.filter((name) => !name.startsWith("NODE_")));
+  if (!needsMembers || ofEtcd["ETCD_NODES"]?.value) return ofEtcd;
+  const names = read(["NODE_NAMES", "NODE_NAME"]);
+  const needsIps = !ofEtcd["ETCD_ENDPOINTS"]?.value || names["NODE_NAMES"] !== undefined;
+  const needsOwnIp = (names["NODE_NAME"]?.value ?? environment["NODE_NAME"]) !== undefined;
+  return { ...ofEtcd, ...names, ...read([...(needsIps ? ["NODE_IPS"] : []), ...(needsOwnIp ? ["NODE_IP"] : [])]) };
+}
+
+/** The shell's ETCD_NODES or ETCD_ENDPOINTS may be of another cluster, so they do not outrank the file's NODE_IPS. */
+function demandSameHosts(values: TutorialEnvironment, found: PartialDraft | undefined, where: string): void {
+  if (!values.NODE_IPS || values.ETCD_NODES || values.ETCD_ENDPOINTS) return;
+  const ofFile = values.NODE_IPS.split(/[\s,]+/).filter(Boolean);
+  const hosts = (found?.members ?? []).map(({ address = "" }) => address);
+  if (new Set(ofFile.map(canonical)).symmetricDifference(new Set(hosts.map(canonical))).size === 0) return;
+  const message = { subject: "NODE_IPS", text: "has other hosts than the ETCD_NODES or ETCD_ENDPOINTS of this shell" };
+  const next = "write etcd's variable into the file if it names the members, and otherwise unset it";
+  const details = { where, found: values.NODE_IPS, expected: hosts.join(" "), next };
+  throw new QuorateErrors([new QuorateError("E_ENVIRONMENT", message, details)]);
 }
 
 /** Adds the line of the variable that the problem is about, when the file sets this variable. */

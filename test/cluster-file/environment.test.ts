@@ -212,10 +212,6 @@ test.each([
     { ETCD_NODES: nodes.replace("https://10.0.0.2", "http://10.0.0.2") },
     "ETCD_NODES: http and https are mixed | found https, http",
   ],
-  [
-    { ETCD_NODES: nodes, NODE_IPS: "10.0.0.1 10.0.0.2 10.0.0.9" },
-    "NODE_IPS: does not name the same hosts as ETCD_NODES: 10.0.0.9, 10.0.0.3 | found 10.0.0.1 10.0.0.2 10.0.0.9",
-  ],
   [{ ETCD_NODES: nodes, NODE_NAME: "d" }, "NODE_NAME: d is not in ETCD_NODES | found d"],
   [{ ETCD_NODES: nodes, NODE_NAME: "a", NODE_IP: "10.0.0.2" }, "NODE_IP: a is 10.0.0.1 in ETCD_NODES | found 10.0.0.2"],
 ])("refuses %j", (environment, expected) => {
