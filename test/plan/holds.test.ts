@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { heldForGood, holdsBefore } from "../../src/engine/plan/holds.js";
+import { holdsBefore, staysHeld } from "../../src/engine/plan/holds.js";
 import type { Plan } from "../../src/engine/plan/plan.js";
 
 const stage = (...steps: (readonly [string, string])[]) => ({
@@ -37,11 +37,25 @@ test("a stop on request holds nobody", () => {
   expect(holdsOf("member-stopped", [stage(["stop-member", "a"])])).toEqual([[]]);
 });
 
-test("a member stays held after the repair if that has disabled it, and has not started it again", () => {
-  const stages = [
-    stage(["disable-member", "a"], ["disable-member", "b"], ["stop-member", "c"]),
-    stage(["move-aside", "a"], ["move-aside", "b"]),
-    stage(["start-member", "b"]),
-  ];
-  expect(heldForGood({ stages } as unknown as Plan)).toEqual(["a"]);
+const after = { members: { a: { process: "stopped" }, b: { process: "up" }, c: { process: "stopped" } } };
+const stages = [
+  stage(["disable-member", "a"], ["disable-member", "b"], ["stop-member", "c"]),
+  stage(["move-aside", "a"], ["move-aside", "b"]),
+  stage(["start-member", "b"]),
+];
+
+const heldAfter = (plan: object): string[] =>
+  ["a", "b", "c"].filter((name) => staysHeld({ after, ...plan } as unknown as Plan, name));
+
+test("a member stays held after a round of a repair that has stopped it, and has not started it again", () => {
+  expect(heldAfter({ goal: "recovered", stages })).toEqual(["a", "c"]);
+});
+
+test("a later round does not release the members that an earlier one has left stopped", () => {
+  expect(heldAfter({ goal: "rebuilt", stages: [stage(["start-member", "b"])] })).toEqual(["a", "c"]);
+});
+
+test("an undo keeps only the members held that it disables, and `destroy` none", () => {
+  expect(heldAfter({ goal: "restore-undone", stages })).toEqual(["a"]);
+  expect(heldAfter({ goal: "absent", stages })).toEqual([]);
 });

@@ -5,7 +5,7 @@ import { QuorateError } from "../../base/errors/errors.js";
 import { everyone, memberNamed } from "../../cluster-file/spec.js";
 import { hasHosts } from "../../world/upkeep-world.js";
 import { goals } from "../plan/goals/goals.js";
-import { heldForGood, holdsBefore, holdsMembers } from "../plan/holds.js";
+import { holdsBefore, holdsMembers, staysHeld } from "../plan/holds.js";
 import type { Plan } from "../plan/plan.js";
 import type { HostStageContext, StageContext } from "./stage-context.js";
 
@@ -18,6 +18,8 @@ export function holdsOf(plan: Plan, context: StageContext): Holds | undefined {
 export class Holds {
   /** Those that this run has held, or an earlier one. A start releases a member, and a second release does nothing. */
   readonly #names: Set<string>;
+  /** Those that were held when this run began. */
+  readonly #earlier: ReadonlySet<string>;
 
   constructor(private readonly context: HostStageContext) {
     const isHeld = (name: string): boolean => {
@@ -26,6 +28,7 @@ export class Holds {
     };
     const names = everyone(context.spec).map(({ name }) => name);
     this.#names = new Set(names.filter(isHeld));
+    this.#earlier = new Set(this.#names);
   }
 
   /** @param index of the stage that is about to begin */
@@ -39,16 +42,19 @@ export class Holds {
     await Promise.all(holding);
   }
 
-  /** A member that the repair has taken out of service stays held until quorate starts it. */
-  async afterDone(plan: Plan): Promise<void> {
-    for (const name of holdsMembers(plan) ? heldForGood(plan) : []) this.#names.delete(name);
-    await this.after(true);
+  afterDone(plan: Plan): Promise<void> {
+    return this.#release((name) => staysHeld(plan, name));
   }
 
-  /** @param isOver the plan is done or undone. Otherwise a stopped member stays held for the next run. */
-  async after(isOver: boolean): Promise<void> {
+  /** A stopped member stays held for the next run, unless the plan is undone. An earlier round's hold outlasts that. */
+  afterFailure(plan: Plan, isUndone: boolean): Promise<void> {
+    return this.#release((name) => !isUndone || (plan.goal === "recovered" && this.#earlier.has(name)));
+  }
+
+  /** @param stays whether a member keeps its hold. One that runs never does */
+  async #release(stays: (name: string) => boolean): Promise<void> {
     const releasing = [...this.#names].map(async (name) => {
-      if (!isOver && !(await this.#runs(name))) return;
+      if (stays(name) && !(await this.#runs(name))) return;
       await this.#act(name, { do: "release", unit: this.#unitOf(name) }, "a drop-in may still keep it from starting");
     });
     await Promise.all(releasing);

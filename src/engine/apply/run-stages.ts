@@ -72,7 +72,7 @@ export async function runStages(
     if (!(error instanceof QuorateError)) throw error;
     await emitRest(unconfirmed, new Map(), stageContext);
     const { error: last, ...wayBack } = await putBack(plan, stagesDone, error, stageContext, { ...run, holds });
-    await holds?.after(wayBack.undone === true);
+    await holds?.afterFailure(plan, wayBack.undone === true);
     last.putInWords((remedies) => adviceFor(stageContext.spec, ...remedies));
     return { outcome: "failed", failure: failureOf(last), stagesDone, ...wayBack };
   }

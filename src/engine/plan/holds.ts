@@ -25,11 +25,15 @@ export function holdsBefore(plan: Planned, index: number): Hold[] {
   return [...new Set([...stopping, ...stopped])].map((member) => ({ member, isStopped: !stopping.includes(member) }));
 }
 
-/** Members that the plan disables and never starts. A disabled unit still starts when another unit wants it. */
-export function heldForGood(plan: Pick<Plan, "stages">): string[] {
-  const steps = plan.stages.flatMap((stage) => stage.steps).filter((step) => kindOf(step).process !== undefined);
-  const lastSteps = new Map(steps.map((step) => [step.member, step]));
-  return membersIn([...lastSteps.values()].filter(({ kind }) => kind === "disable-member"));
+/**
+ * Whether a held member stays held once the plan is done. A repair starts every member that may run, in this round or
+ * a later one, and that start releases it. Any other must stay down, whichever round or job has stopped it. An undo puts
+ * the members back as they were, except for those that it disables: a disabled unit starts when another unit wants it.
+ */
+export function staysHeld(plan: Pick<Plan, "goal" | "stages" | "after">, name: string): boolean {
+  if (isRepair(plan.goal)) return plan.after.members[name]?.process !== "up";
+  const own = plan.stages.flatMap(({ steps }) => steps).filter(({ member }) => member === name);
+  return holdsMembers(plan) && own.findLast((step) => kindOf(step).process !== undefined)?.kind === "disable-member";
 }
 
 const membersIn = (steps: readonly Step[]): string[] => steps.map(({ member }) => member);
