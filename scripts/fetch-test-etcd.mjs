@@ -1,8 +1,8 @@
 /**
  * Fetches the etcd versions for the tests into their cache, with the code of the built product. With --cfssl, also
  * fetches cfssl, from the distribution's package. Does not require root. For existing binaries, only checks that they
- * start. Exits with 1 and prints what is missing when a version could not be fetched. `--only VERSION` fetches one
- * version, and `--no-build` compiles none.
+ * start. Exits with 1 and prints what is missing when a version could not be fetched. `--only VERSION` fetches that
+ * version instead of the usual ones, and can be repeated. `--no-build` compiles none.
  */
 import { spawnSync } from "node:child_process";
 import {
@@ -21,7 +21,7 @@ import { parseArgs } from "node:util";
 import { testCache as cache } from "./test-cache.mjs";
 
 const { values: options } = parseArgs({
-  options: { cfssl: { type: "boolean" }, only: { type: "string" }, "no-build": { type: "boolean" } },
+  options: { cfssl: { type: "boolean" }, only: { type: "string", multiple: true }, "no-build": { type: "boolean" } },
 });
 
 const built = (file) => import(new URL(`../dist/adapters/release/${file}`, import.meta.url).href);
@@ -122,7 +122,7 @@ if (!existsSync(new URL("../dist/adapters/release/open-release.js", import.meta.
   process.exit(1);
 }
 const lacking = [];
-for (const one of versions) if ((options.only ?? one) === one) lacking.push(await fetchEtcd(one));
+for (const one of options.only ?? versions) lacking.push(await fetchEtcd(one));
 if (options.cfssl === true) lacking.push(await fetchCfssl());
 const found = lacking.filter((one) => one !== undefined);
 for (const text of found) console.error(`lacking: ${text}`);

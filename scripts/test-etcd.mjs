@@ -8,6 +8,9 @@ export const lifeEtcdLacks = () => fetchBinaries("--only", "3.5.30", "--no-build
 /** @returns undefined when the binaries are available, else the problem */
 export const testEtcdLacks = () => fetchBinaries("--cfssl");
 
+/** @param {readonly string[]} versions @returns undefined when these are available, else the problem */
+export const otherEtcdLacks = (versions) => fetchBinaries(...versions.flatMap((version) => ["--only", version]));
+
 function fetchBinaries(...args) {
   if (process.env.QUORATE_TEST_ETCD !== undefined && process.env.QUORATE_TEST_CFSSL !== undefined) return undefined;
   const script = fileURLToPath(new URL("fetch-test-etcd.mjs", import.meta.url));

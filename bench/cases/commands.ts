@@ -63,7 +63,10 @@ async function timeAll(shape: Shape): Promise<Timing[]> {
 }
 
 async function build(cluster: LocalCluster, shape: Shape): Promise<void> {
-  appendFileSync(cluster.file, `backup: { to: [saved] }\n${shape.hasAuth === true ? "auth: {}\n" : ""}`);
+  appendFileSync(
+    cluster.file,
+    `backup: { to: [saved] }\n${shape.hasAuth === true ? "auth: { accept-weak-roles: true }\n" : ""}`,
+  );
   writeFileSync(join(cluster.folder, "passphrase"), "only for the bench\n", { mode: 0o600 });
   await cluster.quorate("up", "--yes");
   const identity = await cluster.identity();

@@ -4,6 +4,8 @@ export interface AuthSpec {
   readonly enabled: boolean;
   /** Whether users and roles that the file does not name are removed. */
   readonly exclusive: boolean;
+  /** Limited users and keys are made also on a version of etcd whose roles do not hold. */
+  readonly acceptsWeakRoles?: true;
   /** Grants of each role, as the sorted texts that grant.ts defines. */
   readonly roles: Readonly<Record<string, readonly string[]>>;
   readonly users: Readonly<Record<string, UserSpec>>;

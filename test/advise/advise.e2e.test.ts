@@ -74,6 +74,8 @@ afterAll(async () => {
 
 const ofVersion = [
   "warn watch-too-wide",
+  "warn alarm-drops-roles",
+  "warn read-too-wide",
   "warn handshake-stall",
   "note defragment-unsynced",
   "note snapshot-unsynced",

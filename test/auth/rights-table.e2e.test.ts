@@ -5,7 +5,13 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { said, type Ended } from "../cli/quorate.js";
 import { HandedCluster, run } from "../export/handed-cluster.js";
-import { etcdFolder, minorVersions } from "../support/etcd-binaries.js";
+import { etcdFolder, needNewestEtcd, newestVersions } from "../support/etcd-binaries.js";
+import { raiseAlarm, readsOnward, watchesOnward, type Holder } from "./past-roles.js";
+
+needNewestEtcd();
+
+/** The columns of the second table. The first is about the versions whose roles hold. */
+const versions = ["3.4.23", ...newestVersions] as const;
 
 const page = readFileSync(new URL("../../SECURITY.md", import.meta.url), "utf8");
 
@@ -24,7 +30,7 @@ function tableOf(head: string): [string, string[]][] {
 const secret = "/registry/secrets/default/token";
 const isRefusal = /permission denied|user (name )?not found|user name is empty/;
 
-describe.each(minorVersions)("etcd %s", { timeout: 240_000 }, (version) => {
+describe.each(versions)("etcd %s", { timeout: 240_000 }, (version) => {
   const cluster = new HandedCluster();
   const records = (...path: string[]): string => cluster.at(".quorate", "trial", ...path);
   const pair = (directory: string, name: string): string[] => [
@@ -89,7 +95,17 @@ describe.each(minorVersions)("etcd %s", { timeout: 240_000 }, (version) => {
     expect(await cluster.json("plan")).toMatchObject({ stages: [] });
   });
 
-  test.each(tableOf("certificate"))("%s: %j", async (holder, cells) => {
+  const rows = version === "3.4.23" ? [] : tableOf("certificate");
+
+  function holderOf(login: readonly string[]): Holder {
+    const flag = (name: string) => login.find((word) => word.startsWith(`--${name}=`))?.slice(name.length + 3);
+    const read = (path = ""): string => readFileSync(path, "utf8");
+    const [user, password] = flag("user")?.split(":") ?? [];
+    const pems = { ca: read(records("pki/client/live/ca.pem")), cert: read(flag("cert")), key: read(flag("key")) };
+    return { url: cluster.url, ...pems, login: user && password ? { user, password } : undefined };
+  }
+
+  test.each(rows)("%s: %j", async (holder, cells) => {
     const [id, , , peerUrl] = (await etcdctl(root(), "member", "list")).stdout.split(", ");
     const { logins, own } = holders[holder]!;
     for (const login of logins()) {
@@ -100,13 +116,22 @@ describe.each(minorVersions)("etcd %s", { timeout: 240_000 }, (version) => {
         await may(login, "member", "update", id!, `--peer-urls=${peerUrl}`),
       ]).toEqual(cells);
       if (own !== undefined) expect(await may(login, "put", own, "x")).toBe("yes");
+      expect(await watchesOnward(holderOf(login), own ?? "/", "hidden")).toBe(cells[0] === "yes");
+      expect(await readsOnward(holderOf(login), own ?? "/", "hidden")).toBe(false);
     }
   });
 
-  const column = minorVersions.indexOf(version);
+  const column = versions.indexOf(version);
   test.each(tableOf("etcdctl"))("a certificate without a user: %s", async (command, cells) => {
     const revision = String(JSON.parse((await etcdctl(root(), "put", "a", "b", "-w", "json")).stdout).header.revision);
     const words = command.replaceAll("`", "").replace("REVISION", revision).split(" ");
     expect(await may(pair(cluster.at("plain"), "plain"), ...words)).toBe(cells[column]);
+  });
+
+  test.each(rows)("under an alarm, %s: %j", async (holder, [reads, writes]) => {
+    await raiseAlarm(holderOf(root()));
+    expect((await etcdctl(root(), "alarm", "list")).stdout).toContain("NOSPACE");
+    for (const login of holders[holder]!.logins())
+      expect([await may(login, "get", secret), await may(login, "del", secret)]).toEqual([reads, writes]);
   });
 });

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { openClient, type EtcdClient } from "../etcd-client/client.js";
 import { LocalOperator, said, type Ended } from "../cli/quorate.js";
 import { etcdFolder } from "../support/etcd-binaries.js";
+import { acceptingWeakRoles } from "../support/weak-roles.js";
 
 export class SecuredCluster extends LocalOperator {
   #plain = "";
@@ -28,7 +29,7 @@ export class SecuredCluster extends LocalOperator {
 
   /** Writes the cluster file. @param change applied to the part without `auth` */
   write(auth: string, change: (text: string) => string = (text) => text): void {
-    writeFileSync(this.#file, `${change(this.#plain)}\n${auth}`);
+    writeFileSync(this.#file, `${change(this.#plain)}\n${acceptingWeakRoles(auth)}`);
   }
 
   override async quorate(...args: readonly string[]): Promise<Ended> {

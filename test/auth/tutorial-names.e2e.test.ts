@@ -51,6 +51,9 @@ test("the API server keeps its access through a restore, a recovery and a new me
   const refused = await cluster.quorate("up", "--yes");
   expect([refused.code, refused.stdout + refused.stderr]).toEqual([1, expect.stringContaining("E_FULL_ACCESS")]);
   writeFileSync(at("cluster.yaml"), stringify({ ...file, auth }));
+  const weak = await cluster.quorate("up", "--yes");
+  expect([weak.code, weak.stdout + weak.stderr]).toEqual([1, expect.stringContaining("E_WEAK_ROLES")]);
+  writeFileSync(at("cluster.yaml"), stringify({ ...file, auth: { ...auth, "accept-weak-roles": true } }));
   await cluster.must("up", "--yes");
 
   const endpoints = async (): Promise<string[]> =>

@@ -10,6 +10,7 @@ import { demandDescribed } from "./output.js";
 import { crashingQuorate } from "../support/crashing.js";
 import { freePorts } from "../support/free-ports.js";
 import { plainOutput } from "../support/plain-output.js";
+import { acceptingWeakRoles } from "../support/weak-roles.js";
 
 const built = fileURLToPath(new URL("../../dist/cli/main.js", import.meta.url));
 
@@ -82,7 +83,7 @@ export class LocalOperator {
     const members = [0, 1, 2].map(
       (index) => `  etcd-${index}: { client: { port: ${ports[index]} }, peer: { port: ${ports[index + 3]} } }\n`,
     );
-    const written = await readFile(file, "utf8");
+    const written = acceptingWeakRoles(await readFile(file, "utf8"));
     const text = written.replace(/^members:\n(?: .*\n)+/m, `members:\n${members.join("")}`);
     await writeFile(file, `${text}\nrelease: { sources: [given], from: ${etcdFolder(version)} }\n`);
     return ended;

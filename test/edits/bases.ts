@@ -57,6 +57,6 @@ export function baseFile(base: BaseName, version: string, placement: Changes): F
     client: { port: `2000${index}` },
     peer: { port: `2010${index}` },
   }));
-  const auth = withoutAuth.includes(base) ? {} : { "auth.enabled": true };
+  const auth = withoutAuth.includes(base) ? {} : { "auth.enabled": true, "auth.accept-weak-roles": true };
   return changed({ name: "trial", etcd: { version }, members }, placement, auth, bases[base]);
 }

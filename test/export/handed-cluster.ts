@@ -11,6 +11,7 @@ import { clients, launchApiServer } from "../recovery/real-clients.js";
 import { etcdFolder } from "../support/etcd-binaries.js";
 import { freePorts } from "../support/free-ports.js";
 import { until } from "../support/until.js";
+import { acceptingWeakRoles } from "../support/weak-roles.js";
 
 const version = "3.5.30";
 
@@ -48,7 +49,7 @@ export class HandedCluster extends LocalOperator {
   write(more: string): void {
     let start = /^tls:/m.test(more) ? this.#start.replace(/^tls:.*\n(?: .*\n)*/m, "") : this.#start;
     if (/^(auth:|tls: off)/m.test(more)) start = start.replace(/^auth:.*\n(?: .*\n)*/m, "");
-    writeFileSync(this.at("cluster.yaml"), `${start}\n${more}\n`);
+    writeFileSync(this.at("cluster.yaml"), `${start}\n${acceptingWeakRoles(more)}\n`);
   }
 
   async up(more: string): Promise<void> {

@@ -69,7 +69,7 @@ test("a change of all ports names the client before and after the run, and the p
 });
 
 test("authentication without the client's user names it, and the printed lines mend it", async () => {
-  appendFileSync(file, "auth:\n  enabled: true\n");
+  appendFileSync(file, "auth:\n  enabled: true\n  accept-weak-roles: true\n");
   const problems = await planned();
   expect(problems).toMatchObject([{ code: "E_CLIENT_CUT_OFF", client: "flannel" }]);
   await cluster.must("up", "--yes");

@@ -10,6 +10,7 @@ import { labFolder, project } from "./folders.js";
 import type { Lab } from "./lab.js";
 import { crashingQuorate } from "../support/crashing.js";
 import { plainOutput } from "../support/plain-output.js";
+import { acceptingWeakRoles } from "../support/weak-roles.js";
 
 export interface OperatorOptions {
   /** Exact etcd version; one whose binaries the tests have. */
@@ -60,7 +61,7 @@ export class Operator {
       ...(options.members ?? lab.hosts.map(({ name }) => name)).map((name) => `  ${name}: ${lab.host(name).address}`),
       `ssh: ${sshOf(options)}`,
       `release: { sources: [given], from: ${options.archives ?? operator.etcd} }`,
-      options.more ?? "",
+      acceptingWeakRoles(options.more ?? ""),
     ];
     await writeFile(operator.file, `${lines.join("\n")}\n`);
     return operator;

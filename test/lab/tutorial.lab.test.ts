@@ -9,6 +9,7 @@ import { project } from "./folders.js";
 import { Guide } from "./guide.js";
 import { createLab, type Lab } from "./lab.js";
 import { Operator, said } from "./operator.js";
+import { acceptingWeakRoles } from "../support/weak-roles.js";
 
 const environment = `#!/usr/bin/bash
 export NODE_NAME=etcd-host0
@@ -88,6 +89,7 @@ beforeAll(async () => {
   await guide.follow(operator, "Write the cluster file");
   const release = `release: { sources: [given], from: ${await archivesOf([oldVersion, newVersion])} }`;
   await appendFile(operator.file, `etcd:\n  version: ${oldVersion}\n${release}\n`);
+  await writeFile(operator.file, acceptingWeakRoles(await readFile(operator.file, "utf8")));
 });
 afterAll(() => lab?.destroy());
 

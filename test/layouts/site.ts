@@ -174,6 +174,7 @@ export class Site {
   #auth(path: string): unknown {
     if (existsSync(path)) return (parse(readFileSync(path, "utf8")) as { auth: unknown }).auth;
     return {
+      "accept-weak-roles": true,
       roles: { network: [`readwrite ${this.layout.prefix}/*`] },
       users: {
         "kube-apiserver": { roles: ["root"], certificate: true },

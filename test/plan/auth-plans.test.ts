@@ -8,6 +8,7 @@ import { otherwise, type Otherwise } from "./world-of.js";
 const root = { roles: ["root"], password: undefined };
 const desired: AuthSpec = {
   ...{ enabled: true, exclusive: false, roles: { root: [], reader: ["read /a"] } },
+  acceptsWeakRoles: true,
   users: { root, quorate: root, app: { roles: ["reader"], password: { kind: "env", name: "APP" } } },
 };
 const unconfigured: AuthFacts = { self: "quorate", enabled: "no", roles: {}, users: {} };

@@ -15,6 +15,7 @@ import { eventually, startMonitor } from "../monitor/started.js";
 import { opensslCa } from "../pki/openssl.js";
 import { etcdFolder } from "../support/etcd-binaries.js";
 import { freePorts } from "../support/free-ports.js";
+import { acceptingWeakRoles } from "../support/weak-roles.js";
 
 const dayMs = 86_400_000;
 
@@ -56,7 +57,7 @@ class Team {
       `members: { m0: { client: { port: ${client} }, peer: { port: ${peer} }, paths: { ${paths.join(", ")} } } }`,
       `release: { sources: [given], from: ${etcdFolder(version)} }`,
     ];
-    writeFileSync(this.laptop.file, `${[...lines, more].join("\n")}\n`);
+    writeFileSync(this.laptop.file, `${[...lines, acceptingWeakRoles(more)].join("\n")}\n`);
     if (issuedDaysAgo > 0) {
       const spec = await this.laptop.spec();
       const earlier = (days: number) => openAuthority(spec, { clock: { now: () => Date.now() - days * dayMs } });

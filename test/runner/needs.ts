@@ -3,11 +3,12 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { labLacks } from "../../scripts/lab-needs.mjs";
 import { installClients } from "../../scripts/test-clients.mjs";
-import { lifeEtcdLacks, testEtcdLacks } from "../../scripts/test-etcd.mjs";
+import { lifeEtcdLacks, otherEtcdLacks, testEtcdLacks } from "../../scripts/test-etcd.mjs";
 import { installOldEtcd } from "../../scripts/test-old-etcd.mjs";
 import { buildS3Server } from "../../scripts/test-s3.mjs";
 import prepareLabs from "../lab/before-all.js";
 import { project } from "../lab/folders.js";
+import { newestVersions } from "../support/etcd-binaries.js";
 import { tierOf } from "./files.js";
 import { provideProgram } from "./provide-program.js";
 
@@ -25,6 +26,7 @@ const orReason =
 /** A test file asks for one of these by a call with this name, in its own text. */
 const byCall: Readonly<Record<string, Provide>> = {
   needClients: installClients,
+  needNewestEtcd: () => otherEtcdLacks(newestVersions),
   needOldEtcd: installOldEtcd,
   startS3Server: () => buildS3Server(),
   buildReleases: orReason(async () => (await import("../releases/releases.js")).buildReleases()),

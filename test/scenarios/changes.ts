@@ -63,7 +63,10 @@ function addAddresses({ machines }: FakeWorld): void {
 export function withAuth(spec: Spec): Spec {
   const password = { kind: "env", name: "APP_PASSWORD" } as const;
   const users = { root: { roles: ["root"], password: undefined }, app: { roles: ["app"], password } };
-  return { ...spec, auth: { enabled: true, exclusive: true, roles: { app: ["readwrite /app/*"] }, users } };
+  return {
+    ...spec,
+    auth: { enabled: true, exclusive: true, acceptsWeakRoles: true, roles: { app: ["readwrite /app/*"] }, users },
+  };
 }
 
 const withoutAuth = (spec: Spec): Spec => ({ ...spec, auth: spec.auth && { ...spec.auth, enabled: false } });

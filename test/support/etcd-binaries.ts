@@ -11,6 +11,12 @@ export const minorVersions = ["3.4.23", "3.5.30", "3.6.16", "3.7.3"] as const;
 /** With an older patch of 3.5, and one from which etcd can be upgraded. scripts/fetch-test-etcd.mjs fetches these. */
 export const everyVersion = ["3.4.23", "3.5.16", "3.5.30", "3.5.35", "3.6.16", "3.7.3"] as const;
 
+/** The newest patches. Each must be built, so only a file that calls `needNewestEtcd` has them. */
+export const newestVersions = ["3.5.37", "3.6.18", "3.7.5"] as const;
+
+/** The runner fetches them for a file with this call. @throws Error when one is missing */
+export const needNewestEtcd = (): void => newestVersions.forEach((version) => etcdFolder(version));
+
 /** The folder with etcd and etcdctl of this version. @throws Error that explains how to get them. */
 export function etcdFolder(version: string): string {
   const configured = process.env["QUORATE_TEST_ETCD"];

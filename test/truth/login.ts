@@ -11,7 +11,7 @@ export function securityOf(site: Subject): object {
   if (site.layout.isSecured !== true) return { tls: "off" };
   writeFileSync(site.at("password"), user.password, { mode: 0o600 });
   const users = { [user.name]: { roles: ["all"], password: { file: "password" } } };
-  return { auth: { roles: { all: ["readwrite *"] }, users } };
+  return { auth: { "accept-weak-roles": true, roles: { all: ["readwrite *"] }, users } };
 }
 
 /** The judge is root by its common name, which needs no quorum. etcd's gateway refuses a certificate that has one. */

@@ -63,4 +63,4 @@ export function requirePinned(fileName: string, sha256: string): void {
  * The newest release of each line when this was written, newest line first. The release site has no list that can be
  * read without an account, so sources/official.ts finds newer patches by requesting the next patch numbers.
  */
-export const knownReleases: readonly string[] = ["3.7.3", "3.6.16", "3.5.35", "3.4.45"];
+export const knownReleases: readonly string[] = ["3.7.5", "3.6.18", "3.5.37", "3.4.45"];

@@ -6,9 +6,10 @@ import { findCached, keep, keyOf, newFolder, cachedVersions } from "./cache.js";
 import { unpinnedWarning } from "./catalogue.js";
 import { isDiskTrouble, unusableCache } from "./disk.js";
 import { requireAllowed, choose } from "../../base/versions/policy.js";
-import type { ReleaseFolder, Release } from "./release.js";
+import type { ReleaseFolder, Release, VersionPreference } from "./release.js";
 import type { Place, Progress, Source } from "./sources/source.js";
 import { compareVersions } from "../../base/versions/versions.js";
+import { hasWeakRoles } from "../../base/versions/weak-roles.js";
 
 /**
  * @throws QuorateError E_RELEASE_VERSION, E_RELEASE_REFUSED or E_RELEASE_ARCH for an invalid request; an error that
@@ -124,7 +125,8 @@ export async function offeredVersions(
 /**
  * Asks the sources in order and chooses from the first one that offers an acceptable version. So an unreachable site
  * delays the search only once, by a few seconds, and two machines with the same network choose the same version. The
- * cache is last, because it has only releases that were fetched before.
+ * cache is last, because it has only releases that were fetched before. With `prefersSoundRoles`, a version whose roles
+ * do not hold is chosen only after every source was asked.
  * @throws QuorateError E_RELEASE_GIVEN when the supplied files cannot be used; otherwise E_RELEASE_NOT_FOUND with the
  *   reason of each source.
  */
@@ -132,18 +134,25 @@ export async function newestRelease(
   root: string,
   places: readonly Place[],
   arch: string,
+  { prefersSoundRoles = false }: VersionPreference = {},
 ): ReturnType<Release["newest"]> {
   const said: string[] = [];
+  let weak: Awaited<ReturnType<Release["newest"]>> | undefined;
   const offering = places.filter((place) => place === "cache" || place.name !== "PATH");
   for (const place of offering.toSorted((a, b) => Number(a === "cache") - Number(b === "cache"))) {
     const source = place === "cache" ? place : place.name;
     try {
       const offered = await offersOf(root, place, arch);
-      const chosen = choose(offered, arch);
+      const isPicky = prefersSoundRoles && source !== "given";
+      const sound = isPicky ? offered.filter((version) => !hasWeakRoles(version)) : offered;
+      const chosen = choose(sound, arch) ?? choose(offered, arch);
       if (chosen !== undefined) {
-        const unpinned = unpinnedWarning(source, chosen.version, arch);
-        const warnings = chosen.judgement.reasons.map(({ text }) => text);
-        return { version: chosen.version, source, warnings, unpinned };
+        const { version, judgement } = chosen;
+        const warnings = judgement.reasons.map(({ text }) => text);
+        const found = { version, source, warnings, unpinned: unpinnedWarning(source, version, arch) };
+        if (sound.includes(version)) return found;
+        weak ??= { ...found, warnings: [...warnings, "no source has a version of etcd whose roles hold"] };
+        continue;
       }
       said.push(
         `${source}: ${offered.length === 0 ? "nothing" : `only ${offered.join(", ")}, none of which is acceptable`}`,
@@ -153,6 +162,7 @@ export async function newestRelease(
       said.push(`${source}: ${error.message}`);
     }
   }
+  if (weak !== undefined) return weak;
   throw new QuorateError(
     "E_RELEASE_NOT_FOUND",
     { text: `no source has an acceptable etcd for ${arch}`, list: said },

@@ -37,7 +37,7 @@ export function openRelease(
   // Several hosts get the same binaries at about the same time. Each file is read once and freed when no host needs it.
   const reading = new Map<string, WeakRef<Promise<Uint8Array>>>();
   return {
-    newest: (arch) => newestRelease(root, places, arch),
+    newest: (arch, preference) => newestRelease(root, places, arch, preference),
     offers: (arch) => offeredVersions(root, places, arch),
     async fetch(version, arch, progress = () => undefined, warn) {
       const key = `${version} ${arch}`;

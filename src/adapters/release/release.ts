@@ -7,7 +7,10 @@ export interface Release {
    * The default version: `choose` in policy.ts picks it from the first source that offers an acceptable one for this
    * arch. May use the network.
    */
-  newest(arch: string): Promise<{
+  newest(
+    arch: string,
+    preference?: VersionPreference,
+  ): Promise<{
     version: string;
     source: string;
     /** Known problems of this version, one sentence each. */
@@ -34,6 +37,11 @@ export interface Release {
   ): Promise<ReleaseFolder>;
   /** Reads one binary of a fetched release. */
   read(folder: ReleaseFolder, name: string): Promise<Uint8Array>;
+}
+
+export interface VersionPreference {
+  /** A later source wins if only it has a version whose roles hold. Supplied files are never passed over. */
+  readonly prefersSoundRoles?: boolean | undefined;
 }
 
 /** A program of etcd that is on a member's host already. */

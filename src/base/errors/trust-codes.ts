@@ -106,6 +106,10 @@ export const trustCodes = define({
     title: "a certificate would open all keys to somebody who does not need them",
     next: "enable etcd's authentication, as docs/clients.md describes",
   },
+  E_WEAK_ROLES: {
+    title: "this version of etcd would not keep a new user or key within its roles",
+    next: "upgrade etcd to the newest patch of its minor version, or write `accept-weak-roles: true` under `auth`",
+  },
   E_CLIENT_UNSEEN: { title: "a listed client could not be checked", next: "bring its host back" },
   E_CLIENT_WAITS: {
     title: "a change waits, since it would harm a listed client",

@@ -32,6 +32,8 @@ export interface Hazard {
   readonly minor?: true;
   /** It applies only while authentication is enabled. */
   readonly needsAuth?: true;
+  /** A client gets past its roles by it. Such a fault was seen on real etcd, and a later patch mends it. */
+  readonly breaksRoles?: true;
   /** The operator can accept it under `etcd.accept`. */
   readonly acceptable?: true;
   /** What can happen, as text for the user. */

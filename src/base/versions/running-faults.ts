@@ -1,7 +1,7 @@
 /** Known faults of etcd that show while a cluster just runs. */
 import type { Hazard } from "./known-hazards.js";
 
-type Fault = Pick<Hazard, "id" | "text" | "source" | "minor"> & {
+type Fault = Pick<Hazard, "id" | "text" | "source" | "minor" | "breaksRoles"> & {
   readonly running: NonNullable<Hazard["running"]>;
   readonly next?: string;
 };
@@ -36,6 +36,22 @@ const known: readonly Fault[] = [
     running: [{ below: "3.5.33" }, { from: "3.6.0", below: "3.6.14" }, { from: "3.7.0", below: "3.7.1" }],
     text: "a user who may read one key can also watch all keys after it",
     source: "GHSA-xg4h-6gfc-h4m8",
+    breaksRoles: true,
+  },
+  {
+    id: "alarm-drops-roles",
+    running: [{ below: "3.5.36" }],
+    text: "once an alarm such as NOSPACE is raised, any client can delete any key, and read it by that",
+    source: "etcd-io/etcd#22386",
+    breaksRoles: true,
+  },
+  {
+    id: "read-too-wide",
+    // 3.7.5 has the same patch, but 3.7's decoder of requests never yields the empty range end that the fault needs.
+    running: [{ below: "3.5.37" }, { from: "3.6.0", below: "3.6.18" }],
+    text: "a user who may read one key can also read all keys after it",
+    source: "etcd-io/etcd#23026",
+    breaksRoles: true,
   },
   {
     id: "handshake-stall",

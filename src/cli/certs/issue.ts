@@ -1,6 +1,5 @@
 /** `quorate certs issue NAME`. */
-import type { ClientRights } from "../../jobs/certs/client-rights.js";
-import { issueCertificate, type IssueOptions } from "../../jobs/certs/issue.js";
+import { issueCertificate, type IssuedCertificate, type IssueOptions } from "../../jobs/certs/issue.js";
 import { wrap } from "../../render/wrap.js";
 import type { SecretOptions } from "../secrets.js";
 import { exit, type Session } from "../session.js";
@@ -19,14 +18,16 @@ export async function run(session: Session, [name = ""]: readonly string[], opti
   session.print(
     `Issued for ${issued.commonName}:`,
     ...Object.entries(issued.files).map(([what, path]) => `  ${what.padEnd(5)} ${path}`),
-    ...wrap(rightsText(issued.rights), session.layout.width),
+    ...wrap(rightsText(issued), session.layout.width),
   );
   return issued.isUserPending === true ? exit.degraded : exit.done;
 }
 
-function rightsText({ isAuthOn, roles, grants }: ClientRights): string {
+function rightsText({ rights: { isAuthOn, roles, grants }, weakRolesOn }: IssuedCertificate): string {
   if (!isAuthOn) return "Rights: full access, since authentication is off.";
   if (roles.includes("root")) return "Rights: full access, by the role root.";
+  if (weakRolesOn !== undefined)
+    return `Rights: ${grants.join(", ") || "none"}. On etcd ${weakRolesOn}, that is no limit for the key's holder.`;
   if (grants.length > 0) return `Rights: ${grants.join(", ")}.`;
   return "Rights: none, so it reads no key. --grant or --role gives its user some.";
 }

@@ -19,6 +19,7 @@ export function resolveAuth(written: Written, context: FileContext): AuthSpec {
   return {
     enabled: written.enabled !== "false",
     exclusive: written.exclusive === "true",
+    ...(written["accept-weak-roles"] === "true" && { acceptsWeakRoles: true }),
     roles: { ...Object.fromEntries(roles), [root]: [] },
     users: { [root]: { roles: [root], password: undefined }, ...Object.fromEntries(users) },
   };

@@ -167,6 +167,10 @@ const user = z.strictObject({
 export const authShape = z.strictObject({
   enabled: text("flag", "Whether authentication is enabled. Default: true."),
   exclusive: text("flag", "Remove users and roles that this file does not name. Default: false."),
+  "accept-weak-roles": text(
+    "flag",
+    "Make limited users and keys also on a version of etcd whose roles do not hold. Default: false.",
+  ),
   roles: optional(
     z.record(z.string(), several(one("text", ""), /,|\s(read|write|readwrite)\s/)),
     "What each role may do: lines of `read`, `write` or `readwrite` and `/one/key`, `/prefix/*`, `from .. before` or `*`.",

@@ -15,6 +15,7 @@ import { readingOf } from "../../engine/diagnosis/evidence/metrics-reading.js";
 import { evidenceOf } from "../../engine/diagnosis/evidence/of-observation.js";
 import { siteOf } from "../../engine/diagnosis/site-of.js";
 import { observeVerdict, verdictOnMembers } from "../../engine/diagnosis/verdict/observe-answers.js";
+import { readLiveUsers } from "../../engine/observe/auth.js";
 import { configurationFlags } from "../../engine/observe/configuration-file.js";
 import { configurationFileOf, type Flags } from "../../engine/observe/flags.js";
 import { keysGiveAccess } from "../../engine/observe/full-access.js";
@@ -49,7 +50,10 @@ export async function adviceOf(spec: Spec, world: World): Promise<Advice[]> {
   const verdict = await observeVerdict(spec, world, observation);
   const access = accessTo(spec, (await world.authority.storedClient())?.files);
   const evidence = { ...evidenceOf({ spec, observation }, verdict), access };
-  const exposure = await exposureOf(spec, world, observation);
+  const exposure = {
+    ...(await exposureOf(spec, world, observation)),
+    serverUsers: await serverUsersOf(spec, world, observation),
+  };
   const advice = advise({ ...cluster, members, backup, verdict, ...exposure, site: siteOf(evidence) });
   return withCauses(advice, evidence, world);
 }
@@ -68,6 +72,18 @@ async function exposureOf(
   for (const name of narrowClients) if (await isKeptClientValid(spec, name, observation.at)) keys.push(name);
   if ((!hasOutsideCa && keys.length === 0) || !(await isAuthOff(spec, world, observation))) return {};
   return { isOpenToOutsideCa: hasOutsideCa, keysWithFullAccess: keys };
+}
+
+async function serverUsersOf(
+  spec: Spec,
+  world: World,
+  { certificates, etcd }: Observation,
+): Promise<AdvisedCluster["serverUsers"]> {
+  const serving = spec.members.filter(({ name }) => etcd[name]?.state === "serving");
+  const live = certificates === undefined ? undefined : await readLiveUsers({ ...spec, members: serving }, world);
+  if (live?.enabled !== true) return undefined;
+  const names = spec.members.map(({ name }) => [name, certificates?.members[name]?.server?.commonName ?? ""] as const);
+  return Object.fromEntries(names.filter(([, user]) => (live.users[user]?.length ?? 0) > 0));
 }
 
 const authTimeoutMs = 3_000;

@@ -1,5 +1,9 @@
 import { resolve } from "node:path";
 import { issueClient, type ClientRequest, type IssuedClient } from "../../adapters/pki/issue-client.js";
+import { issuedClients } from "../../adapters/pki/issued-clients.js";
+import { parseCertificate } from "../../base/tls/parse.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import { acceptsWeakRoles, weakRolesRefused, weakRolesWarning } from "../../engine/observe/weak-roles.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { demandNotKept } from "../../platforms/of-cluster.js";
 import { additionAskedFor, rightsOf, type ClientRights, type RightsRequest } from "./client-rights.js";
@@ -16,6 +20,8 @@ export interface IssueOptions extends ClientRequest, RightsRequest {
 
 export interface IssuedCertificate extends IssuedClient {
   readonly rights: ClientRights;
+  /** The cluster's version of etcd, if that does not keep the certificate within these rights. */
+  readonly weakRolesOn?: string | undefined;
   /** The cluster exists, but its etcd could not be given these rights. `up` does that; a warning says why. */
   readonly isUserPending?: true | undefined;
 }
@@ -34,14 +40,22 @@ export async function issueCertificate(context: Context, options: IssueOptions):
   const spec = specWith(ofFile, addition);
   const { passphrase, warn } = context.options;
   const out = request.out && resolve(context.cwd, request.out);
-  const issued = await withSharedRecords(context, { signs: true }, () =>
-    issueClient(spec, name, { ...request, out }, { passphrase, warn }),
-  );
+  const rights = rightsOf(spec, user, now.live);
+  const isLimited = (rights.isAuthOn || spec.auth?.enabled === true) && !rights.roles.includes("root");
+  const weak = isLimited ? now.weakRoles : undefined;
+  const issued = await withSharedRecords(context, { signs: true }, async () => {
+    const addsUser = addition !== undefined && !Object.hasOwn(ofFile.auth?.users ?? {}, user);
+    const isNewUser = addsUser && !Object.hasOwn(now.live?.users ?? {}, user);
+    if (weak !== undefined && !acceptsWeakRoles(spec) && (isNewUser || !(await wasIssued(spec, name, user))))
+      throw weakRolesRefused(spec, weak, now.isFormed, `the key for ${name}`);
+    return issueClient(spec, name, { ...request, out }, { passphrase, warn });
+  });
+  if (weak !== undefined) warn?.(weakRolesWarning(weak));
   if (issued.isOfOldCa === true)
     warn?.(
       `this certificate is of the old CA, since not every member trusts the new one yet; run ${quorateText(spec, "up")}, and then issue it again`,
     );
-  const result = { ...issued, rights: rightsOf(spec, user, now.live) };
+  const result = { ...issued, rights, ...(weak !== undefined && { weakRolesOn: weak.version }) };
   if (addition === undefined) return result;
   await writeUsers(context, spec, [addition]);
   const pending = await context.inWorld({ spec, observing: true }, (desired, world) =>
@@ -50,6 +64,12 @@ export async function issueCertificate(context: Context, options: IssueOptions):
   if (pending !== undefined) warn?.(pending);
   return pending !== undefined && now.isFormed ? { ...result, isUserPending: true } : result;
 }
+
+/** Whether this client has had a certificate of this user, so that another one is a renewal. */
+const wasIssued = async (spec: Spec, name: string, user: string): Promise<boolean> =>
+  (await issuedClients(spec)).some(
+    (one) => one.name === name && (parseCertificate(one.cert).toLegacyObject().subject.CN ?? "") === user,
+  );
 
 const notEditable = ({ file }: Context): QuorateError =>
   new QuorateError(

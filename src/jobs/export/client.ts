@@ -7,6 +7,7 @@ import { additionForClient, type UserAddition } from "../../cluster-file/user-ad
 import { isAuthOn } from "../../engine/observe/full-access.js";
 import { demandNotKept } from "../../platforms/of-cluster.js";
 import { neededUserOf, type ClientExport, type ExportChoice, type ExportedClient } from "./clients/client-request.js";
+import { checkLimitedKey } from "./clients/limited-key.js";
 import { forgetExports } from "./clients/record-export.js";
 import type { World } from "../../world/world.js";
 import type { Context } from "../connect/context.js";
@@ -42,6 +43,7 @@ async function exportFor(context: Context, ofFile: Spec, request: ClientExport):
   const { passphrase, warn } = context.options;
   return context.inWorld({ spec: specWith(ofFile, addition), observing: true }, async (spec, world) => {
     const absolute = { ...request, out: resolve(context.cwd, request.out) };
+    const ofRoles = await checkLimitedKey(spec, world, request, needed, now);
     const exported = await exportClientFiles(spec, world, absolute, situation, { passphrase, warn });
     if (addition !== undefined) await writeUsers(context, spec, [addition]);
     const isDue = spec.auth?.enabled === true && (live === undefined ? addition !== undefined : !fits(live, needed));
@@ -49,7 +51,7 @@ async function exportFor(context: Context, ofFile: Spec, request: ClientExport):
     const warning = pending ?? (await unappliedPassword(spec, world, needed, exported));
     return {
       ...exported,
-      warnings: warning === undefined ? exported.warnings : [warning, ...exported.warnings],
+      warnings: [...(warning === undefined ? [] : [warning]), ...ofRoles, ...exported.warnings],
       ...(pending !== undefined && isFormed && { isUserPending: true }),
     };
   });

@@ -16,6 +16,12 @@ import { QuorateError } from "../../base/errors/errors.js";
 import type { LiveUsers } from "../../cluster-file/auth-spec.js";
 import { readLiveUsers } from "../../engine/observe/auth.js";
 import { fullAccessRefused, isAuthOn, keysGiveAccess } from "../../engine/observe/full-access.js";
+import {
+  acceptsWeakRoles,
+  readWeakRoles,
+  weakRolesRefused,
+  weakRolesWarning,
+} from "../../engine/observe/weak-roles.js";
 import { platformKeeps } from "../../platforms/of-cluster.js";
 import type { World } from "../../world/world.js";
 import { demandClient } from "../connect/ask-health.js";
@@ -56,6 +62,7 @@ export async function exportScraper(
   const isOpen = !isAuthOn(spec, await liveUsers(spec, world));
   // A Prometheus that has had a key is always renewed.
   if (isOpen && !isAccepted && !(await hasKeptClient(spec, scraper))) throw fullAccessRefused(spec, "Prometheus' key");
+  if (!isOpen || spec.auth?.enabled === true) await checkRoles(spec, world, options);
   const files = await keptClient(spec, world.authority, scraper, options);
   if (isOpen)
     options.warn?.("unless etcd's authentication is enabled, this certificate can also read and write all keys");
@@ -66,6 +73,17 @@ export async function exportScraper(
   for (const [name, text] of Object.entries(files)) await replaceFile(join(folder, inner, name), text);
   const tls = { ca: `${inner}/ca.pem`, cert: `${inner}/client.pem`, key: `${inner}/client-key.pem` };
   return { tls, written: Object.values(tls).map((path) => join(folder, path)) };
+}
+
+/** The key has no user, which is no limit where etcd's roles do not hold. @throws QuorateError E_WEAK_ROLES */
+async function checkRoles(spec: Spec, world: ScraperWorld, options: ScraperOptions): Promise<void> {
+  const weak = await readWeakRoles(spec, world);
+  if (weak === undefined) return;
+  // The file of a cluster that a platform keeps has no `auth`.
+  const isAccepted = spec.auth === undefined ? options.acceptFullAccess === true : acceptsWeakRoles(spec);
+  if (!isAccepted && !(await hasKeptClient(spec, scraper)))
+    throw weakRolesRefused(spec, weak, (await world.ledger?.formed()) !== undefined, "Prometheus' key");
+  options.warn?.(weakRolesWarning(weak));
 }
 
 async function liveUsers(spec: Spec, { cluster, ledger }: ScraperWorld): Promise<LiveUsers | undefined> {

@@ -1,10 +1,12 @@
 /** Gives a new client its user: in the cluster file, and in etcd, where nothing else is changed. */
 import { QuorateError, QuorateErrors } from "../../base/errors/errors.js";
 import { quorateText } from "../../base/errors/instructions.js";
+import type { WeakRoles } from "../../base/versions/weak-roles.js";
 import type { AuthSpec, LiveUsers } from "../../cluster-file/auth-spec.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { withAddition, type UserAddition } from "../../cluster-file/user-addition.js";
 import { readLiveUsers } from "../../engine/observe/auth.js";
+import { readWeakRoles } from "../../engine/observe/weak-roles.js";
 import type { World } from "../../world/world.js";
 import { applyQuestion, makeChange } from "../run/change.js";
 import type { Context } from "../connect/context.js";
@@ -14,12 +16,19 @@ export interface UsersNow {
   readonly isFormed: boolean;
   /** undefined when etcd could not be asked. */
   readonly live: LiveUsers | undefined;
+  /** Set where the version of etcd does not keep clients within their roles. */
+  readonly weakRoles: WeakRoles | undefined;
 }
 
 export const usersNow = (context: Context): Promise<UsersNow> =>
   context.inApi(async (spec, api) => {
     const isFormed = (await api.ledger.formed()) !== undefined;
-    return { isFormed, live: isFormed && spec.tls !== undefined ? await readLiveUsers(spec, api) : undefined };
+    if (spec.tls === undefined) return { isFormed, live: undefined, weakRoles: undefined };
+    const [live, weakRoles] = await Promise.all([
+      isFormed ? readLiveUsers(spec, api) : undefined,
+      readWeakRoles(spec, api),
+    ]);
+    return { isFormed, live, weakRoles };
   });
 
 export const specWith = (spec: Spec, addition: UserAddition | undefined): Spec =>
@@ -51,9 +60,11 @@ export async function applyUser(
   }
 }
 
-function withUserAlone({ users, roles }: AuthSpec, name: string): Omit<AuthSpec, "enabled"> {
+function withUserAlone(auth: AuthSpec, name: string): AuthSpec {
+  const { users, roles } = auth;
   const held = users[name]?.roles ?? [];
   return {
+    ...auth,
     exclusive: false,
     roles: Object.fromEntries(Object.entries(roles).filter(([role]) => held.includes(role))),
     users: Object.fromEntries(Object.entries(users).filter(([user]) => user === name)),

@@ -52,6 +52,7 @@ export class Site {
       {
         "ssh.user": "root",
         "auth.enabled": life.lacksAuth ? undefined : true,
+        "auth.accept-weak-roles": life.lacksAuth ? undefined : true,
         // Otherwise an undo could take the application's user away.
         [`auth.users.${application}`]: life.lacksAuth ? undefined : { certificate: true, roles: ["root"] },
         release: { sources: ["given"], from: etcdFolder(usualVersion) },

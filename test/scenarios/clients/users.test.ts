@@ -12,7 +12,7 @@ const root = { roles: { root: [] }, users: { root: { roles: ["root"], password: 
 const plain = only("abc", { tls: true });
 const withAuth = (more: Partial<AuthSpec> = {}): Spec => ({
   ...plain,
-  auth: { enabled: true, exclusive: false, ...root, ...more },
+  auth: { enabled: true, exclusive: false, acceptsWeakRoles: true, ...root, ...more },
 });
 const flannel = "{ flannel: { hosts: n1 } }";
 

@@ -25,6 +25,8 @@ export interface AdvisedCluster {
   readonly isOpenToOutsideCa?: boolean | undefined;
   /** The valid certificates of flannel and Prometheus, by name, if etcd has said that authentication is off. */
   readonly keysWithFullAccess?: readonly string[] | undefined;
+  /** By member: the name in its server certificate, if that is a user with rights and authentication is on. */
+  readonly serverUsers?: Readonly<Record<string, string>> | undefined;
   /** By default, a cluster file of quorate's own units. */
   readonly site?: Site | undefined;
 }

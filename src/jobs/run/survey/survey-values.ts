@@ -53,6 +53,8 @@ export interface Survey<C extends Connection = Spec> {
   readonly clients?: readonly KnownClient[] | undefined;
   /** The users of listed clients that `spec` has, and that the cluster file gets when a plan for it is applied. */
   readonly addedUsers?: readonly UserAddition[] | undefined;
+  /** The users that quorate has created in etcd, and has not removed. */
+  readonly createdUsers?: readonly string[] | undefined;
   /** Refuses settings with which etcd would not let quorate in any more. */
   readonly lockout?: readonly Problem[] | undefined;
   /** Notices of edits of the cluster file for which a plan has no step. */

@@ -6,6 +6,7 @@ import type { Spec } from "../../../cluster-file/spec.js";
 import { factsOf } from "../../../engine/observe/facts-of.js";
 import { startOf } from "../../../engine/observe/member-start.js";
 import { reachableHost, type Observation } from "../../../engine/observe/observation.js";
+import type { Goal } from "../../../engine/plan/plan.js";
 
 /**
  * The newest version that the units of members with data start. The records may be older: they get the version only at
@@ -34,6 +35,10 @@ interface VersionChoice {
  */
 export const versionNamed = (version: string | undefined, source: string): VersionChoice | undefined =>
   version === undefined ? undefined : { version, source, warnings: [] };
+
+/** Whether a version that is chosen now is that of a new cluster on hosts. One on this machine must start at once. */
+export const foundsOnHosts = ({ members }: Spec, goal: Goal): boolean =>
+  goal === "running" && members.some(({ host }) => host.kind !== "local");
 
 export function firstArch(observation: Observation): string {
   for (const host of Object.values(observation.hosts)) if (host.reach === "reachable") return host.arch;

@@ -36,6 +36,7 @@ import { hazards } from "../../../engine/plan/hazards.js";
 import { closedPortHazards } from "../../../engine/plan/hazards/closed-ports.js";
 import { differingSourceHazards } from "../../../engine/plan/hazards/differing-sources.js";
 import { withDropIns } from "../../../engine/plan/hazards/drop-ins.js";
+import { withoutWeakKeys } from "../../../engine/plan/hazards/weak-roles.js";
 import { strayProcesses } from "../../../engine/plan/overridden.js";
 import { isEmpty, refuse, refused, type Goal, type Plan, type Problem } from "../../../engine/plan/plan.js";
 import type { PlanRequest } from "../../../engine/plan/request.js";
@@ -54,7 +55,7 @@ import { rememberTrust } from "./remember-trust.js";
 import { formedOnVolumes, podsIn } from "./survey-pods.js";
 import { withStartScripts } from "./survey-scripts.js";
 import type { PlanOptions, Survey } from "./survey-values.js";
-import { firstArch, versionInUnits, versionNamed } from "./survey-version.js";
+import { firstArch, foundsOnHosts, versionInUnits, versionNamed } from "./survey-version.js";
 import { issueMissingClient, surveyTls } from "./tls-outlook.js";
 import { findUpgradePath } from "./upgrade-path.js";
 
@@ -111,7 +112,7 @@ async function surveyByRecords(fileSpec: Spec, world: World, goal: Goal): Promis
     versionNamed(running.at(-1), "what the cluster runs") ??
     versionNamed(inUnits, "what the members' units start") ??
     versionNamed(remembered, "chosen before") ??
-    (await world.release.newest(firstArch(observation)));
+    (await world.release.newest(firstArch(observation), { prefersSoundRoles: foundsOnHosts(spec, goal) }));
   // kubeadm upgrades its pods, so there is no path to plan.
   const before = pods !== undefined ? [version] : running.length > 0 ? running : [from ?? version];
   const upgradePath = before.every((one) => one === version)
@@ -147,9 +148,13 @@ async function surveyByRecords(fileSpec: Spec, world: World, goal: Goal): Promis
     later: await laterRun(spec, world, observation),
     clients: await knownClients(spec, world),
     ...(lockout.length > 0 && { lockout }),
+    ...(spec.auth !== undefined && { createdUsers: await createdUsers(world) }),
     ...(clientUsers && { addedUsers: clientUsers.additions }),
   };
 }
+
+const createdUsers = async ({ passwords }: World): Promise<string[]> =>
+  (await passwords.created()).filter(({ isRemoved }) => !isRemoved).map(({ user }) => user);
 
 /** Members that are listed now are still known after those that list them have stopped. */
 const withUnexpected = (spec: Spec, observation: Observation): Spec =>
@@ -182,7 +187,16 @@ export function planOf(surveyed: Survey, options: PlanOptions = {}): Plan {
   const moveAside = options.moveAside ?? [];
   const observed = withUpkeep(factsOf(spec, observation, versions, formed, saved), upkeep);
   // A repair reads the member list from the disks.
-  const facts = goal === "running" ? withRemovedMembers(spec, observation, formed, observed) : observed;
+  const listed = goal === "running" ? withRemovedMembers(spec, observation, formed, observed) : observed;
+  const { facts, problems: ofRoles } = withoutWeakKeys({
+    spec,
+    goal,
+    version,
+    observation,
+    facts: listed,
+    createdUsers: surveyed.createdUsers ?? [],
+    leavesClients: options.clients === "leave",
+  });
   const clusterId =
     resultOf(surveyed.restoration)?.clusterId ?? (facts.formed === "no" ? plannedClusterId(spec) : facts.formed);
   const pathWarnings: Problem[] = warnings.map((message) => ({
@@ -220,6 +234,7 @@ export function planOf(surveyed: Survey, options: PlanOptions = {}): Plan {
   const found = [
     ...pathWarnings,
     ...hazards({ ...context, ...ownership }),
+    ...ofRoles,
     ...differingSourceHazards(context, surveyed.sources),
     ...(surveyed.deferredEdits ?? []),
     ...(surveyed.lockout ?? []),

@@ -105,6 +105,18 @@ export const exposure: Check = (cluster) => [
       source: `${security}; CIS 2.7`,
     };
   }),
+  ...ofMembers(cluster, ({ name, settings }): Said | undefined => {
+    const user = cluster.serverUsers?.[name];
+    if (user === undefined || settings?.["enable-grpc-gateway"] === "false") return undefined;
+    return {
+      id: "gateway-as-member",
+      severity: "warn",
+      what: `has a server certificate with the name of the user ${user}, who has rights`,
+      why: "a request to the HTTP gateway can count as that certificate, so a client's certificate without a CN gets these rights",
+      do: "give the member a server certificate whose name is no user, or set enable-grpc-gateway to false",
+      source: "etcd-io/etcd#23150",
+    };
+  }),
   ...(cluster.keysWithFullAccess ?? []).map((name): Draft => ({
     id: "client-has-full-access",
     severity: "warn",

@@ -1,0 +1,78 @@
+/** Where etcd's roles do not hold, a plan makes no new limited user or key, unless the cluster file accepts that. */
+import { namesText } from "../../../base/errors/advice.js";
+import { weakRolesOf } from "../../../base/versions/weak-roles.js";
+import type { AuthSpec } from "../../../cluster-file/auth-spec.js";
+import type { ListedClient } from "../../../cluster-file/clients/listed-client.js";
+import { adviceFor } from "../../../platforms/of-cluster.js";
+import { withClient } from "../../observe/clients/client-facts.js";
+import type { Facts } from "../../observe/facts.js";
+import { servingIn } from "../../observe/observation.js";
+import { acceptsWeakRoles, soundVersion, weakRolesRemedies } from "../../observe/weak-roles.js";
+import { clientsIn } from "../clients/scene.js";
+import { bringsVoterBack } from "../clients/with-clients.js";
+import type { HazardContext } from "../hazards.js";
+import type { Problem } from "../plan.js";
+
+interface Situation extends Pick<HazardContext, "spec" | "goal" | "version" | "observation" | "facts"> {
+  /** The users that quorate has created earlier. To put one back is a repair. */
+  readonly createdUsers: readonly string[];
+  /** The run leaves the listed clients as they are. */
+  readonly leavesClients: boolean;
+}
+
+/**
+ * @returns the refusal. A run that brings a voter back is never refused: it gets facts by which the users and the new
+ *   clients are left alone, and ends as a partial success.
+ */
+export function withoutWeakKeys(situation: Situation): { readonly facts: Facts; readonly problems: Problem[] } {
+  const { spec, goal, version, observation, facts } = situation;
+  const { auth } = spec;
+  const unchanged = { facts, problems: [] };
+  if (auth?.enabled !== true || acceptsWeakRoles(spec) || (goal !== "running" && goal !== "users-added"))
+    return unchanged;
+  const isRepair = goal === "running" && bringsVoterBack(facts);
+  const running = servingIn(observation.etcd).map(({ status }) => status.version);
+  // `up` changes the users last, when every member that it reaches runs the plan's version.
+  const weak = weakRolesOf(goal === "users-added" ? running : isRepair ? [...running, version] : [version]);
+  if (weak === undefined) return unchanged;
+  const isFormed = facts.formed !== "no";
+  const users = newLimitedUsers(auth, facts, isFormed ? situation.createdUsers : []);
+  const clients = goal === "running" && !situation.leavesClients ? newLimitedClients(auth, situation) : [];
+  const common = { code: "E_WEAK_ROLES", member: undefined } as const;
+  if (users.length + clients.length === 0) {
+    const limits = facts.auth?.enabled === "no" && Object.keys(auth.users).some((user) => isLimited(auth, user));
+    const message = `authentication will not limit its users. ${weak.text}`;
+    const advice = adviceFor(spec, ...soundVersion(spec, weak, isFormed));
+    return limits ? { facts, problems: [{ ...common, message, severity: "warn", ...advice }] } : unchanged;
+  }
+  const subjects = [...users.map((user) => `the user ${user}`), ...clients.map(({ name }) => `the key for ${name}`)];
+  const advice = adviceFor(spec, ...weakRolesRemedies(spec, weak, isFormed));
+  const message = `${namesText(subjects)} would not be limited. ${weak.text}`;
+  if (!isRepair) return { facts, problems: [{ ...common, message, severity: "refuse", ...advice }] };
+  const obstacle = { text: "gets no key while etcd's roles do not hold", next: advice.next };
+  const { auth: _users, ...withoutUsers } = facts;
+  const kept: Facts = users.length > 0 ? withoutUsers : facts;
+  return {
+    facts: clients.reduce((now, { name }) => withClient(now, name, { obstacle }), kept),
+    problems: [{ ...common, message: `${message}. The repair goes on without that`, severity: "degraded", ...advice }],
+  };
+}
+
+const isLimited = ({ users }: AuthSpec, user: string): boolean => users[user]?.roles.includes("root") !== true;
+
+/** None are known while etcd's users could not be read. */
+function newLimitedUsers(desired: AuthSpec, { auth }: Facts, created: readonly string[]): string[] {
+  if (auth === undefined) return [];
+  const isNew = (user: string): boolean => !Object.hasOwn(auth.users, user) && !created.includes(user);
+  return Object.keys(desired.users).filter((user) => isNew(user) && isLimited(desired, user));
+}
+
+/** A client that has had a certificate of its user is always renewed. An API server's user has the role root. */
+function newLimitedClients(desired: AuthSpec, { spec, facts, observation }: Situation): ListedClient[] {
+  return clientsIn(spec, facts).flatMap(({ client, own }) => {
+    const recorded = observation.clients?.records[client.name]?.certificate;
+    const hasHadKey = [own.files.certificate, own.uses.certificate, recorded].some((one) => one?.user === client.user);
+    const getsKey = own.state !== "unknown" && own.obstacle === undefined && !hasHadKey;
+    return client.kind === "flannel" && getsKey && isLimited(desired, client.user) ? [client] : [];
+  });
+}
