@@ -34,6 +34,8 @@ test("a client with Wants= does not start a member on the data of its own empty 
     cp /root/etcd.service /etc/systemd/system/etcd.service; systemctl daemon-reload`);
   await founder.must("cat >/etc/systemd/system/client.service && systemctl start --no-block client", { input: client });
   await lab.host("etcd-host2").must("systemctl stop etcd");
+  const status = async (): Promise<string> => said(await etcdctl("endpoint", "status"));
+  await expect.poll(status, { timeout: 60_000 }).toContain("no leader");
   const starts = async (): Promise<number> =>
     Number(await founder.must(`journalctl --sync; journalctl -u etcd | grep -c '"msg":"Running: "'`));
   const before = await starts();
