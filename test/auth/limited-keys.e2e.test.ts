@@ -25,11 +25,11 @@ const limited = [
   ["export", "prometheus"],
   ["certs", "issue", "app", "--grant", "readwrite /app/*"],
   ["certs", "issue", "plain"],
-].map((words, index) => ({ words: [...words, "--out", `out-${index}`], out: `out-${index}` }));
+].map((words, index) => ({ words, out: `out-${index}` }));
 
 test.each(limited)("$words is refused, and leaves nothing behind", async ({ words, out }) => {
   const file = readFileSync(cluster.at("cluster.yaml"), "utf8");
-  const ended = await cluster.quorate(...words);
+  const ended = await cluster.quorate(...words, "--out", out);
   const text = said(ended).replaceAll(/\s+/g, " ");
   expect(ended.code, text).toBe(1);
   expect(text).toMatch(/E_WEAK_ROLES.*`quorate upgrade --to 3\.5\.37`.*`accept-weak-roles: true`/);
@@ -47,8 +47,10 @@ test("with the field they are made but not called limited, and without it they a
   for (const accepts of ["true", "false"]) {
     const file = cluster.at("cluster.yaml");
     writeFileSync(file, readFileSync(file, "utf8").replace(/(accept-weak-roles:) \w+/, `$1 ${accepts}`));
-    for (const { words } of limited)
-      expect(said(await cluster.must(...words)).replaceAll(/\s+/g, " ")).toContain("may reach other keys too");
+    for (const { words, out } of limited) {
+      const ended = await cluster.must(...words, "--out", `${out}-${accepts}`);
+      expect(said(ended).replaceAll(/\s+/g, " ")).toContain("may reach other keys too");
+    }
   }
   expect(await users()).toEqual(expect.arrayContaining(["app", "flannel", "patroni-orders"]));
   await cluster.must("plan");
@@ -59,4 +61,18 @@ test("`advise` names a member whose server certificate has the name of a user wi
   expect(await advised()).not.toContain("gateway-as-member");
   await cluster.up("auth: { accept-weak-roles: false, users: { etcd-0: { roles: [root], certificate: true } } }");
   expect(await advised()).toContain("gateway-as-member");
+});
+
+test("a new limited user in the file holds up no revocation and no change of the CA", async () => {
+  cluster.write("auth: { accept-weak-roles: false, users: { late: { certificate: true } } }");
+  expect((await cluster.quorate("up", "--yes")).code).toBe(1);
+  const revoked = await cluster.quorate("certs", "revoke", "plain", "--yes", "--accept-downtime");
+  expect([revoked.code, said(revoked)]).toEqual([3, expect.stringContaining("E_WEAK_ROLES")]);
+  const login = ["ca", "plain", "plain-key"].map((name) => cluster.at(`out-4-false/${name}.pem`));
+  const flags = ["cacert", "cert", "key"].map((flag, index) => `--${flag}=${login[index]}`);
+  const etcdctl = join(etcdFolder("3.5.30"), "etcdctl");
+  expect((await run(etcdctl, [`--endpoints=${cluster.url}`, ...flags, "member", "list"])).code).not.toBe(0);
+  const rotated = await cluster.quorate("certs", "rotate-ca", "--yes", "--accept-downtime", "--json");
+  expect(rotated.stdout, said(rotated)).toContain('"type":"run-finished"');
+  expect(await users()).not.toContain("late");
 });

@@ -50,12 +50,12 @@ export const pauseForUndo: Rule = (request, now) =>
 
 /** An unfit client refuses a change, but not a run that brings a voter back. */
 export const unfitClientHazards: HazardCheck = ({ request, facts }) =>
-  sceneToChange(request) === undefined || bringsVoterBack(facts) ? [] : unfitClients(facts, "refuse");
+  sceneToChange(request) === undefined || isRepair(facts) ? [] : unfitClients(facts, "refuse");
 
 /** So does a client that needs a certificate, on the machine of a person who cannot sign one. */
 export const unsignedClientHazards: HazardCheck = ({ spec, request, facts, observation }) => {
   const scene = sceneToChange(request);
-  if (scene === undefined || observation.own?.person === undefined || scene.canIssue(facts) || bringsVoterBack(facts))
+  if (scene === undefined || observation.own?.person === undefined || scene.canIssue(facts) || isRepair(facts))
     return [];
   return clientsIn(spec, facts).flatMap((listed): Problem[] => {
     const { client, own } = listed;
@@ -66,7 +66,7 @@ export const unsignedClientHazards: HazardCheck = ({ spec, request, facts, obser
   });
 };
 
-export const bringsVoterBack = ({ members, formed }: Facts): boolean =>
+const isRepair = ({ members, formed }: Facts): boolean =>
   formed !== "no" && Object.values(members).some((member) => isVoter(member) && !isLive(member));
 
 /** @param ofMembers the goal's rules @returns these, kept from stranding a client, and then the clients' own */

@@ -3,13 +3,15 @@ import { namesText } from "../../../base/errors/advice.js";
 import { weakRolesOf } from "../../../base/versions/weak-roles.js";
 import type { AuthSpec } from "../../../cluster-file/auth-spec.js";
 import type { ListedClient } from "../../../cluster-file/clients/listed-client.js";
+import type { MemberSpec } from "../../../cluster-file/spec.js";
 import { adviceFor } from "../../../platforms/of-cluster.js";
 import { withClient } from "../../observe/clients/client-facts.js";
-import type { Facts } from "../../observe/facts.js";
+import { factsAbout, type Facts } from "../../observe/facts.js";
 import { servingIn } from "../../observe/observation.js";
+import { isLive, isVoter } from "../../observe/quorum.js";
+import { joinCas } from "../../observe/trusted-cas.js";
 import { acceptsWeakRoles, soundVersion, weakRolesRemedies } from "../../observe/weak-roles.js";
 import { clientsIn } from "../clients/scene.js";
-import { bringsVoterBack } from "../clients/with-clients.js";
 import type { HazardContext } from "../hazards.js";
 import type { Problem } from "../plan.js";
 
@@ -21,8 +23,8 @@ interface Situation extends Pick<HazardContext, "spec" | "goal" | "version" | "o
 }
 
 /**
- * @returns the refusal. A run that brings a voter back is never refused: it gets facts by which the users and the new
- *   clients are left alone, and ends as a partial success.
+ * @returns the refusal. A run that repairs the members or withdraws trust is never refused: it gets facts by which the
+ *   users and the new clients are left alone, and ends as a partial success.
  */
 export function withoutWeakKeys(situation: Situation): { readonly facts: Facts; readonly problems: Problem[] } {
   const { spec, goal, version, observation, facts } = situation;
@@ -30,7 +32,7 @@ export function withoutWeakKeys(situation: Situation): { readonly facts: Facts; 
   const unchanged = { facts, problems: [] };
   if (auth?.enabled !== true || acceptsWeakRoles(spec) || (goal !== "running" && goal !== "users-added"))
     return unchanged;
-  const isRepair = goal === "running" && bringsVoterBack(facts);
+  const isRepair = goal === "running" && facts.formed !== "no" && (lacksVoter(facts) || withdrawsTrust(situation));
   const running = servingIn(observation.etcd).map(({ status }) => status.version);
   // `up` changes the users last, when every member that it reaches runs the plan's version.
   const weak = weakRolesOf(goal === "users-added" ? running : isRepair ? [...running, version] : [version]);
@@ -54,8 +56,19 @@ export function withoutWeakKeys(situation: Situation): { readonly facts: Facts; 
   const kept: Facts = users.length > 0 ? withoutUsers : facts;
   return {
     facts: clients.reduce((now, { name }) => withClient(now, name, { obstacle }), kept),
-    problems: [{ ...common, message: `${message}. The repair goes on without that`, severity: "degraded", ...advice }],
+    problems: [{ ...common, message: `${message}. The rest of the plan goes on`, severity: "degraded", ...advice }],
   };
+}
+
+/** A voter is down, or a member of the file does not vote yet, as in the middle of a replacement. */
+const lacksVoter = ({ members }: Facts): boolean =>
+  Object.values(members).some((member) => (isVoter(member) ? !isLive(member) : member.membership === "desired"));
+
+/** A revocation has not reached every member, or a change of the CA is under way. */
+function withdrawsTrust({ spec, facts, observation }: Situation): boolean {
+  const { desired = [], trusted = [] } = observation.trustAnchors ?? {};
+  const lacksList = (member: MemberSpec): boolean => (factsAbout(facts, member).list ?? "stale") === "stale";
+  return joinCas(desired) !== joinCas(trusted) || (spec.tls?.revokes === true && spec.members.some(lacksList));
 }
 
 const isLimited = ({ users }: AuthSpec, user: string): boolean => users[user]?.roles.includes("root") !== true;
