@@ -52,7 +52,9 @@ async function tokenOf(holder: Holder): Promise<string | undefined> {
   if (holder.login === undefined) return undefined;
   const answer = await call(holder, "Auth/Authenticate", message(holder.login.user, holder.login.password).finish());
   const reader = new BinaryReader(answer.subarray(5));
-  reader.skip(reader.tag()[1]);
+  // The header comes before the token.
+  reader.tag();
+  reader.bytes();
   reader.tag();
   return reader.string();
 }

@@ -51,7 +51,7 @@ export function withoutWeakKeys(situation: Situation): { readonly facts: Facts; 
   const advice = adviceFor(spec, ...weakRolesRemedies(spec, weak, isFormed));
   const message = `${namesText(subjects)} would not be limited. ${weak.text}`;
   if (!isRepair) return { facts, problems: [{ ...common, message, severity: "refuse", ...advice }] };
-  const obstacle = { text: "gets no key while etcd's roles do not hold", next: advice.next };
+  const obstacle = { text: "gets no key while etcd's roles do not hold", next: "upgrade etcd, or accept the risk" };
   const { auth: _users, ...withoutUsers } = facts;
   const kept: Facts = users.length > 0 ? withoutUsers : facts;
   return {
