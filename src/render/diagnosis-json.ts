@@ -43,6 +43,7 @@ export function diagnosisJson(cluster: string, { diagnosis, survivors }: Diagnos
     survivors: survivors.map((one) => ({ ...survivorJson(one), damage: one.damage, isUnchecked: one.isUnchecked })),
     setAside: diagnosis.setAside && setAsideJson(diagnosis.setAside),
     coordination: diagnosis.coordination,
+    userDifferences: diagnosis.userDifferences,
     hasUnlistedLeases: diagnosis.hasUnlistedLeases,
     choice: choice && {
       survivor: choice.survivor,

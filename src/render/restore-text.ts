@@ -7,6 +7,7 @@ import type { AuthOutcome, PreparedRestore } from "../engine/plan/restoration.js
 import { platformOfCluster } from "../platforms/of-cluster.js";
 import { commandForOld, coordinationLines, type KeysAccess } from "./coordination-text.js";
 import { elapsed } from "./duration.js";
+import { restoredUsersTexts } from "./restored-users-text.js";
 import { size } from "./size.js";
 import { fitted, hanging } from "./wrap.js";
 import { isLocalCluster } from "../cluster-file/local-cluster.js";
@@ -55,6 +56,7 @@ export function restoreLines(spec: Spec, prepared: PreparedRestore, width: numbe
     ...(prepared.v2Outcome !== undefined && { "v2 keys": prepared.v2Outcome }),
     ...(peers.length > 0 && { peers: peers.join("; ") }),
     ...(prepared.auth !== undefined && { auth: authTexts[prepared.auth] }),
+    ...(prepared.users !== undefined && { users: restoredUsersTexts(prepared.users) }),
     lost:
       prepared.isInPlace === true
         ? "nothing more: the restored data is in place, and stays"
@@ -74,7 +76,9 @@ export function restoreLines(spec: Spec, prepared: PreparedRestore, width: numbe
     }),
   };
   const head = `${snapshot === undefined ? "Continue to restore" : "Restore"} ${record.source}`;
-  const body = Object.entries(rows).flatMap(([label, text]) => hanging(`  ${label.padEnd(10)}`, text, width));
+  const body = Object.entries(rows).flatMap(([label, texts]) =>
+    [texts].flat().flatMap((text, at) => hanging(`  ${(at === 0 ? label : "").padEnd(10)}`, text, width)),
+  );
   const leaders = prepared.coordination === undefined ? [] : coordinationLines(prepared.coordination, width, access);
   return [...fitted([head], width), ...body, ...leaders, ""];
 }
@@ -108,6 +112,7 @@ export function restoreJson(spec: Spec, prepared: PreparedRestore, access?: Keys
     coordination,
     changedPeerUrls,
     auth: prepared.auth,
+    users: prepared.users,
     missing: prepared.record.missing,
   };
 }

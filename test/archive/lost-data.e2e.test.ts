@@ -125,6 +125,8 @@ describe.each(onVersion("3.5.30"))("a cluster file with users, on etcd %s", (ver
 
   test("a killed restore without a password ends with 3, and `up` then sets the password", async () => {
     await cluster.loseAll();
+    // Otherwise the records would supply the hash.
+    rmSync(join(cluster.folder, ".quorate", "trial", "users.json"));
     Object.assign(cluster.env, { APP_PASSWORD: undefined });
     expect((await cluster.killedAt(40, "restore", "--yes")).code).toBe(255);
     expectCode(await cluster.quorate("restore", "--yes"), 3, /cannot log in with a password yet.*E_NOT_REPLAYED/);

@@ -336,6 +336,20 @@ export const events = [
     coordination: coordination.optional(),
     changedPeerUrls: z.array(z.object({ member: text, inBackup: z.array(text), restored: text })).optional(),
     auth: z.enum(["file-users", "present-users", "off-by-file", "off-accepted", "off-unknown"]).optional(),
+    users: z
+      .object({
+        source: z.enum(["present", "records", "other", "backup"]),
+        witness: text.optional(),
+        differences: z.array(
+          z.object({
+            kind: z.enum(["user", "role"]),
+            name: text,
+            change: z.enum(["added", "removed", "password", "rights"]),
+          }),
+        ),
+        unset: z.array(text),
+      })
+      .optional(),
     missing: text.optional(),
   }),
   answer(keysCoordination),

@@ -77,6 +77,8 @@ test("a cluster file with passwords and without TLS is backed up and restored as
   await etcdctl("user delete admin");
   await etcdctl("user add admin:two");
   await etcdctl("user grant-role admin root");
-  const refused = await cluster.quorate("restore", "--yes", "--user", "admin:two");
+  const refused = await cluster.quorate("restore", "--yes", "--user", "admin:two", "--auth-from-backup");
   expect([refused.code, said(refused)]).toEqual([1, expect.stringContaining("has another password")]);
+  await cluster.must("restore", "--yes", "--user", "admin:two");
+  expect((await cluster.etcdctl({ user: "admin", password: "two" }, "get", "a")).code).toBe(0);
 });

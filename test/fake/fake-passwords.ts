@@ -1,4 +1,5 @@
 import type { Hidden, Passwords } from "../../src/adapters/pki/passwords.js";
+import type { UserChanges } from "../../src/adapters/pki/user-changes.js";
 
 /** The operator's passwords and their records, in memory. They are kept between runs. */
 export class FakePasswords implements Passwords {
@@ -7,7 +8,8 @@ export class FakePasswords implements Passwords {
   /** Why the source of a user cannot be read. */
   readonly unreadable = new Map<string, string>();
   readonly #applied = new Map<string, string | undefined>();
-  readonly #created = new Set<string>();
+  /** Whether each was removed since. */
+  readonly #created = new Map<string, boolean>();
 
   async of(user: string): Promise<Hidden | undefined> {
     const text = this.sources.get(user);
@@ -27,13 +29,34 @@ export class FakePasswords implements Passwords {
     return this.#applied.get(user) === undefined ? "none" : "password";
   }
 
-  async record(user: string, password: Hidden | undefined, isCreated = false): Promise<void> {
-    this.#applied.set(user, password?.reveal());
-    if (isCreated) this.#created.add(user);
+  async isReplaced(): Promise<boolean> {
+    return false;
   }
 
+  async beginChange(user: string, what: string): Promise<void> {
+    if (what === "creation") this.#created.set(user, false);
+  }
+
+  async record(user: string, password: Hidden | undefined): Promise<void> {
+    this.#applied.set(user, password?.reveal());
+  }
+
+  async recordRemoval(user: string): Promise<void> {
+    if (this.#created.has(user)) this.#created.set(user, true);
+    this.#applied.delete(user);
+  }
+
+  /** The fake etcd has no hashes, and no auth revision. */
+  async changes(): Promise<UserChanges> {
+    return new Map();
+  }
+
+  async settle(): Promise<void> {}
+
+  async unsettle(): Promise<void> {}
+
   async created() {
-    return Array.from(this.#created, (user) => ({ user, isRemoved: !this.#applied.has(user) }));
+    return Array.from(this.#created, ([user, isRemoved]) => ({ user, isRemoved }));
   }
 
   async forget(user: string): Promise<void> {

@@ -41,7 +41,7 @@ disaster(
     const put = (key: string) => scene.operator.etcdctl(["--user=app:first-password", "put", key, "1"]);
     expect((await scene.operator.etcdctl(["user", "delete", "app"])).code).toBe(0);
     await scene.rewrite({ version: "3.5.30" });
-    await scene.must("restore", "--yes");
+    await scene.must("restore", "--yes", "--auth-from-backup");
     await scene.clients.expectKept(revision);
     expect((await put("/app/key")).stdout).toBe("OK\n");
     expect((await put("/other")).stderr).toContain("permission denied");

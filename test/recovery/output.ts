@@ -33,6 +33,9 @@ export const diagnosis = {
     "data-denied",
     "unclear",
   ]),
+  userDifferences: z
+    .array(z.object({ kind: z.enum(["user", "role"]), name: text, change: z.enum(["removed", "password"]) }))
+    .optional(),
   hasUnlistedLeases: z.literal(true).optional(),
   survivors: z.array(
     z.strictObject({

@@ -1,3 +1,5 @@
+import type { SeenUsers, UserChanges } from "./user-changes.js";
+
 /** A value that cannot be printed; see secret.ts. */
 export interface Hidden {
   reveal(): string;
@@ -23,9 +25,19 @@ export interface Passwords {
   problem(user: string): Promise<string | undefined>;
   /** Whether the user last got a password or none; unknown when these records have no entry for the user. */
   kindApplied(user: string): Promise<"password" | "none" | "unknown">;
-  /** Record, as a salted digest, that this password was applied. @param isCreated etcd did not have the user before */
-  record(user: string, password: Hidden | undefined, isCreated?: boolean): Promise<void>;
+  /** Whether this machine has applied this password, and another one was set since. */
+  isReplaced(user: string, password: Hidden): Promise<boolean>;
+  /** Call this before etcd gets the change, so that a killed run leaves no outdated hash in the records. */
+  beginChange(user: string, what: "creation" | "password" | "removal"): Promise<void>;
+  /** Record, as a salted digest, that this password was applied. */
+  record(user: string, password: Hidden | undefined): Promise<void>;
+  recordRemoval(user: string): Promise<void>;
   /** The users that quorate has created. isRemoved: it has removed the user since, and only a backup has it. */
   created(): Promise<readonly { readonly user: string; readonly isRemoved: boolean }[]>;
+  /** Drops the digest, so that the password counts as not applied. */
   forget(user: string): Promise<void>;
+  changes(): Promise<UserChanges>;
+  settle(seen: SeenUsers): Promise<void>;
+  /** After all users were replaced. @param revivesRemoved a removed user that etcd has again counts as created */
+  unsettle(revivesRemoved: boolean): Promise<void>;
 }

@@ -2,30 +2,18 @@
  * Passwords of etcd's users, read from the sources that the cluster file names. For the password applied last, only a
  * salted digest is kept: it shows whether the source has changed, and does not reveal the password.
  */
-import { join } from "node:path";
-import { makeRecordsFolder } from "../../base/files/durable-file.js";
-import { readRecordFile } from "../../base/files/record-file.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { whyUnreadable } from "../../base/files/bounded-file.js";
 import { readSecretLine, type SecretLine } from "../../base/files/secret-file.js";
 import type { PasswordSource } from "../../cluster-file/auth-spec.js";
 import type { Spec } from "../../cluster-file/spec.js";
-import type { PasswordDigest, Passwords } from "./passwords.js";
+import type { Hidden, Passwords } from "./passwords.js";
 import { digestPassword, matchesDigest } from "./password-digest.js";
 import { discardPassword, generatePassword, storedPassword, storePassword } from "./generated-passwords.js";
-import { writeRecord } from "./files.js";
 import { ownPerson } from "./person.js";
 import { Secret } from "./secret.js";
-
-/** "none": the user was created or updated without a password. */
-type Applied = "none" | PasswordDigest;
-type Applications = Readonly<Record<string, Applied>>;
-
-interface UserRecords {
-  readonly users: Applications;
-  /** A name stays here when its user is removed, so that no restore brings the user back. */
-  readonly created?: readonly string[];
-}
+import { settledChanges, timeAfter, type UserChange, type UserChanges } from "./user-changes.js";
+import { readUserRecords, writeUserRecords, type Applied, type UserRecords } from "./user-records.js";
 
 export interface PasswordOptions {
   /** Prompts for a password, at most once for each user. */
@@ -41,20 +29,41 @@ export function openPasswords(
 ): Passwords {
   const asked = new Map<string, Promise<Secret>>();
   const due = new Set(anew);
-  let records: UserRecords | undefined;
-  const recorded = (): UserRecords => (records ??= readUserRecords(stateDir));
-  const applied = (): Applications => recorded().users;
+  // Each use reads them anew, since they also take the changes of other machines.
+  const recorded = (): UserRecords => readUserRecords({ stateDir, auth });
+  const applied = (): UserRecords["users"] => recorded().users;
+
+  /** Whether a password was set, or the user was removed, since this machine has applied one. */
+  function isSetSince(user: string): boolean {
+    const { users, changes } = recorded();
+    const record = users[user];
+    const change = changes.get(user);
+    const setAt = change?.isRemoved === true ? change.at : change?.passwordAt;
+    return (setAt ?? 0) > ((record === "none" ? undefined : record?.passwordAt) ?? 0);
+  }
+
+  async function isReplaced(user: string, password: Hidden): Promise<boolean> {
+    const record = applied()[user];
+    return typeof record === "object" && isSetSince(user) && matchesDigest(password.reveal(), record);
+  }
+
+  /** One that another machine has replaced counts as lacking, so that it is never applied or given out again. */
+  async function generated(user: string): Promise<Secret | undefined> {
+    const stored = await storedPassword(stateDir, user);
+    return stored === undefined || (await isReplaced(user, stored)) ? undefined : stored;
+  }
 
   async function generate(user: string): Promise<Secret> {
-    if (due.delete(user)) await discardPassword(stateDir, user);
+    if (due.delete(user) || (await generated(user)) === undefined) await discardPassword(stateDir, user);
     return generatePassword(stateDir, user);
   }
 
   /** Records that have neither the password nor its digest leave the user as it is, so that its clients keep working. */
   async function isGeneratedCurrent(user: string): Promise<boolean> {
     const record = applied()[user];
-    const stored = await storedPassword(stateDir, user);
+    const stored = await generated(user);
     if (due.has(user)) return false;
+    if (stored === undefined && isSetSince(user)) return recorded().changes.get(user)?.isGenerated === true;
     // A person's records come without the passwords, and do not learn of those that others have generated since.
     if (stored === undefined && ownPerson({ stateDir }) !== undefined) return true;
     if (record === "none") return false;
@@ -78,16 +87,25 @@ export function openPasswords(
   ): Promise<boolean> =>
     source.kind === "prompt" ? !due.has(user) : (await obtain(user, source).catch(() => undefined)) === undefined;
 
-  const write = async (next: UserRecords): Promise<void> => {
-    records = next;
-    await makeRecordsFolder(stateDir);
-    await writeRecord(stateDir, "users.json", next);
-  };
+  const writeChanges = (changes: UserChanges): Promise<void> => writeUserRecords(stateDir, { ...recorded(), changes });
+
+  /** @param next gets the last change without its hash, and the time of this one */
+  function begin(user: string, next: (last: UserChange, at: number) => UserChange): Promise<void> {
+    const { changes } = recorded();
+    const last = changes.get(user);
+    const at = timeAfter(last, Date.now());
+    return writeChanges(new Map(changes).set(user, next({ ...last, at, isPending: true, hash: undefined }, at)));
+  }
+
+  async function forget(user: string): Promise<void> {
+    const { [user]: _gone, ...users } = applied();
+    await writeUserRecords(stateDir, { ...recorded(), users });
+  }
 
   return {
     async of(user, mayGenerate = false) {
       const source = auth?.users[user]?.password;
-      if (source?.kind === "generated") return mayGenerate ? generate(user) : storedPassword(stateDir, user);
+      if (source?.kind === "generated") return mayGenerate ? generate(user) : generated(user);
       return source === undefined ? undefined : obtain(user, source);
     },
     async isCurrent(user) {
@@ -114,17 +132,42 @@ export function openPasswords(
       const record = applied()[user];
       return record === undefined ? "unknown" : record === "none" ? "none" : "password";
     },
-    async record(user, password, isCreated = false) {
-      const record: Applied = password === undefined ? "none" : await digestPassword(password.reveal());
-      const created = isCreated && { created: [...new Set([...(recorded().created ?? []), user])] };
-      await write({ ...recorded(), ...created, users: { ...applied(), [user]: record } });
+    isReplaced,
+    beginChange: (user, what) =>
+      begin(user, (last, at) => {
+        if (what === "removal") return last;
+        const isGenerated = auth?.users[user]?.password?.kind === "generated" || undefined;
+        const isCreated = what === "creation" || last.isCreated;
+        return { at, isPending: true, revision: last.revision, isCreated, passwordAt: at, isGenerated };
+      }),
+    async record(user, password) {
+      const digest = password && (await digestPassword(password.reveal()));
+      const { users, changes } = recorded();
+      const record: Applied = digest === undefined ? "none" : { ...digest, passwordAt: changes.get(user)?.passwordAt };
+      await writeUserRecords(stateDir, { users: { ...users, [user]: record }, changes });
       due.delete(user);
     },
+    async recordRemoval(user) {
+      await begin(user, ({ at, revision, isCreated }) => ({
+        at,
+        isPending: true,
+        revision,
+        isCreated,
+        isRemoved: true,
+      }));
+      await discardPassword(stateDir, user);
+      await forget(user);
+    },
     created: async () =>
-      (recorded().created ?? []).map((user) => ({ user, isRemoved: !Object.hasOwn(applied(), user) })),
-    async forget(user) {
-      const { [user]: _gone, ...rest } = applied();
-      await write({ ...recorded(), users: rest });
+      [...recorded().changes]
+        .filter(([, { isCreated }]) => isCreated === true)
+        .map(([user, { isRemoved = false }]) => ({ user, isRemoved })),
+    forget,
+    changes: async () => recorded().changes,
+    settle: (seen) => writeChanges(settledChanges(recorded().changes, seen, Date.now())),
+    async unsettle(revivesRemoved) {
+      for (const user of recorded().changes.keys())
+        await begin(user, (last) => (revivesRemoved ? { ...last, isRemoved: undefined } : last));
     },
   };
 }
@@ -133,10 +176,13 @@ export function openPasswords(
  * Copy generated passwords to imported records, except those that these know to be replaced.
  * @param fresh the directory of the imported records
  */
-export async function keepCurrentPasswords({ stateDir }: Pick<Spec, "stateDir">, fresh: string): Promise<void> {
-  const imported = readUserRecords(fresh);
+export async function keepCurrentPasswords(
+  { stateDir, auth }: Pick<Spec, "stateDir" | "auth">,
+  fresh: string,
+): Promise<void> {
+  const imported = readUserRecords({ stateDir: fresh, auth });
   const kept: [string, Applied][] = [];
-  for (const [user, own] of Object.entries(readUserRecords(stateDir).users ?? {})) {
+  for (const [user, own] of Object.entries(readUserRecords({ stateDir, auth }).users)) {
     const stored = await storedPassword(stateDir, user);
     const record = imported.users[user] ?? own;
     if (stored === undefined || record === "none" || !(await matchesDigest(stored.reveal(), record))) continue;
@@ -144,14 +190,7 @@ export async function keepCurrentPasswords({ stateDir }: Pick<Spec, "stateDir">,
     kept.push([user, record]);
   }
   if (kept.length === 0) return;
-  await writeRecord(fresh, "users.json", { ...imported, users: { ...imported.users, ...Object.fromEntries(kept) } });
-}
-
-/** Format 1 has the users at the top. */
-function readUserRecords(stateDir: string): UserRecords {
-  const record = readRecordFile("users.json", join(stateDir, "users.json"));
-  if (record === undefined) return { users: {} };
-  return record.format === 1 ? { users: record.value as Applications } : (record.value as UserRecords);
+  await writeUserRecords(fresh, { ...imported, users: { ...imported.users, ...Object.fromEntries(kept) } });
 }
 
 const unusable = (user: string, why: string, where?: string): QuorateError =>

@@ -23,6 +23,7 @@ export interface JobFlags extends ChangeOptions, MomentOptions {
   readonly exact?: boolean;
   readonly dropV2?: boolean;
   readonly acceptNoAuth?: boolean;
+  readonly authFromBackup?: boolean;
   readonly bumpRevision?: bigint;
   readonly fence?: boolean;
   readonly skipHostChecks?: boolean;
@@ -58,6 +59,7 @@ export function declareJobs(command: Command): void {
   rarely(
     command,
     "--accept-no-auth",
+    "--auth-from-backup",
     "--drop-v2",
     "--bump-revision",
     "--fence",
@@ -83,6 +85,7 @@ function declareSource(command: Command): void {
 function declareWholeCluster(command: Command): void {
   command
     .option("--accept-no-auth", "if the present users are unknown, let old data switch authentication off")
+    .option("--auth-from-backup", "take the backup's users, roles and passwords, in place of the present ones")
     .option("--drop-v2", "leave out the backup's keys of the v2 API")
     .option(
       "--bump-revision <number>",

@@ -18,6 +18,7 @@ const ofSource: readonly Flag[] = ["vault", "snapshot", "skipHashCheck", "revisi
 /** These flags are passed on to the restore of a whole cluster. */
 export const ofCluster = [
   "acceptNoAuth",
+  "authFromBackup",
   "dropV2",
   "exact",
   "bumpRevision",

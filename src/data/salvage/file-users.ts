@@ -24,7 +24,7 @@ export function withFileUsers(base: AuthData, file: AuthSpec, hashes: ReadonlyMa
     return [name, { ...(base.users.get(name) ?? made), roles: sorted }];
   });
   return {
-    revision: base.revision + 1n,
+    revision: base.revision,
     roles: new Map([...(file.exclusive ? [] : base.roles), ...roles]),
     users: new Map([...(file.exclusive ? [] : base.users), ...users]),
   };
@@ -37,17 +37,4 @@ export function withoutUsers(base: AuthData, names: readonly string[]): AuthData
     [...all.values()].some(({ roles }) => roles.includes(role));
   const roles = [...base.roles].filter(([role]) => heldIn(users, role) || !heldIn(base.users, role));
   return { ...base, users, roles: new Map(roles) };
-}
-
-/** Whether both have the same users with the same roles, and the same roles with the same permissions. */
-export const hasSameRights = (one: AuthData, other: AuthData): boolean => rightsIn(one) === rightsIn(other);
-
-function rightsIn({ users, roles }: AuthData): string {
-  const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString("hex");
-  const ofUsers = Array.from(users, ([name, user]) => JSON.stringify(["user", name, user.roles.toSorted()]));
-  const ofRoles = Array.from(roles, ([name, { keyPermission }]) => {
-    const grants = keyPermission.map(({ permType, key, rangeEnd }) => `${permType} ${hex(key)} ${hex(rangeEnd)}`);
-    return JSON.stringify(["role", name, grants.sort()]);
-  });
-  return [...ofUsers, ...ofRoles].sort().join("\n");
 }

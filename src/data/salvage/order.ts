@@ -2,6 +2,8 @@
 import type { ListedMember } from "../../adapters/etcd/cluster.js";
 import type { ChangedBlocks } from "../../adapters/host/action.js";
 import type { Coordination, ExactChoice } from "../coordination/coordination.js";
+import type { UserChanges } from "../../adapters/pki/user-changes.js";
+import type { UserDifference } from "./user-differences.js";
 import type { HostEtcd } from "../../adapters/host/work-copy/actions.js";
 
 /** A member that has been added, and has never started. */
@@ -37,6 +39,8 @@ export interface SalvageOrder {
   readonly removed: readonly string[];
   /** Writes may be lost, so the data may name a leader of the past. Without this, no key is judged or changed. */
   readonly setsBack?: ExactChoice;
+  /** The data gets those that it lacks. They have hashes, so the order in a plan is without them. */
+  readonly userChanges?: UserChanges;
 }
 
 /** Where on its host a copy of a member's database is made, and which etcd runs on it there. */
@@ -75,6 +79,8 @@ export interface NewData {
   readonly coordination?: Coordination | undefined;
   /** In place of `coordination`: there are leases and no keys of Patroni, and the keys were not fetched. */
   readonly hasUnlistedLeases?: true | undefined;
+  /** How the records have amended a survivor's users. */
+  readonly userDifferences?: readonly UserDifference[] | undefined;
   /** Start a copy of the files in a throw-away etcd, and check it. @throws QuorateError E_SCRATCH_ETCD */
   tryOut(): Promise<void>;
   remove(): Promise<void>;

@@ -5,7 +5,7 @@
 import { constants } from "node:fs";
 import { copyFile, rename } from "node:fs/promises";
 import type { ListedMember, V2Key } from "../../adapters/etcd/cluster.js";
-import { enabledBuckets, type AuthData } from "../../adapters/etcd/database/auth-data.js";
+import { authBuckets, type AuthState } from "../../adapters/etcd/database/auth-data.js";
 import { patchBoltFile } from "../../adapters/etcd/database/bolt-patch.js";
 import { clusterIdOf } from "../../adapters/etcd/identity.js";
 import { v2StoreOf } from "../../adapters/etcd/v2/store-of-keys.js";
@@ -18,8 +18,8 @@ import { copyWithout } from "./leave-out.js";
 export interface RestoredCluster extends Pick<DatabaseState, "bumpTo" | "puts"> {
   /** The keys that are left out with their history, as `keyText` writes them. */
   readonly leftOut?: ReadonlySet<string>;
-  /** It replaces the users and roles of the snapshot, and is enabled. */
-  readonly auth?: AuthData | undefined;
+  /** It replaces the users and roles of the snapshot. */
+  readonly auth?: AuthState | undefined;
   readonly members: readonly ListedMember[];
   /** The Raft index at which the log begins, if that is more than the number of members. */
   readonly index?: bigint | undefined;
@@ -64,7 +64,7 @@ export async function writeRestoredFolders(
       if (takesSnapshot && leftOut.size === 0) await rename(snapshot, database);
       else await copyWithout(snapshot, database, leftOut, { progress: onWritten });
       // A patch also cuts the snapshot's digest off.
-      patchBoltFile(database, { replaced: { cluster: [], ...(auth && enabledBuckets(auth)) } });
+      patchBoltFile(database, { replaced: { cluster: [], ...(auth && authBuckets(auth)) } });
       setDatabaseState(database, { ...start, membership, clearsAlarms: true, bumpTo, puts });
     } else if (hasOneDatabase !== true) {
       progress?.(0, undefined, `copying the database for ${name}`);

@@ -21,6 +21,7 @@ import { snapFolder } from "./folders.js";
 import { contentOf, completeDatabase, fetchDatabase, gatherV2Store, programIn, type Gathering } from "./gather.js";
 import { leaveOut } from "./leave-out.js";
 import { MemberFiles } from "./member-files.js";
+import { catchUpUsers } from "./recovered-users.js";
 import type { DatabaseCopies, Salvaged, SalvagedFile, SalvageOrder } from "./order.js";
 import { quickElection, runUntil } from "../backup/throw-away.js";
 import { withBoltFile } from "../../adapters/etcd/database/bolt-file.js";
@@ -55,6 +56,7 @@ export async function salvage(
     const coordination = order.setsBack && coordinationIn(databaseIn(data), v2KeysIn(v2), order.setsBack);
     if (coordination !== undefined)
       await leaveOut(databaseIn(data), leftOutOf(coordination, "v3"), BigInt(order.bumpTo));
+    const userDifferences = catchUpUsers(databaseIn(data), order.userChanges);
     const revision = await makeAlone(data, member, order, coordination ? v2StoreWithout(v2, coordination) : v2);
     const [whole, changes] = await Promise.all([
       filesOf(data, member.host.kind !== "local"),
@@ -66,6 +68,7 @@ export async function salvage(
     return {
       files,
       coordination,
+      userDifferences,
       isSound,
       tryOut: () => tryOut(gathering, data, revision),
       remove: () => folder.remove(),

@@ -1,10 +1,14 @@
 /** Reads users and roles with the hashes of their passwords, which etcd's API gives only in a snapshot. */
+import { join } from "node:path";
+import { setTimeout } from "node:timers/promises";
 import type { Member } from "../../adapters/etcd/cluster.js";
 import { authDataIn, userBuckets, type AuthData } from "../../adapters/etcd/database/auth-data.js";
 import { withBoltFile } from "../../adapters/etcd/database/bolt-file.js";
 import { storeState, type StoreState } from "../../adapters/etcd/database/mvcc.js";
 import { pagesOf } from "../../adapters/etcd/database/pages.js";
 import { bucketsOf } from "../../adapters/etcd/database/stored-members.js";
+import { ifQuorateError } from "../../base/errors/errors.js";
+import { inWorkFolder } from "../../base/files/work-folder.js";
 import { watchedSnapshot } from "../backup/watched-snapshot.js";
 import type { MemberFiles } from "./member-files.js";
 
@@ -16,6 +20,26 @@ export const usersInFile = (path: string): AuthData => withBoltFile(path, authDa
 /** The keys of the snapshot pass by, and reach no disk. @throws EtcdError, RangeError */
 export const usersOfMember = async (member: Member): Promise<AuthData> =>
   authDataIn(bucketsOf(await pagesOf(watchedSnapshot(member, {}))));
+
+/** Bytes. A snapshot of a larger database takes too long for a few pages of it. */
+const streamedUpTo = 64n << 20n;
+/** etcd writes its database every 100 ms. */
+const commitMs = 200;
+const statusMs = 5_000;
+
+/** With all that the member has applied. @throws EtcdError, RangeError */
+export async function usersOfServing(member: Member, files: MemberFiles): Promise<AuthData> {
+  const { dbSize, raftAppliedIndex } = await member.status(statusMs);
+  if (dbSize <= streamedUpTo) return usersOfMember(member);
+  await setTimeout(commitMs);
+  const stored = await inWorkFolder(async (folder) => {
+    const outline = join(folder, "outline");
+    const users = await usersOnDisk(files, outline);
+    const { consistentIndex } = withBoltFile(outline, storeState, { mayBeCut: true });
+    return consistentIndex >= raftAppliedIndex ? users : undefined;
+  }).catch((error: unknown) => (error instanceof RangeError ? undefined : ifQuorateError(error)));
+  return stored ?? usersOfMember(member);
+}
 
 /** @param outline a path on this machine @throws RangeError; QuorateError E_HOST_* */
 export async function usersOnDisk(files: MemberFiles, outline: string): Promise<AuthData> {

@@ -15,6 +15,7 @@ import { leftAloneIn } from "../plan/left-alone.js";
 import { kindOf, needsOf } from "../steps/kinds.js";
 import { isLockNeed } from "../steps/needs.js";
 import { pullRecords, pushRecords } from "./exchange-records.js";
+import { settleUsers } from "./settle-users.js";
 import type { Keeper } from "./keeper.js";
 import { recordKnownMembers, recordMemberList, recordReached, recordUnexpectedMembers } from "./known-members.js";
 import { isWriteFailure, takeLock } from "./lock.js";
@@ -93,7 +94,9 @@ export function hostKeeper(run: HostRun): Keeper {
       await (clearsHosts === true ? world.ledger.forget() : recordMemberList(world, observation));
     },
     async shareRecords() {
-      if (clearsHosts === true || world.shared === undefined) return;
+      if (clearsHosts === true) return;
+      if (plan.goal !== "stopped") await settleUsers(spec, world);
+      if (world.shared === undefined) return;
       await noteIssued?.();
       // The run may have given the hosts other CAs.
       await pullRecords(run, locked);

@@ -42,6 +42,8 @@ export interface RestoreRecord {
   readonly missing?: string;
   /** Users who were created without a valid password, since theirs could not be read. */
   readonly unsetPasswords?: readonly string[] | undefined;
+  /** Whose users the new data has: the present ones, the backup's as the operator has asked, or another cluster's. */
+  readonly users?: "present" | "backup" | "other" | undefined;
   /** The restore is being undone or, in the phase "done", was undone. */
   readonly undone?: true;
 }
@@ -73,7 +75,7 @@ export const keptPath = ({ paths }: MemberSpec): string => join(paths.state, "re
 
 type RequiredField = Exclude<
   keyof PhasedRecord,
-  "backup" | "index" | "tried" | "fenced" | "leavesOutKeys" | "missing" | "unsetPasswords" | "undone"
+  "backup" | "index" | "tried" | "fenced" | "leavesOutKeys" | "missing" | "unsetPasswords" | "users" | "undone"
 >;
 
 /** Some fields become parts of paths. */

@@ -4,6 +4,7 @@ import { fenced } from "../../cluster-file/fence.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import { invariant } from "../../base/errors/errors.js";
 import type { NewData, SalvagedFile } from "../../data/salvage/order.js";
+import type { UserDifference } from "../../data/salvage/user-differences.js";
 import type { Coordination } from "../../data/coordination/coordination.js";
 import type { DefinitionName } from "../../data/coordination/definitions.js";
 import type { Facts } from "../observe/facts.js";
@@ -88,6 +89,10 @@ export interface PreparedRestore
   readonly sourceWords?: readonly string[] | undefined;
   /** Absent when it is as in the restored data, and nothing says that it should be otherwise. */
   readonly auth?: AuthOutcome | undefined;
+  /** Absent when no known user or role differs from those of the restored data. */
+  readonly users?: RestoredUsers | undefined;
+  /** The auth revision of the running cluster, if the new data has its users. */
+  readonly servedAuthRevision?: bigint | undefined;
   readonly hasLater?: boolean | undefined;
   /** The revision of the old cluster; absent when no member serves. */
   readonly oldRevision?: bigint | undefined;
@@ -100,6 +105,17 @@ export interface PreparedRestore
  * as the file says, as the operator has accepted, or because nothing is left that knows of a later state.
  */
 export type AuthOutcome = "file-users" | "present-users" | "off-by-file" | "off-accepted" | "off-unknown";
+
+export interface RestoredUsers {
+  /** records: the backup's, amended by the records and the cluster file. */
+  readonly source: NonNullable<RestoreRecord["users"]> | "records";
+  /** What has shown the present ones, such as "m1". */
+  readonly witness: string | undefined;
+  /** From the backup's to the latest known ones, which only the source "backup" gives up. */
+  readonly differences: readonly UserDifference[];
+  /** As `RestoreRecord.unsetPasswords`. */
+  readonly unset: readonly string[];
+}
 
 export interface ChangedPeerUrl {
   readonly member: string;

@@ -5,7 +5,7 @@ import { countAt } from "../../data/backup/fingerprint.js";
 import { withFindings } from "../observe/facts.js";
 import { compareHashes } from "../observe/hashes.js";
 import { lowestRevision, type RestoreRecord } from "../observe/restore-record.js";
-import { comparePasswords } from "./restored-passwords.js";
+import { comparePasswords, forgetUnset } from "./restored-passwords.js";
 import type { StepBase, StepKind } from "./step.js";
 
 /** Check that the members are the new cluster, can commit, have the keys of the backup, and have the same hash. */
@@ -34,9 +34,12 @@ export const checkRestored: StepKind<CheckRestored> = {
     const compared = await compareHashes(spec, world.cluster, world.clock);
     const hashes = compared.members.map(({ name, hash, why }) => `${name}: ${why ?? `hash ${hash}`}`);
     const found = [...faults.flat(), ...(compared.verdict === "equal" ? [] : hashes)];
-    // Without their records, the passwords count as stale, and the next `up` sets them.
-    for (const user of record.unsetPasswords ?? []) await world.passwords.forget(user);
-    if (found.length === 0) return comparePasswords(spec, world, world.cluster.member(urlOf(member)));
+    await forgetUnset(spec, world, record.unsetPasswords ?? []);
+    if (found.length === 0) {
+      if (record.users === "present") return undefined;
+      if (record.users !== undefined) await world.passwords.unsettle(record.users === "backup");
+      return comparePasswords(spec, world, world.cluster.member(urlOf(member)));
+    }
     throw new QuorateError("E_RESTORE_CHECK", "the members do not have the restored data", {
       expected: `cluster ${record.clusterId} with ${count(record.keys, "key")} at revision ${record.bumpedTo}, and one hash`,
       found: found.join("\n"),

@@ -59,9 +59,21 @@ export async function survivorsData(
   copies?: DatabaseCopies,
 ): Promise<NewData> {
   invariant(world.salvage !== undefined, "this world cannot salvage data");
-  const salvaged = await world.salvage(memberNamed(spec, member), order, copyDatabase, copies);
+  const salvaged = await world.salvage(
+    memberNamed(spec, member),
+    await withUserChanges(order, world),
+    copyDatabase,
+    copies,
+  );
   return { ...salvaged, files: { [member]: salvaged.files } };
 }
+
+/** A survivor that may lack writes may also lack the removal of a user, or a new password. */
+export const withUserChanges = async (
+  order: SalvageOrder,
+  { passwords }: StepContext["world"],
+): Promise<SalvageOrder> =>
+  order.setsBack === undefined ? order : { ...order, userChanges: await passwords.changes() };
 
 function stageSurvivor(step: CopyData, data: NewData, context: StepContext): Promise<void> {
   const files = data.files[step.member];

@@ -24,7 +24,9 @@ export const dropUser: StepKind<DropUser> = {
   async run(step, context) {
     const { user } = step;
     const auth = authAt(step, context);
+    const { passwords } = context.world;
+    await passwords.beginChange(user, "removal");
     if ((await auth.users()).includes(user)) await auth.change({ what: "drop-user", user });
-    await context.world.passwords.forget(user);
+    await passwords.recordRemoval(user);
   },
 };

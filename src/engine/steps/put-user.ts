@@ -39,11 +39,13 @@ export const putUser: StepKind<PutUser> = {
     const exists = (await auth.users()).includes(user);
     const current = exists && (await passwords.isCurrent(user));
     const password = current ? undefined : await passwords.of(user, true);
-    if (!exists) await auth.change({ what: "add-user", user, password: password?.reveal() });
-    else if (!current) await changeWayIn(auth, step, context, password);
+    if (!exists) {
+      await passwords.beginChange(user, "creation");
+      await auth.change({ what: "add-user", user, password: password?.reveal() });
+    } else if (!current) await changeWayIn(auth, step, context, password);
     await setRoles(auth, step);
     // Record the password only after etcd has accepted it, so that the next run repeats an interrupted change.
-    if (!current) await passwords.record(user, password, !exists);
+    if (!current) await passwords.record(user, password);
   },
 };
 
@@ -56,16 +58,22 @@ async function changeWayIn(
 ): Promise<void> {
   const { user } = step;
   const applied = await world.passwords.kindApplied(user);
-  if (applied === "none" || password === undefined) return makeAnew(auth, step, password);
+  if (applied === "none" || password === undefined) return makeAnew(auth, step, world, password);
   const enabled = await auth.isEnabled();
   if (enabled && (await auth.accepts(user, password))) return undefined;
+  await world.passwords.beginChange(user, "password");
   await auth.change({ what: "set-password", user, password: password.reveal() });
-  if (enabled && !(await auth.accepts(user, password))) await makeAnew(auth, step, password);
+  if (enabled && !(await auth.accepts(user, password))) await makeAnew(auth, step, world, password);
   return undefined;
 }
 
 /** Create the user again, since etcd fixes at its creation whether a user has a password. */
-async function makeAnew(auth: AskedAuth, step: PutUser, password: Hidden | undefined): Promise<void> {
+async function makeAnew(
+  auth: AskedAuth,
+  step: PutUser,
+  { passwords }: StepContext["world"],
+  password: Hidden | undefined,
+): Promise<void> {
   const { user } = step;
   if (user === "root" && (await auth.isEnabled()))
     throw new QuorateError(
@@ -76,6 +84,7 @@ async function makeAnew(auth: AskedAuth, step: PutUser, password: Hidden | undef
         remedies: [byHand`write \`enabled: false\` under \`auth\`, run ${quorate("up")}, and turn it on again`],
       },
     );
+  await passwords.beginChange(user, "password");
   await auth.change({ what: "drop-user", user });
   await auth.change({ what: "add-user", user, password: password?.reveal() });
 }

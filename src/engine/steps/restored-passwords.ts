@@ -13,7 +13,10 @@ interface Login {
   readonly works: boolean;
 }
 
-/** A restore brings back the passwords of the backup, so the records of which ones were applied are set right. */
+/**
+ * A restore may bring back the passwords of the backup, so the records of which ones were applied are set right. One
+ * that another machine has replaced keeps its record, or the next `up` would apply it again.
+ */
 export async function comparePasswords(spec: Spec, { passwords }: World, { auth }: Member): Promise<void> {
   if (spec.auth === undefined || !(await auth.isEnabled(deadlineMs))) return;
   const users = Object.entries(spec.auth.users).filter(([, { password }]) => password?.kind !== "prompt");
@@ -25,7 +28,19 @@ export async function comparePasswords(spec: Spec, { passwords }: World, { auth 
   };
   for (let from = 0; from < users.length; from += loginsAtOnce) {
     const logins = await Promise.all(users.slice(from, from + loginsAtOnce).map(([user]) => tryLogin(user)));
-    for (const { user, password, works } of logins.filter((login) => login !== undefined))
-      await (works ? passwords.record(user, password) : passwords.forget(user));
+    for (const { user, password, works } of logins.filter((login) => login !== undefined)) {
+      if (works) await passwords.record(user, password);
+      else if (!(await passwords.isReplaced(user, password))) await passwords.forget(user);
+    }
+  }
+}
+
+/** Without their records, the passwords count as stale, and the next `up` sets them. A replaced one is never set again. */
+export async function forgetUnset(spec: Spec, { passwords }: World, users: readonly string[]): Promise<void> {
+  for (const user of users) {
+    const isReadable =
+      spec.auth?.users[user]?.password?.kind !== "prompt" && (await passwords.problem(user)) === undefined;
+    const password = isReadable ? await passwords.of(user) : undefined;
+    if (password === undefined || !(await passwords.isReplaced(user, password))) await passwords.forget(user);
   }
 }

@@ -26,8 +26,7 @@ export async function breakFromBackup(member: Member, { manifest }: Backup): Pro
   return compareLineage(identityInManifest(manifest), present).reason;
 }
 
-/** For keys without a manifest: those of a file, or of a revision in the archive. */
-export async function breakFromKeys(member: Member, keys: KeySet): Promise<Reason | undefined> {
+export async function identityOfKeys(keys: KeySet): Promise<DataIdentity> {
   const { revision } = keys;
   const first: KeyValue[] = [];
   for await (const kv of keys.list("")) {
@@ -35,9 +34,15 @@ export async function breakFromKeys(member: Member, keys: KeySet): Promise<Reaso
     if (first.length > sampledKeys) break;
   }
   const kubeSystem = kubeSystemIn((await keys.get(kubeSystemKey))?.value);
+  return { revision, kubeSystem, sample: sampleIn(first, revision) };
+}
+
+/** For keys without a manifest: those of a file, or of a revision in the archive. */
+export async function breakFromKeys(member: Member, keys: KeySet): Promise<Reason | undefined> {
+  const stored = await identityOfKeys(keys);
   const evidence = await evidenceOf(member, requestMs);
   const present = { ...evidence, revision: evidence.sample?.revision };
-  return compareLineage({ revision, kubeSystem, sample: sampleIn(first, revision) }, present).reason;
+  return compareLineage(stored, present).reason;
 }
 
 /** For two histories of the same chosen keys. The live one is read as near to the other's end as it can be. */

@@ -16,7 +16,7 @@ import { diagnose } from "../../engine/recovery/diagnose.js";
 import type { Diagnosed, Diagnosis, Objection } from "../../engine/recovery/diagnosis.js";
 import { versionOf, type RecoveryOptions, type Situation } from "../../engine/recovery/situation.js";
 import { workplaceOf } from "../../engine/recovery/workplace.js";
-import { survivorsData, type CopyData } from "../../engine/steps/copy-data.js";
+import { survivorsData, withUserChanges, type CopyData } from "../../engine/steps/copy-data.js";
 import type { World } from "../../world/world.js";
 import { planComparing } from "../run/compare-before-adding.js";
 import { untilSettled, type Patience } from "../run/settled-plan.js";
@@ -195,7 +195,8 @@ async function withDataOnHost(
   if (step === undefined || (chosen?.store?.source !== "api" && chosen?.isUnchecked !== true)) return undefined;
   const member = memberNamed(surveyed.spec, step.member);
   const workplace = workplaceOf(surveyed, member, step.order.version);
-  const salvaged = workplace && (await world.salvageOnHost?.(member, step.order, workplace, options.copies));
+  const order = await withUserChanges(step.order, world);
+  const salvaged = workplace && (await world.salvageOnHost?.(member, order, workplace, options.copies));
   if (salvaged === undefined) return undefined;
   const checked = survivors.map((one) => (one === chosen ? { ...one, isUnchecked: undefined } : one));
   return withData({ ...planned, survivors: checked }, step, { ...salvaged, files: { [step.member]: salvaged.files } });
@@ -218,6 +219,12 @@ function withData(planned: PlannedRecovery, { order }: CopyData, newData: NewDat
   if (order.setsBack === undefined) return { ...planned, surveyed };
   const coordination = newData?.coordination ?? "unread";
   const hasUnlistedLeases = newData?.hasUnlistedLeases;
-  const diagnosis = { ...planned.diagnosis, coordination, ...(hasUnlistedLeases && { hasUnlistedLeases }) } as const;
+  const { userDifferences = [] } = newData ?? {};
+  const diagnosis = {
+    ...planned.diagnosis,
+    coordination,
+    ...(hasUnlistedLeases && { hasUnlistedLeases }),
+    ...(userDifferences.length > 0 && { userDifferences }),
+  } as const;
   return { ...planned, surveyed, diagnosis };
 }

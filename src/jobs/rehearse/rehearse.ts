@@ -21,7 +21,10 @@ export type RehearseOptions = JobOptions & RehearsedChoice;
 /** The options are those of the repair itself. */
 export type RehearsedChoice =
   | ({ readonly repair?: "restore" | undefined } & SourceChoice &
-      Pick<RestoreOptions, "acceptNoAuth" | "dropV2" | "exact" | "bumpRevision" | "fence" | "moveAside">)
+      Pick<
+        RestoreOptions,
+        "acceptNoAuth" | "authFromBackup" | "dropV2" | "exact" | "bumpRevision" | "fence" | "moveAside"
+      >)
   | ({ readonly repair: "recover" } & RecoveryOptions)
   | { readonly repair: "rebuild"; readonly member: string };
 

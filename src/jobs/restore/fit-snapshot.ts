@@ -1,5 +1,6 @@
 /** Checks on this machine that a snapshot gives a working cluster with the version that is to run it. */
 import { rm, stat } from "node:fs/promises";
+import type { AuthState } from "../../adapters/etcd/database/auth-data.js";
 import { asEtcdError, type Member } from "../../adapters/etcd/cluster.js";
 import { etcdErrorName } from "../../adapters/etcd/keys/error-names.js";
 import { awaitedLater } from "../../base/files/write-stream.js";
@@ -8,7 +9,6 @@ import { QuorateError } from "../../base/errors/errors.js";
 import { countAt } from "../../data/backup/fingerprint.js";
 import { snapshotContent, type SnapshotContent } from "../../data/backup/snapshot-content.js";
 import { databaseIn, type DatabaseState } from "../../data/salvage/data-folder.js";
-import type { AuthData } from "../../data/salvage/stored-users.js";
 import { commonNameIn } from "../../engine/observe/auth.js";
 import { desiredQuotaOf } from "../../engine/observe/database.js";
 import type { PreparedRestore } from "../../engine/plan/restoration.js";
@@ -27,7 +27,9 @@ interface Fitting extends Pick<DatabaseState, "puts">, Pick<RestoreChoices, "def
   readonly fetched: FetchedSnapshot;
   /** With the roots of `auth`. */
   readonly content: SnapshotContent;
-  readonly auth?: AuthData | undefined;
+  readonly auth?: AuthState | undefined;
+  /** `auth` has other users than the snapshot, and not only a higher auth revision. */
+  readonly hasOtherUsers?: boolean;
   readonly version: string;
   readonly bumpedTo: bigint;
   /** The Raft index at which the cluster continues. */
@@ -42,6 +44,7 @@ interface Fitting extends Pick<DatabaseState, "puts">, Pick<RestoreChoices, "def
 }
 
 const statusDeadlineMs = 60_000;
+const orOfBackup = "; or take the backup's users with --auth-from-backup";
 
 const unfit = ({ title }: FetchedSnapshot, why: string, next?: string): QuorateError =>
   new QuorateError("E_RESTORE_SOURCE", `${title} cannot be restored: ${why}`, { next });
@@ -106,7 +109,7 @@ function knownFromTest(fitting: Fitting): Tried | undefined {
   const { keys, provenMs } = fetched;
   const hasLoginToTry = content.roots !== undefined && spec.login?.user !== undefined;
   // No test restore has started the data with these users.
-  if (fitting.auth !== undefined) return undefined;
+  if (fitting.hasOtherUsers === true) return undefined;
   if (!defersTrial || keys === undefined || provenMs === undefined || hasLoginToTry) return undefined;
   return { keys: keysAfterEdits(keys, fitting), measuredMs: provenMs };
 }
@@ -128,7 +131,7 @@ function demandBelowQuota({ spec, fetched }: Fitting, bytes: number): void {
 
 /** @param data the directory of one member, of which a copy is started */
 async function tryData(fitting: Fitting, data: string): Promise<Tried> {
-  const { spec, world, fetched, content, version, bumpedTo, v2Keys } = fitting;
+  const { world, fetched, content, version, bumpedTo, v2Keys } = fitting;
   const begun = world.clock.elapsed();
   const scratch = await world.scratchEtcd(data, version, v2Keys === undefined ? [] : ["--enable-v2"]);
   const measuredMs = world.clock.elapsed() - begun;
@@ -139,27 +142,29 @@ async function tryData(fitting: Fitting, data: string): Promise<Tried> {
     const keys = await countAt(scratch.member, bumpedTo, statusDeadlineMs).catch(failed);
     const expected = fetched.keys === undefined ? keys : keysAfterEdits(fetched.keys, fitting);
     if (keys !== expected) throw unfit(fetched, `etcd ${version} finds ${keys} of its ${expected} keys`);
-    if (content.roots !== undefined) await tryLogin(scratch.member, spec, fetched).catch(failed);
+    if (content.roots !== undefined) await tryLogin(scratch.member, fitting).catch(failed);
     return { keys, measuredMs };
   } finally {
     await scratch.stop();
   }
 }
 
-/** The users are replaced too, so today's password may be wrong afterwards. */
-async function tryLogin(member: Member, { login }: Spec, fetched: FetchedSnapshot): Promise<void> {
+/** The users may be the backup's, so today's password may be wrong afterwards. */
+async function tryLogin(member: Member, { spec: { login }, fetched, hasOtherUsers }: Fitting): Promise<void> {
   if (login?.user === undefined) return;
   const { name, password } = login.user;
   const change = { what: "authenticate", user: name, password: password.reveal() } as const;
   await member.auth.change(change, statusDeadlineMs).catch((error: unknown) => {
     if (etcdErrorName(asEtcdError(error)) !== "AuthFailed") throw error;
+    if (hasOtherUsers === true)
+      throw unfit(fetched, `the user ${name} has another password by now`, `give its present password${orOfBackup}`);
     const next =
       "change the user's password in the cluster to the one that it had when the backup was taken, or log in as another user with the role root";
     throw unfit(fetched, `the user ${name} has another password in it`, next);
   });
 }
 
-async function demandUsable({ spec, world, fetched, content, version }: Fitting): Promise<void> {
+async function demandUsable({ spec, world, fetched, content, version, hasOtherUsers }: Fitting): Promise<void> {
   const { clusterVersion = version, roots } = content;
   if (compareVersions(clusterVersion, version) > 0) {
     const why = `it is of etcd ${lineOf(clusterVersion)}, and the cluster is to run ${version}`;
@@ -180,6 +185,6 @@ async function demandUsable({ spec, world, fetched, content, version }: Fitting)
   if (user !== undefined && user.isToken !== true && roots.includes(user.name)) return;
   if (user === undefined && hasCertificate && roots.includes(commonNameIn(cert))) return;
   const ways = hasCertificate ? "a client certificate, or --user and a password" : "--user and a password";
-  const next = `log in as one of the users ${roots.join(", ")}, with ${ways}`;
+  const next = `log in as one of the users ${roots.join(", ")}, with ${ways}${hasOtherUsers === true ? orOfBackup : ""}`;
   throw unfit(fetched, "it has authentication enabled, and quorate would not have the role root", next);
 }

@@ -1,117 +1,173 @@
-/** Decides who the users of a restored cluster are, so that old data never switches authentication off. */
-import { join } from "node:path";
-import type { Hidden } from "../../adapters/pki/passwords.js";
+/** Decides who the users of a restored cluster are: old data neither brings access back nor switches authentication off. */
+import type { UserChanges } from "../../adapters/pki/user-changes.js";
 import { byHand, otherwise, quorate, repeating, withFile } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
-import { inWorkFolder } from "../../base/files/work-folder.js";
 import type { AuthSpec } from "../../cluster-file/auth-spec.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { writeEmptyDatabase } from "../../data/salvage/data-folder.js";
-import { hasSameRights, withFileUsers, withoutUsers } from "../../data/salvage/file-users.js";
-import { usersInFile, usersOfMember, type AuthData } from "../../data/salvage/stored-users.js";
-import { retiredUsers } from "../../engine/observe/retired-users.js";
-import type { AuthOutcome } from "../../engine/plan/restoration.js";
-import { failsAs } from "../../engine/steps/ask-cluster.js";
-import type { World } from "../../world/world.js";
-import { makeMembers } from "./make-members.js";
-import { presentAuth, type AuthSearch, type PresentAuth } from "./present-auth.js";
+import { withFileUsers } from "../../data/salvage/file-users.js";
+import { changesAfter, isGone, lackingHashes, withChanges } from "../../data/salvage/later-users.js";
+import type { AuthData } from "../../data/salvage/stored-users.js";
+import { userDifferences } from "../../data/salvage/user-differences.js";
+import { highest } from "../../engine/observe/observation.js";
+import type { RestoreRecord } from "../../engine/observe/restore-record.js";
+import type { AuthOutcome, RestoredUsers } from "../../engine/plan/restoration.js";
+import { hashesOf } from "./hash-passwords.js";
+import { presentAuth, type AuthSearch, type PresentAuth, type PresentUsers } from "./present-auth.js";
+import { isOfOtherCluster } from "./whose-data.js";
 
 export interface AuthKeeping extends AuthSearch {
   /** Whether the restored data has authentication enabled. */
   readonly wasEnabled: boolean;
   readonly version: string;
   readonly acceptNoAuth: boolean;
+  readonly authFromBackup: boolean;
   /** The words that ask `quorate restore` for the same data. */
   readonly words: readonly string[];
 }
 
 export interface KeptAuth {
+  readonly isEnabled: boolean;
   /** undefined: it is as in the restored data, and nothing says that it should be otherwise. */
-  readonly outcome?: AuthOutcome;
-  /** It replaces the users and roles of the restored data, and is enabled. */
-  readonly data?: AuthData;
-  /** Users of the cluster file who cannot log in with a password yet, since theirs cannot be read. */
-  readonly unset?: readonly string[];
+  readonly outcome: AuthOutcome | undefined;
+  /** It replaces the users and roles of the restored data; absent when these and their auth revision stay. */
+  readonly data: AuthData | undefined;
+  /** For the plan; absent when no known user or role differs from the restored data's. */
+  readonly users: RestoredUsers | undefined;
+  readonly source: RestoreRecord["users"];
+  /** Users who cannot log in with a password yet, since theirs cannot be read. */
+  readonly unset: readonly string[];
+  /** The auth revision of the running cluster, if its users are kept. */
+  readonly servedRevision: bigint | undefined;
+}
+
+interface Amended {
+  readonly data: AuthData;
+  readonly unset: readonly string[];
 }
 
 /** @throws QuorateError E_AUTH_OFF, E_SCRATCH_ETCD; RangeError for damaged data */
 export async function keepAuth(keeping: AuthKeeping): Promise<KeptAuth> {
-  const { surveyed, fetched, wasEnabled } = keeping;
-  const { auth: file, login } = surveyed.spec;
-  if (file === undefined && wasEnabled) return {};
-  if (file?.enabled === false) return wasEnabled ? {} : { outcome: "off-by-file" };
-  const stored = usersInFile(fetched.file);
-  const retired = file === undefined ? [] : (await retiredUsers(file, keeping.world)).map(({ user }) => user);
-  if (file !== undefined && wasEnabled) {
-    const base = withoutUsers(stored, retired);
-    return hasSameRights(withFileUsers(base, file, new Map()), stored) ? {} : ofFile(file, base, keeping);
-  }
+  const { surveyed, world, stored, wasEnabled, authFromBackup } = keeping;
+  const { auth: file } = surveyed.spec;
   const present = await presentAuth(keeping);
-  const users = present?.isEnabled === true ? await present.readUsers() : undefined;
-  // Users that the data has without authentication were never in force, or may have been removed since.
-  const nobody: AuthData = { revision: stored.revision, users: new Map(), roles: new Map() };
-  if (file !== undefined) return ofFile(file, withoutUsers(users ?? nobody, retired), keeping);
-  if (users !== undefined) return { outcome: "present-users", data: users };
-  if (present?.isEnabled === false) return {};
-  if (present === undefined && login?.user === undefined) return { outcome: "off-unknown" };
-  if (keeping.acceptNoAuth) return { outcome: "off-accepted" };
+  const isWanted = wasEnabled || (file?.enabled ?? present?.isEnabled === true);
+  const seen = await present?.readUsers({ needsRoot: isWanted, takesAnyEnabled: isWanted && !wasEnabled });
+  const hasUsers = stored.users.size + (seen?.data.users.size ?? 0) > 0;
+  const isOther = hasUsers && (wasEnabled || !isWanted) && (await isOfOtherCluster(keeping, seen?.data));
+  const latest = isOther ? undefined : seen;
+  const changes = await world.passwords.changes();
+  const kept = await amended(keeping, latest, isOther ? new Map() : changes, isWanted);
+  const chosen = authFromBackup ? await ofBackup(keeping, isWanted) : kept;
+  const used = authFromBackup ? undefined : latest;
+  const isEnabled = isWanted && (wasEnabled || file !== undefined || used !== undefined);
+  const isSame = isEnabled === wasEnabled && userDifferences(stored, chosen.data).length === 0;
+  const differences = userDifferences(stored, kept.data);
+  const known = [
+    stored.revision,
+    present?.highestRevision() ?? 0n,
+    ...Array.from(changes.values(), ({ revision = "0" }) => BigInt(revision)),
+  ];
+  // A signed token counts as long as its auth revision is the present one.
+  const isAsKnown = userDifferences(seen?.data ?? stored, chosen.data).length === 0;
+  const revision = highest(known) + (isAsKnown ? 0n : 1n);
+  const source = authFromBackup ? "backup" : isOther ? "other" : used && "present";
+  return {
+    isEnabled,
+    outcome: outcomeOf(keeping, present, used, isEnabled),
+    data: isSame && revision === stored.revision ? undefined : { ...chosen.data, revision },
+    users:
+      differences.length > 0 || isOther
+        ? { source: source ?? "records", witness: latest?.witness, differences, unset: chosen.unset }
+        : undefined,
+    source,
+    unset: chosen.unset,
+    servedRevision: used?.isServed === true ? used.data.revision : undefined,
+  };
+}
+
+/** Users that the data has without authentication were never in force, or may have been removed since. */
+const baseOf = ({ stored, wasEnabled }: AuthKeeping, isEnabled: boolean): AuthData =>
+  wasEnabled || !isEnabled ? stored : { revision: stored.revision, users: new Map(), roles: new Map() };
+
+/** Data without authentication has no users to give, so a cluster file names them. */
+const ofBackup = async (keeping: AuthKeeping, isEnabled: boolean): Promise<Amended> => {
+  if (keeping.wasEnabled || keeping.surveyed.spec.auth?.enabled !== true) return { data: keeping.stored, unset: [] };
+  return amended(keeping, undefined, new Map(), isEnabled);
+};
+
+/** The latest known users, with the later changes in the records. */
+async function amended(
+  keeping: AuthKeeping,
+  latest: PresentUsers | undefined,
+  changes: UserChanges,
+  isEnabled: boolean,
+): Promise<Amended> {
+  const { surveyed, world, fetched, version } = keeping;
+  const { spec } = surveyed;
+  const base = latest?.data ?? baseOf(keeping, isEnabled && spec.auth !== undefined);
+  const age = latest === undefined ? { at: fetched.at } : latest.isServed ? "now" : "stopped";
+  // Without its users, the data's auth revision dates nothing.
+  const later = changesAfter(changes, base.users.size === 0 ? 0n : base.revision, age);
+  const file = spec.auth?.enabled === true ? partOfFile(spec.auth, later, latest) : undefined;
+  const added = Object.entries(file?.users ?? {}).flatMap(([name, { password }]) =>
+    password === undefined || base.users.has(name) ? [] : name,
+  );
+  const recorded = new Map(added.flatMap((name) => hashEntry(name, later.get(name)?.hash)));
+  const wanted = [...lackingHashes(base, later), ...added.filter((name) => !recorded.has(name))];
+  const made = await hashesOf(wanted, { spec, world, version });
+  const unset = wanted.filter((name) => !made.has(name));
+  const data = withChanges(base, later, made);
+  // No password fits an empty hash. A user without any password could never get one.
+  const hashes = new Map([...recorded, ...made, ...unset.map((name): [string, Uint8Array] => [name, Buffer.of()])]);
+  return { data: file === undefined ? data : withFileUsers(data, file, hashes), unset };
+}
+
+const hashEntry = (name: string, hash: string | undefined): [string, Uint8Array][] =>
+  hash === undefined || hash === "" ? [] : [[name, Buffer.from(hash, "base64")]];
+
+/** The file is later than a backup. Beside a member that has had authentication on, it only describes later users. */
+function partOfFile(file: AuthSpec, later: UserChanges, latest: PresentUsers | undefined): AuthSpec {
+  const isWhole = latest?.isEnabled !== true;
+  const users = Object.entries(file.users).filter(([name]) => {
+    const change = later.get(name);
+    return change === undefined ? isWhole : !isGone(change) && (isWhole || !latest.data.users.has(name));
+  });
+  if (isWhole) return { ...file, users: Object.fromEntries(users) };
+  const isLacking = (role: string): boolean =>
+    !latest.data.roles.has(role) && users.some(([, { roles }]) => roles.includes(role));
+  const roles = Object.entries(file.roles).filter(([role]) => isLacking(role));
+  return { ...file, exclusive: false, users: Object.fromEntries(users), roles: Object.fromEntries(roles) };
+}
+
+function outcomeOf(
+  keeping: AuthKeeping,
+  present: PresentAuth | undefined,
+  used: PresentUsers | undefined,
+  isEnabled: boolean,
+): AuthOutcome | undefined {
+  const { auth: file, login } = keeping.surveyed.spec;
+  if (keeping.wasEnabled) return undefined;
+  if (isEnabled) return used?.isEnabled === true || file === undefined ? "present-users" : "file-users";
+  if (file !== undefined) return "off-by-file";
+  if (present?.isEnabled === false) return undefined;
+  if (present === undefined && login?.user === undefined) return "off-unknown";
+  if (keeping.acceptNoAuth) return "off-accepted";
   throw wouldSwitchOff(present, keeping);
 }
 
-async function ofFile(file: AuthSpec, base: AuthData, { surveyed, world, version }: AuthKeeping): Promise<KeptAuth> {
-  const passwords = new Map<string, Hidden>();
-  const unset: string[] = [];
-  for (const [user, { password: source }] of Object.entries(file.users)) {
-    if (source === undefined || base.users.has(user)) continue;
-    // A dry run and doctor come here too, so nobody is asked.
-    const isReadable = source.kind !== "prompt" && (await world.passwords.problem(user)) === undefined;
-    const password = isReadable ? await world.passwords.of(user) : undefined;
-    if (password === undefined) unset.push(user);
-    else passwords.set(user, password);
-  }
-  const hashes = await hashPasswords(passwords, { spec: surveyed.spec, world, version });
-  // No password fits an empty hash. A user without any password could never get one.
-  for (const user of unset) hashes.set(user, Buffer.of());
-  return { outcome: "file-users", data: withFileUsers(base, file, hashes), unset };
-}
-
-function wouldSwitchOff(present: PresentAuth | undefined, { fetched, words }: AuthKeeping): QuorateError {
+function wouldSwitchOff(
+  present: PresentAuth | undefined,
+  { fetched, words, authFromBackup }: AuthKeeping,
+): QuorateError {
   const sign = present === undefined ? "this command logs in as a user" : `${present.witness} has it enabled`;
-  const accepting = quorate("restore", ...words, "--accept-no-auth");
+  const accepting = quorate("restore", ...words, ...(authFromBackup ? ["--auth-from-backup"] : []), "--accept-no-auth");
+  const why = authFromBackup
+    ? "--auth-from-backup gives up the present users"
+    : "the present users and roles cannot be read";
   return new QuorateError("E_AUTH_OFF", `${fetched.title} has no authentication, but ${sign}`, {
-    found: "the present users and roles cannot be read; nothing was changed",
+    found: `${why}; nothing was changed`,
     remedies: [
       withFile(repeating`name the users and roles under \`auth\` in the cluster file, and run the same command again`),
       otherwise(byHand`to give every client full access, add --accept-no-auth, as in ${accepting}`),
     ],
   });
-}
-
-const deadlineMs = 60_000;
-
-/**
- * Has a throw-away etcd hash passwords, so that the hashes are exactly those that the cluster would have made.
- * @returns the hashes by user @throws QuorateError E_SCRATCH_ETCD
- */
-async function hashPasswords(
-  passwords: ReadonlyMap<string, Hidden>,
-  { spec, world, version }: { readonly spec: Spec; readonly world: World; readonly version: string },
-): Promise<Map<string, Uint8Array>> {
-  if (passwords.size === 0) return new Map();
-  const cost = spec.etcd.settings["bcrypt-cost"];
-  const { member, stop } = await inWorkFolder(async (folder) => {
-    const empty = join(folder, "empty.db");
-    await writeEmptyDatabase(empty);
-    const { first } = await makeMembers(spec, empty, { token: "hashes", v2Keys: undefined, now: 0 }, folder);
-    return world.scratchEtcd(first, version, cost === undefined ? [] : [`--bcrypt-cost=${cost}`]);
-  });
-  async function hashAll(): Promise<Map<string, Uint8Array>> {
-    for (const [user, password] of passwords)
-      await member.auth.change({ what: "add-user", user, password: password.reveal() }, deadlineMs);
-    const { users } = await usersOfMember(member);
-    return new Map(Array.from(users, ([name, { password }]) => [name, password]));
-  }
-  return hashAll()
-    .catch(failsAs("E_SCRATCH_ETCD", "the passwords could not be hashed", spec.name))
-    .finally(stop);
 }

@@ -27,6 +27,8 @@ export interface RestoreChoices extends ExactChoice {
   readonly dropV2?: boolean | undefined;
   /** Where the data has no authentication and the present users are unknown, give every client full access. */
   readonly acceptNoAuth?: boolean | undefined;
+  /** Take the users, roles and passwords of the restored data, in place of the present ones. */
+  readonly authFromBackup?: boolean | undefined;
   /** Do not try units, certificates and peer connections on the hosts before the old members stop. */
   readonly skipHostChecks?: boolean | undefined;
   /** The plan for a restore-tested backup leaves the throw-away start of its new data to the run. */

@@ -7,7 +7,8 @@ import type { Spec } from "../../cluster-file/spec.js";
 import { canServeV2, servesV2 } from "../../data/backup/v2-part.js";
 import { leftOutOf } from "../../data/coordination/coordination.js";
 import { putsOf, v2KeysWith, v2KeysWithout } from "../../data/coordination/old-data.js";
-import { rootsIn } from "../../data/salvage/stored-users.js";
+import { rootsIn, usersInFile } from "../../data/salvage/stored-users.js";
+import { userDifferences } from "../../data/salvage/user-differences.js";
 import { judgeCopies } from "../../engine/copies/judge-copies.js";
 import { servedCopy } from "../../engine/copies/served-copy.js";
 import { factsOf, plannedClusterId } from "../../engine/observe/facts-of.js";
@@ -69,16 +70,19 @@ export async function prepareRestore(
   const own = [...recorded, ...(lineage.some((id) => recorded.includes(id)) ? lineage : [])].filter(
     (id) => id !== undefined,
   );
+  const storedUsers = await Promise.resolve(fetched.file).then(usersInFile).catch(asUnfit(fetched));
   const auth = await keepAuth({
     surveyed,
     world,
     fetched,
     revision: content.revision,
+    stored: storedUsers,
     own,
     folder: choices.folder,
     wasEnabled: content.roots !== undefined,
     version,
     acceptNoAuth: choices.acceptNoAuth === true,
+    authFromBackup: choices.authFromBackup === true,
     words: choices.source.words ?? [],
   }).catch(asUnfit(fetched));
   const at = Math.floor(world.clock.now());
@@ -89,19 +93,20 @@ export async function prepareRestore(
     ...servingIn(observation.etcd).map(({ status }) => status.raftIndex),
     ...[earlier, recovery].map((repair) => BigInt(repair?.index ?? 0)),
   ];
-  const hasLogins = content.authEnabled || auth.data !== undefined;
   const { revision: bumpedTo, index } =
     choices.bumpRevision === undefined
       ? positionAfter(revisionAfter(known, at), { indexes, now: at })
-      : positionAt(content.revision + choices.bumpRevision, indexes, hasLogins);
+      : positionAt(content.revision + choices.bumpRevision, indexes, auth.isEnabled);
   const token = `restore-${new Date(at).toISOString().replace(/[-:]|\.\d+/g, "")}-${randomBytes(2).toString("hex")}`;
   const v2 = prepareV2Keys(spec, fetched, version, choices);
   const { snapshot, newData, keys, measuredMs } = await fitSnapshot({
     spec,
     world,
     fetched,
-    content: auth.data === undefined ? content : { ...content, roots: rootsIn(auth.data) },
-    auth: auth.data,
+    content: auth.data === undefined || !auth.isEnabled ? content : { ...content, roots: rootsIn(auth.data) },
+    auth: auth.data && { ...auth.data, isEnabled: auth.isEnabled },
+    hasOtherUsers:
+      auth.isEnabled !== content.authEnabled || userDifferences(storedUsers, auth.data ?? storedUsers).length > 0,
     version,
     bumpedTo,
     index,
@@ -131,7 +136,8 @@ export async function prepareRestore(
     ...(choices.fence === true && { fenced: true }),
     ...((coordination.leftOut.length > 0 || keepsPresent) && { leavesOutKeys: true }),
     ...(fetched.missing !== undefined && { missing: fetched.missing }),
-    ...((auth.unset?.length ?? 0) > 0 && { unsetPasswords: auth.unset }),
+    ...(auth.unset.length > 0 && { unsetPasswords: auth.unset }),
+    ...(auth.source !== undefined && { users: auth.source }),
   };
   const copies = servingIn(observation.etcd).map(({ name, status }) => servedCopy(name, status));
   return {
@@ -146,6 +152,8 @@ export async function prepareRestore(
     ...(hasNewRecords && { hasNewRecords }),
     own,
     auth: auth.outcome,
+    users: auth.users,
+    servedAuthRevision: auth.servedRevision,
     measuredMs,
     restartMs: platformOfCluster(spec).hasControlPlane === true ? 0 : 1_000 * (supervisorOf(spec).restartSeconds ?? 0),
     fence: choices.fence === true,

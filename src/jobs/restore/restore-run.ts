@@ -23,6 +23,7 @@ import { survey, type Survey } from "../run/survey/survey.js";
 import { demandSameDefinitions } from "./keep-definitions.js";
 import type { LostNodes } from "./lost-nodes.js";
 import type { RestoreChoices, RestoreOptions, RestoreResult } from "./options.js";
+import { demandSameUsers } from "./present-auth.js";
 import type { RestoreSource } from "./restore-source.js";
 import { sourceOf } from "./source.js";
 import { continuesBehindFence, restoreSurveyor } from "./survey-restore.js";
@@ -89,6 +90,7 @@ export async function planRestore(
     loses: chosen && lossOfRestore(chosen),
     async apply(applying) {
       if (chosen !== undefined) await demandSameDefinitions(first, world, chosen);
+      await demandSameUsers(first, world, chosen?.servedAuthRevision);
       return applyPlan({ ...applying, planUndo: () => planUndo(spec, world) });
     },
   };

@@ -59,6 +59,8 @@ export interface FetchedSnapshot {
   /** Later writes that were asked for and cannot be given, and why. */
   readonly missing?: string | undefined;
   readonly clusterId?: string;
+  /** By the name and the IDs of a backup; unknown for a file. */
+  readonly isOfOtherCluster?: boolean;
   /** Of the backup that it is, or that it continues. */
   readonly name?: string;
   readonly manifest?: Manifest;
@@ -252,6 +254,7 @@ function described(store: Store, backup: Backup, catalogue: Catalogue): Omit<Fet
     title: `${stale === undefined ? "backup" : "the stale copy"} ${backup.name} of ${cluster}`,
     at: Date.parse(takenAt),
     clusterId,
+    isOfOtherCluster: isOfOtherCluster(store, backup.manifest),
     version,
     others: [...new Set([...ownAndEarlier(catalogue).backups, ...related])].map(({ manifest }) => ({
       revision: BigInt(manifest.revision),

@@ -4,6 +4,7 @@ import { QuorateError } from "../../base/errors/errors.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { replaceClusterFile } from "../../cluster-file/write-file.js";
 import { restOfRepair, withProblemsAfter } from "../../engine/apply/rest-of-repair.js";
+import { settleUsers } from "../../engine/apply/settle-users.js";
 import { problemsLeft } from "../../engine/conformance/problems.js";
 import { proveHealth } from "../../engine/observe/health.js";
 import { goals } from "../../engine/plan/goals/goals.js";
@@ -200,7 +201,10 @@ export async function changeAndCheck(
   const result = await makeChange(context, change, options, first);
   if (!hasEnded(result) || options.dryRun === true) return result;
   // A run has shared the records by itself.
-  if (result.report === undefined) await shareRecords(change, context.command);
+  if (result.report === undefined) {
+    await settleUsers(change.spec, change.world);
+    await shareRecords(change, context.command);
+  }
   if (options.checkHealth === false) return result;
   // With kubeadm, a member that was removed on request stays in the file until its node joins again.
   const members = change.spec.members.filter(({ name }) => change.planning.remove?.includes(name) !== true);

@@ -12,6 +12,7 @@ import { pkiFolder } from "../../adapters/pki/files.js";
 import { removeStrayKeys } from "../../adapters/pki/stray-keys.js";
 import { bundleText, type RecordsEntry } from "../../adapters/records/bundle.js";
 import { isCaKey, withoutCaKeys } from "../../adapters/records/ca-keys.js";
+import { entriesWithoutHashes } from "../../adapters/records/exported-entries.js";
 import { personalEntries } from "../../adapters/records/personal-entries.js";
 import { encrypterFor, seal, type Lock } from "../../adapters/records/seal.js";
 import type { AuthorityOptions } from "../../adapters/pki/ca.js";
@@ -120,8 +121,8 @@ async function demandWritable(path: string): Promise<void> {
   await writeNew(trial, "\n").finally(() => rm(trial, { force: true }));
 }
 
-const entriesOf = (spec: Spec): Promise<RecordsEntry[]> =>
-  entriesBelow(spec.stateDir, "", [...left, ...vaultsInRecords(spec)]);
+const entriesOf = async (spec: Spec): Promise<RecordsEntry[]> =>
+  entriesWithoutHashes(await entriesBelow(spec.stateDir, "", [...left, ...vaultsInRecords(spec)]));
 
 /** Not exported: data of local members, programs, snapshots and vaults, which are large, and notes about vaults. */
 const left = ["members", "bin", "snapshots", defaultVault, "backup-notes"];

@@ -5,10 +5,12 @@ import { sha256Of } from "../../../base/files/digest.js";
 import { homeOf, joinPlaces, onSameMachine } from "../../../cluster-file/former-members.js";
 import type { Replacement } from "../../../cluster-file/replacements.js";
 import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
+import { platformKeeps } from "../../../platforms/of-cluster.js";
 import type { TrustAnchors } from "../../pki/authority.js";
 import type { Succession } from "../../pki/ca-succession.js";
 import { readPause, readReplacements, writePause, writeReplacements, type Pause } from "../healing.js";
 import type { ExportRecord, Formed, Ledger } from "../ledger.js";
+import { usersValue } from "./users-value.js";
 
 export interface SharedValue<T = unknown> {
   /** @returns undefined when this machine has none */
@@ -17,6 +19,8 @@ export interface SharedValue<T = unknown> {
   adopt(theirs: T | undefined): Promise<void>;
   /** Adds to the adopted value what only this machine had, for a list that both have changed. */
   keep?(ours: T): Promise<void>;
+  /** `adopt` itself keeps what only this machine has, which the hosts then still lack. */
+  readonly isJoined?: true;
 }
 
 /**
@@ -50,6 +54,7 @@ export function sharedValues(spec: Spec, ledger: Ledger, ownCa: Succession | und
       () => ledger.clients(),
       (clients) => ledger.recordClients(clients),
     ),
+    users: usersValue(spec, spec.tls?.suppliedClient === undefined && (namesMachines || hasSuppliedKey(spec))),
     pause: value<Pause>({ read: async () => readPause(stateDir), adopt: (pause) => writePause(stateDir, pause) }),
     ...(ownCa && {
       places: value<readonly MemberSpec[]>({
@@ -71,6 +76,10 @@ export function sharedValues(spec: Spec, ledger: Ledger, ownCa: Succession | und
     }),
   };
 }
+
+/** Operators then sign their copies with certificates of the supplied CA. */
+const hasSuppliedKey = (spec: Spec): boolean =>
+  !platformKeeps(spec, "certificates") && spec.tls?.ca.kind === "given" && spec.tls.ca.key !== undefined;
 
 const value = <T>(shared: SharedValue<T>): SharedValue<T> => shared;
 

@@ -1,0 +1,32 @@
+/** Completes the records of the users that quorate has changed with etcd's auth revision and hashes. */
+import { EtcdError } from "../../adapters/etcd/cluster.js";
+import { needsReading } from "../../adapters/pki/user-changes.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
+import { MemberFiles } from "../../data/salvage/member-files.js";
+import { usersOfServing } from "../../data/salvage/stored-users.js";
+import type { World } from "../../world/world.js";
+
+const deadlineMs = 3_000;
+
+/** What cannot be read now stays pending until the next run. */
+export async function settleUsers({ members }: Spec, world: World): Promise<void> {
+  if (![...(await world.passwords.changes()).values()].some(needsReading)) return;
+  const serving = async (member: MemberSpec): Promise<MemberSpec> => {
+    await world.cluster.member(member.client.url).proveQuorum(deadlineMs);
+    return member;
+  };
+  try {
+    const member = await Promise.any(members.map(serving));
+    const files = new MemberFiles(world.host(member.name), member);
+    const { revision, users } = await usersOfServing(world.cluster.member(member.client.url), files);
+    // A cluster that has started empty says nothing about the users that it has lost.
+    if (users.size === 0) return;
+    const hashes = new Map(
+      Array.from(users, ([user, { password }]) => [user, Buffer.from(password).toString("base64")]),
+    );
+    await world.passwords.settle({ revision, hashes });
+  } catch (error) {
+    if (![AggregateError, EtcdError, RangeError, QuorateError].some((kind) => error instanceof kind)) throw error;
+  }
+}

@@ -1,0 +1,54 @@
+/** Makes the hashes for users of the cluster file that neither a database nor the records have. */
+import { join } from "node:path";
+import type { Hidden } from "../../adapters/pki/passwords.js";
+import { inWorkFolder } from "../../base/files/work-folder.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import { writeEmptyDatabase } from "../../data/salvage/data-folder.js";
+import { usersOfMember } from "../../data/salvage/stored-users.js";
+import { failsAs } from "../../engine/steps/ask-cluster.js";
+import type { World } from "../../world/world.js";
+import { makeMembers } from "./make-members.js";
+
+interface Hashing {
+  readonly spec: Spec;
+  readonly world: World;
+  readonly version: string;
+}
+
+const deadlineMs = 60_000;
+
+/** @returns by user; none where the present password cannot be read @throws QuorateError E_SCRATCH_ETCD */
+export async function hashesOf(users: readonly string[], hashing: Hashing): Promise<Map<string, Uint8Array>> {
+  const { spec, world } = hashing;
+  const passwords = new Map<string, Hidden>();
+  for (const user of users) {
+    // A dry run and doctor come here too, so nobody is asked.
+    if (spec.auth?.users[user]?.password?.kind === "prompt") continue;
+    const password = (await world.passwords.problem(user)) === undefined ? await world.passwords.of(user) : undefined;
+    if (password !== undefined && !(await world.passwords.isReplaced(user, password))) passwords.set(user, password);
+  }
+  return passwords.size === 0 ? new Map() : hashPasswords(passwords, hashing);
+}
+
+/** A throw-away etcd does it, so that the hashes are exactly those that the cluster would have made. */
+async function hashPasswords(
+  passwords: ReadonlyMap<string, Hidden>,
+  { spec, world, version }: Hashing,
+): Promise<Map<string, Uint8Array>> {
+  const cost = spec.etcd.settings["bcrypt-cost"];
+  const { member, stop } = await inWorkFolder(async (folder) => {
+    const empty = join(folder, "empty.db");
+    await writeEmptyDatabase(empty);
+    const { first } = await makeMembers(spec, empty, { token: "hashes", v2Keys: undefined, now: 0 }, folder);
+    return world.scratchEtcd(first, version, cost === undefined ? [] : [`--bcrypt-cost=${cost}`]);
+  });
+  async function hashAll(): Promise<Map<string, Uint8Array>> {
+    for (const [user, password] of passwords)
+      await member.auth.change({ what: "add-user", user, password: password.reveal() }, deadlineMs);
+    const { users } = await usersOfMember(member);
+    return new Map(Array.from(users, ([name, { password }]) => [name, password]));
+  }
+  return hashAll()
+    .catch(failsAs("E_SCRATCH_ETCD", "the passwords could not be hashed", spec.name))
+    .finally(stop);
+}

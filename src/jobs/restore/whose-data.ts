@@ -1,0 +1,67 @@
+/** Tells another cluster's data from the cluster's own. In doubt it is its own, which lets no former user back in. */
+import { ifEtcdFails } from "../../adapters/etcd/cluster.js";
+import { openBoltFile, withBoltFile } from "../../adapters/etcd/database/bolt-file.js";
+import { storedMember } from "../../adapters/etcd/wal/member-changes.js";
+import { everyone } from "../../cluster-file/spec.js";
+import { identityInManifest } from "../../data/backup/succession.js";
+import { storedKeys } from "../../data/keys/stored-keys.js";
+import { evidenceOf } from "../../data/lineage/collect.js";
+import { compareRestored } from "../../data/lineage/compare.js";
+import type { DataIdentity } from "../../data/lineage/identity.js";
+import type { AuthData } from "../../data/salvage/stored-users.js";
+import { servingIn, servingUrl } from "../../engine/observe/observation.js";
+import { latestRestore } from "../../engine/observe/restore-record.js";
+import { identityOfKeys } from "../keys/cluster-past.js";
+import type { AuthSearch } from "./present-auth.js";
+import type { FetchedSnapshot } from "./restore-source.js";
+
+const deadlineMs = 10_000;
+
+/** @param present the users of the cluster, if they were read @throws RangeError for damaged data */
+export async function isOfOtherCluster(search: AuthSearch, present: AuthData | undefined): Promise<boolean> {
+  if (search.fetched.isOfOtherCluster === false || isRecorded(search) || hadPeerUrl(search)) return false;
+  return !(await sharesHash(search, present)) && !(await isContinued(search));
+}
+
+function isRecorded({ surveyed: { spec, observation, formed }, fetched }: AuthSearch): boolean {
+  const earlier = latestRestore(spec, observation)?.record;
+  const served = servingIn(observation.etcd).map(({ status }) => status.clusterId);
+  const ids = [formed?.clusterId, earlier?.clusterId, earlier?.replaces, ...served];
+  if (fetched.clusterId !== undefined && ids.includes(fetched.clusterId)) return true;
+  return fetched.name !== undefined && [earlier?.backup, formed?.restored?.backup].includes(fetched.name);
+}
+
+/** Data without a member list may have had any. */
+function hadPeerUrl({ surveyed: { spec }, fetched }: AuthSearch): boolean {
+  const stored = withBoltFile(fetched.file, (file) => [...file.entries("members")], { mayBeCut: true });
+  const urls = stored.flatMap(({ key, value }) => storedMember(key.toString(), value).peerUrls);
+  return urls.length === 0 || everyone(spec).some(({ peer }) => urls.includes(peer.url));
+}
+
+/** Each hash has a random salt. */
+async function sharesHash({ stored, world }: AuthSearch, present: AuthData | undefined): Promise<boolean> {
+  const hashesIn = (data: AuthData | undefined): string[] =>
+    Array.from(data?.users.values() ?? [], ({ password }) => Buffer.from(password).toString("base64"));
+  const recorded = Array.from((await world.passwords.changes()).values(), ({ hash }) => hash);
+  const known = new Set([...hashesIn(present), ...recorded]);
+  return hashesIn(stored).some((hash) => hash !== "" && known.has(hash));
+}
+
+async function isContinued({ surveyed: { spec, observation }, world, fetched }: AuthSearch): Promise<boolean> {
+  const member = everyone(spec).find(({ name }) => observation.etcd[name]?.state === "serving");
+  if (member === undefined) return false;
+  const api = world.cluster.member(servingUrl(observation, member));
+  const live = await evidenceOf(api, deadlineMs).catch(ifEtcdFails(undefined));
+  if (live?.sample === undefined || live.sample.anchors.length === 0) return false;
+  return (
+    compareRestored(await identityOf(fetched), { ...live, revision: live.sample.revision }).relation === "continues"
+  );
+}
+
+async function identityOf({ manifest, file: path, title }: FetchedSnapshot): Promise<DataIdentity> {
+  if (manifest !== undefined) return identityInManifest(manifest);
+  const file = openBoltFile(path, { mayBeCut: true });
+  return identityOfKeys(storedKeys({ source: title, file, confirm: async () => undefined })).finally(() =>
+    file.close(),
+  );
+}
