@@ -1,10 +1,16 @@
 /** How a client logs in: as a user of the cluster file, by its certificate or with that user's password. */
+import { asEtcdError } from "../../../adapters/etcd/cluster.js";
+import { etcdErrorName } from "../../../adapters/etcd/keys/error-names.js";
+import type { Hidden } from "../../../adapters/pki/passwords.js";
 import { byHand, quorate } from "../../../base/errors/advice.js";
 import { QuorateError } from "../../../base/errors/errors.js";
 import type { Spec } from "../../../cluster-file/spec.js";
 import type { World } from "../../../world/world.js";
 import type { ClientSettings } from "../../../cluster-file/clients/client-kind.js";
 import { missingLines, type NeededUser } from "../../../cluster-file/needed-user.js";
+
+/** Without `cluster`, no password is tried. */
+export type LoginWorld = Pick<World, "passwords"> & Partial<Pick<World, "cluster">>;
 
 export interface LoginCheck {
   /** The user's lines that the cluster file lacks while authentication is not enabled. */
@@ -22,10 +28,12 @@ export interface ClientUser {
 
 /** @throws QuorateError E_SPEC_AUTH, with the lines that the cluster file needs; E_AUTH_PASSWORD */
 export async function checkLogin(
-  { auth, file }: Spec,
-  { passwords }: Pick<World, "passwords">,
+  spec: Spec,
+  world: LoginWorld,
   { needed, isNamed, isNew }: ClientUser,
 ): Promise<LoginCheck> {
+  const { auth, file } = spec;
+  const { passwords } = world;
   const mustLogIn = auth?.enabled === true || (isNamed && needed.needsPassword);
   if (auth === undefined && !mustLogIn) return { authLines: [], login: undefined };
   const authLines = missingLines(auth ?? { roles: {}, users: {} }, needed);
@@ -33,13 +41,52 @@ export async function checkLogin(
   if (authLines.length > 0 || !needed.needsPassword) return { authLines, login: undefined };
   const password = await passwords.of(needed.name, isNew);
   if (password === undefined) throw lostPassword(needed.name);
+  if (!isNew && (await isRefused(spec, world, needed.name, password)))
+    throw await refusedPassword(spec, world, needed.name);
   return { authLines, login: { user: needed.name, password: password.reveal() } };
 }
 
+const deadlineMs = 5_000;
+
+/** etcd decides. Where no member can tell, the records do. */
+async function isRefused(
+  { members }: Spec,
+  { cluster, passwords }: LoginWorld,
+  user: string,
+  password: Hidden,
+): Promise<boolean> {
+  const login = { what: "authenticate", user, password: password.reveal() } as const;
+  for (const { client } of members) {
+    const answer = await cluster
+      ?.member(client.url)
+      .auth.change(login, deadlineMs)
+      .then(() => "accepted" as const, asEtcdError);
+    if (answer === undefined) break;
+    if (answer === "accepted") return false;
+    // etcd has no status of its own for a user that was created without a password.
+    if (answer.message.includes("authentication failed")) return true;
+    if (etcdErrorName(answer) === "AuthNotEnabled") break;
+  }
+  return passwords.isReplaced(user, password);
+}
+
+async function refusedPassword({ auth }: Spec, { passwords }: LoginWorld, name: string): Promise<QuorateError> {
+  const kind = auth?.users[name]?.password?.kind;
+  const shutsOut = "which shuts out the user's present clients, and export again";
+  const applying = byHand`run ${quorate("up")}, ${shutsOut}`;
+  const replacing =
+    kind === "generated" || kind === "prompt"
+      ? byHand`export on the machine that has the present password; or run ${quorate("up", "--new-password", name)}, ${shutsOut}`
+      : byHand`put the present password into the file or the variable that the cluster file names, and export again; or put a new one there, run ${quorate("up")}, ${shutsOut}`;
+  return new QuorateError("E_AUTH_PASSWORD", `etcd has another password for ${name}; nothing was written`, {
+    remedies: [kind === "prompt" || (await passwords.isCurrent(name)) ? replacing : applying],
+  });
+}
+
 const lostPassword = (name: string): QuorateError =>
-  new QuorateError("E_AUTH_PASSWORD", `these records lack the generated password of ${name}; nothing was written`, {
+  new QuorateError("E_AUTH_PASSWORD", `these records lack the present password of ${name}; nothing was written`, {
     remedies: [
-      byHand`import the records that have it; or run ${quorate("up", "--new-password", name)}, which shuts out the user's present clients, and export again`,
+      byHand`export on the machine that has generated it, or import its records; or run ${quorate("up", "--new-password", name)}, which shuts out the user's present clients, and export again`,
     ],
   });
 

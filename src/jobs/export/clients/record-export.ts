@@ -4,15 +4,19 @@ import { QuorateError } from "../../../base/errors/errors.js";
 import type { ExportChoice } from "./client-request.js";
 import { nameOf } from "../../run/survey/known-clients.js";
 
-/** An export replaces the one of the same program in the same directory, or with the same user and scope. */
+/**
+ * An export replaces the one of the same program with the same user and scope. In the same directory it also replaces
+ * one that names no other scope. A password that was given out stays on record, so that a revocation replaces it.
+ */
 export async function recordExport(ledger: Ledger, added: ExportRecord): Promise<void> {
-  const isReplaced = (record: ExportRecord): boolean =>
-    record.client === added.client &&
-    (record.given === undefined ||
-      record.out === added.out ||
-      (userOf(record) === userOf(added) && record.scope === added.scope));
-  const records = await ledger.exports();
-  await ledger.recordExports([...records.filter((record) => !isReplaced(record)), added]);
+  function afterwards(record: ExportRecord): ExportRecord[] {
+    if (record.client !== added.client) return [record];
+    const hasSameUser = userOf(record) === userOf(added);
+    if (record.given === undefined || (hasSameUser && record.scope === added.scope)) return [];
+    if (record.out !== added.out || (record.scope !== undefined && record.scope !== added.scope)) return [record];
+    return hasSameUser || record.given.password === undefined ? [] : [{ ...record, isForgotten: true }];
+  }
+  await ledger.recordExports([...(await ledger.exports()).flatMap(afterwards), added]);
 }
 
 /** @returns the names of the clients @throws QuorateError E_USAGE when there is no such export */
