@@ -47,7 +47,7 @@ const floors = [
 const topics = {
   explain: ["explain"],
   init: ["init"],
-  state: ["export", "import", "rebuild", "share"],
+  state: ["export", "file", "import", "rebuild", "share"],
   unlock: ["unlock"],
   logs: ["log", "logs"],
   adopt: ["adopt"],

@@ -12,8 +12,9 @@ import { viewOf, type View } from "./live-view.js";
 import { printResult } from "./print-result.js";
 import type { Session } from "./session.js";
 import { demandName, demandNamedCluster, demandTypedName, type NameOptions } from "./typed-name.js";
+import type { RevertOptions } from "../jobs/run/applied/compare-file.js";
 
-export interface Following extends NameOptions {
+export interface Following extends NameOptions, RevertOptions {
   /** The verb prints the plan itself. */
   readonly dryRun?: boolean | undefined;
   readonly stealLock?: boolean | undefined;
@@ -25,7 +26,7 @@ export interface Following extends NameOptions {
 
 /** @returns options for the job */
 export function followChange(session: Session, context: Context, flags: Following): ChangeOptions {
-  const { dryRun, stealLock } = flags;
+  const { dryRun, stealLock, acceptRevert, fileTime } = flags;
   const print = dryRun === true ? undefined : changeView(session);
   const job = followJob(session, (event) => {
     print?.(event);
@@ -45,7 +46,7 @@ export function followChange(session: Session, context: Context, flags: Followin
     }
     return true;
   }
-  return { ...job, confirm, dryRun, stealLock };
+  return { ...job, confirm, dryRun, stealLock, acceptRevert, fileTime };
 }
 
 function changeView(session: Session): (event: JobEvent) => void {

@@ -2,9 +2,11 @@
 import type { Command } from "commander";
 import type { Allowances } from "../jobs/run/options.js";
 import { declareSecrets, type SecretOptions } from "./secrets.js";
-import { collect, underHeading } from "./verb.js";
+import { collect, declareRevert, underHeading } from "./verb.js";
+import { time } from "./moment-options.js";
+import type { RevertOptions } from "../jobs/run/applied/compare-file.js";
 
-export interface PlanningFlags extends SecretOptions, Allowances {}
+export interface PlanningFlags extends SecretOptions, Allowances, RevertOptions {}
 
 /** @param ca whether the verb may create the CA's key too */
 export function declarePlanning(command: Command, ca: "use" | "make" = "use"): void {
@@ -27,6 +29,13 @@ export function declarePlanning(command: Command, ca: "use" | "make" = "use"): v
       .option("--drop-old-ca", "drop the old CA although clients are known to have certificates of it")
       .option("--close-plaintext", "stop serving clients without TLS, on a cluster that had `tls: off`")
       .option("--balancer-updated", "the balancers of `clients` have the new members, so the last old one may go"),
+  );
+  underHeading(command, "When the file takes back applied changes", () =>
+    declareRevert(command).option(
+      "--file-time <time>",
+      "when the file was committed: take back what was applied before, and nothing later",
+      time,
+    ),
   );
   declareSecrets(command, { ca });
 }

@@ -2,6 +2,7 @@
 import { InvalidArgumentError, type Command, type Option } from "commander";
 import { parseDuration } from "../cluster-file/quantities.js";
 import type { Session } from "./session.js";
+import type { RevertOptions } from "../jobs/run/applied/compare-file.js";
 
 export interface Verb {
   /** It may run beside a cluster file, so its advice must name flags and not the settings of that file. */
@@ -71,13 +72,16 @@ export function notes(command: Command, ...paragraphs: readonly string[]): void 
 }
 
 /** Options of every verb that changes a cluster. */
-export interface ChangeOptions {
+export interface ChangeOptions extends RevertOptions {
   readonly yes?: boolean;
   readonly stealLock?: boolean;
 }
 
 export const declareChange = (command: Command): Command =>
   command.option("-y, --yes", "do not ask").option("--steal-lock", "abort another run, and take the cluster's lock");
+
+export const declareRevert = (command: Command): Command =>
+  command.option("--accept-revert", "use this cluster file although it takes back changes that were applied");
 
 /** Parser of an option that may be given more than once. */
 export const collect = (value: string, before: readonly string[] = []): string[] => [...before, value];

@@ -73,3 +73,9 @@ export const hasRetention = ({ to, keep }: BackupSpec): boolean =>
 
 export const isEncrypting = ({ recipients, passphraseFile }: BackupSpec): boolean =>
   recipients.length > 0 || passphraseFile !== undefined;
+
+export const isPostQuantum = (recipient: string): boolean => /^age1(tag)?pq1/.test(recipient);
+
+/** The classic recipients of a list that has both kinds, which age refuses; none for any other list. */
+export const classicAmongPostQuantum = (recipients: readonly string[]): string[] =>
+  recipients.some(isPostQuantum) ? recipients.filter((recipient) => !isPostQuantum(recipient)) : [];

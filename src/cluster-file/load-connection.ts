@@ -11,6 +11,7 @@ import { pathText, type Problem } from "./problem.js";
 import { timeZoneWarnings } from "./rules/time-zones.js";
 import { valuelessWarnings } from "./rules/valueless.js";
 import { checkAgainst } from "./shape/check.js";
+import { recipientWarnings } from "./rules/recipients.js";
 
 export interface ConnectionReading {
   /** `specBehind` tells the kind. */
@@ -39,7 +40,11 @@ export function readConnectionText(text: string, options: ReadOptions): Connecti
   const connection = { ...connectionIn(parsed), words };
   return {
     connection,
-    warnings: parsed.locate([...timeZoneWarnings(connection), ...valuelessWarnings(parsed.valueless)]),
+    warnings: parsed.locate([
+      ...timeZoneWarnings(connection),
+      ...recipientWarnings(connection),
+      ...valuelessWarnings(parsed.valueless),
+    ]),
   };
 }
 

@@ -23,6 +23,7 @@ import {
 import { positionOf } from "./text/positions.js";
 import { pingPath } from "./text/secret-ping.js";
 import type { ClusterFile } from "./shape/schema.js";
+import { recipientWarnings } from "./rules/recipients.js";
 
 export { readNamed };
 
@@ -97,7 +98,12 @@ export function specIn({ value, context, unread, valueless, locate }: ParsedFile
   const errors = [...unread, ...further.filter((problem) => !reported.has(pathText(problem.path)))];
   if (errors.length > 0 || !("file" in checked)) throw new QuorateErrors(locate(errors));
   const spec = deepFreeze(resolveSpec(checked.file, context).spec);
-  const warnings = locate([...judged, ...timeZoneWarnings(spec), ...valuelessWarnings(valueless)]);
+  const warnings = locate([
+    ...judged,
+    ...timeZoneWarnings(spec),
+    ...recipientWarnings(spec),
+    ...valuelessWarnings(valueless),
+  ]);
   return { spec, warnings };
 }
 

@@ -13,6 +13,8 @@ export function sealerOf({ backup }: Pick<Connection, "backup">, options: Sealer
   if (backup === undefined || !isEncrypting(backup)) return undefined;
   return {
     open: async () => (await import("../data/backup/snapshot-seal.js")).openSeal(backup, options.backup ?? {}),
+    openForOthers: async () =>
+      (await import("../data/backup/snapshot-seal.js")).openSealForOthers(backup, options.backup ?? {}),
     warn: (line) => options.warn?.(line),
   };
 }

@@ -19,6 +19,7 @@ export function openUpkeep(world: ConnectedWorld): UpkeepWorld {
       append: async (run, lines) => openLedger(await world.recordsFolder()).append(run, lines),
       saveSnapshot: async (label, stream) =>
         openLedger(await world.recordsFolder(), world.sealer).saveSnapshot(label, stream),
+      sealSnapshots: async () => openLedger(await world.recordsFolder(), world.sealer).sealSnapshots(),
     },
     lockRecords: async (holder) => lockFolder(await world.recordsFolder(), holder),
   };

@@ -8,7 +8,7 @@ import type { ConnectionWorld, World } from "./world.js";
 /** What plans need whose steps only send requests to etcd. */
 export interface UpkeepWorld
   extends Pick<ConnectionWorld, "cluster" | "authority" | "clock">, Pick<World, "keyWriter"> {
-  ledger: Pick<Ledger, "append" | "saveSnapshot">;
+  ledger: Pick<Ledger, "append" | "saveSnapshot" | "sealSnapshots">;
   /**
    * Exclude the other runs that use the same folder for records, until the release or the end of this process.
    * @returns the release

@@ -65,6 +65,7 @@ export const backupAnswers = {
     passedOver,
     unseen: z.array(text).optional(),
     unknownKeys: z.array(z.strictObject({ vault: text, backup: text, key: text })).optional(),
+    deviation: text.optional(),
   },
   verify: { name: text, proven, problems },
   controlPlane: { backup: text, node: text, files: z.array(text), leftOut: z.array(text) },

@@ -261,6 +261,7 @@ export const answers = {
     person: text.optional(),
     missing: texts,
   }),
+  "state file": answer({ text, at: text, operator: text, machine: text, isVouchedFor: z.boolean() }),
   "state rebuild": answer({
     ...{ clusterId: text, read: texts, unread: z.array(z.strictObject({ member: text, why: text })) },
     ...{ clientOf: text.optional(), runs: texts },

@@ -3,6 +3,7 @@ import type { ExportRecord, Formed, Ledger, SavedSnapshot, ClientRecord } from "
 import type { MemberSpec, ListedMember } from "../../src/cluster-file/spec.js";
 import type { NotesByMember } from "../../src/cluster-file/start-script.js";
 import type { Clock } from "../../src/base/time/clock.js";
+import type { AppliedFile, SeenChanges } from "../../src/adapters/records/applied-file.js";
 
 /** An operator's records in memory. They are kept between runs, as files are. */
 export class FakeLedger implements Ledger {
@@ -27,6 +28,27 @@ export class FakeLedger implements Ledger {
   async recordClients(clients: readonly ClientRecord[]): Promise<void> {
     this.#clients = clients;
   }
+
+  #applied: AppliedFile | undefined;
+  #seen: SeenChanges = { changes: {} };
+
+  async appliedFile(): Promise<AppliedFile | undefined> {
+    return this.#applied;
+  }
+
+  async recordAppliedFile(applied: AppliedFile): Promise<void> {
+    this.#applied = applied;
+  }
+
+  async seenChanges(): Promise<SeenChanges> {
+    return this.#seen;
+  }
+
+  async recordSeenChanges(seen: SeenChanges): Promise<void> {
+    this.#seen = seen;
+  }
+
+  async sealSnapshots(): Promise<void> {}
 
   async formed(): Promise<Formed | undefined> {
     return this.#formed;

@@ -1,5 +1,6 @@
 /** The recipes of docs/recipes.md that need hosts, on one cluster. The tests build on each other. */
 import { generateKeyPairSync } from "node:crypto";
+import { execFileSync } from "node:child_process";
 import { appendFileSync, cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
@@ -63,12 +64,21 @@ test("a runner applies the plan that was reviewed, and no other", async () => {
       text.replace(/^etcd:.*/m, `etcd: { version: 3.5.30, settings: { snapshot-count: ${count} } }`),
     );
   };
+  /** A runner's checkout of a commit that is made now. */
+  function checkoutOf(...secrets: readonly string[]): string {
+    const cwd = copyOf("cluster.yaml", ...secrets);
+    const git = (...args: readonly string[]) =>
+      execFileSync("git", ["-c", "user.name=t", "-c", "user.email=t@example", ...args], { cwd });
+    git("init", "-q");
+    git("commit", "-q", "--allow-empty", "-m", "Edit");
+    return cwd;
+  }
   await follow(heading);
   edit(7000);
-  const branch = copyOf("cluster.yaml", "ci.age", "ci.key");
+  const branch = checkoutOf("ci.age", "ci.key");
   expect(await follow(heading, 1, branch)).toContain("snapshot-count");
   cpSync(join(branch, "plan.json"), at("plan.json"));
-  const afterMerge = (): string => copyOf("cluster.yaml", "ci.age", "ci.key", "plan.json");
+  const afterMerge = (): string => checkoutOf("ci.age", "ci.key", "plan.json");
   edit(8000);
   expect(said(await tryRecipe(heading, 2, afterMerge()))).toContain("E_NOT_CONFIRMED");
   edit(7000);

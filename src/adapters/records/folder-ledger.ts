@@ -7,7 +7,8 @@ import { recordText, type RecordKind, type StoredRecord } from "../../base/files
 import type { ScriptNote } from "../../cluster-file/start-script.js";
 import { withEarlierExports } from "./earlier-exports.js";
 import type { Formed, Ledger, Sealer } from "./ledger.js";
-import { savedIn, saveIn, snapshotsFolder } from "./saved-snapshots.js";
+import { savedIn, saveIn, sealExposed, snapshotsFolder } from "./saved-snapshots.js";
+import { appliedFileIn, type SeenChanges } from "./applied-file.js";
 
 /** The records that end with their cluster. */
 const forgotten: readonly RecordKind[] = [
@@ -25,6 +26,8 @@ const forgotten: readonly RecordKind[] = [
   "replacements.json",
   "paused.json",
   "shared.json",
+  "applied.json",
+  "seen.json",
 ];
 
 /** The operator's records as files in the cluster's state folder. Each file is replaced atomically. */
@@ -60,11 +63,16 @@ export function openLedger(stateDir: string, sealer?: Sealer): Ledger {
     recordExports: (exports) => write("exports.json", exports),
     clients: async () => listIn(read("clients.json")),
     recordClients: (clients) => write("clients.json", clients),
+    appliedFile: async () => appliedFileIn(read("applied.json")?.value),
+    recordAppliedFile: (applied) => write("applied.json", applied),
+    seenChanges: async () => ({ changes: {}, ...(read("seen.json")?.value as Partial<SeenChanges> | undefined) }),
+    recordSeenChanges: (seen) => write("seen.json", seen),
     snapshots: () => savedIn(snapshotsFolder(stateDir)),
     async saveSnapshot(label, stream) {
       await makeRecordsFolder(stateDir);
       await saveIn(snapshotsFolder(stateDir), label, stream, sealer);
     },
+    sealSnapshots: async () => sealer && sealExposed(snapshotsFolder(stateDir), sealer),
     drills: async () => listIn(read("drills.json")),
     recordDrills: (reports) => write("drills.json", reports),
     async append(run, lines) {

@@ -4,6 +4,7 @@ import type { NeededUser } from "../../cluster-file/needed-user.js";
 import type { PasswordDigest } from "../pki/passwords.js";
 import type { DrillReport } from "./drill-report.js";
 import type { ClientLeaf } from "../pki/authority.js";
+import type { AppliedFile, SeenChanges } from "./applied-file.js";
 
 /** The operator's durable records of one cluster: its ID, version and members, and the journal of every run. */
 export interface Ledger {
@@ -30,6 +31,12 @@ export interface Ledger {
   recordExports(exports: readonly ExportRecord[]): Promise<void>;
   clients(): Promise<readonly ClientRecord[]>;
   recordClients(clients: readonly ClientRecord[]): Promise<void>;
+  /** The cluster file that was applied last, as far as this machine or a copy that counts says. */
+  appliedFile(): Promise<AppliedFile | undefined>;
+  recordAppliedFile(applied: AppliedFile): Promise<void>;
+  /** The applied changes that this machine's cluster file has had. They are neither shared nor exported. */
+  seenChanges(): Promise<SeenChanges>;
+  recordSeenChanges(seen: SeenChanges): Promise<void>;
   /** Saved snapshots of the database, oldest first. */
   snapshots(): Promise<readonly SavedSnapshot[]>;
   /**
@@ -38,6 +45,11 @@ export interface Ledger {
    * incomplete
    */
   saveSnapshot(label: string, stream: AsyncIterable<Uint8Array>): Promise<void>;
+  /**
+   * Encrypts the snapshots that were saved in clear since this machine could not have read them back. Call it once no
+   * run needs them. It warns of a failure, and never rejects.
+   */
+  sealSnapshots(): Promise<void>;
   /** Reports of drills, newest first. */
   drills(): Promise<readonly DrillReport[]>;
   recordDrills(reports: readonly DrillReport[]): Promise<void>;
@@ -138,9 +150,10 @@ export interface KeyFiles {
   readonly passphraseFile?: string | undefined;
 }
 
-/** Encrypts one snapshot for keys that this machine has. */
+/** Encrypts one snapshot. */
 export interface Seal {
-  readonly keyFiles: KeyFiles;
+  /** Absent when this machine has no key. */
+  readonly keyFiles?: KeyFiles;
   encrypt(snapshot: AsyncIterable<Uint8Array>): AsyncIterable<Uint8Array>;
   /** Whether this is a whole snapshot, once it is decrypted. */
   isWhole(file: AsyncIterable<Uint8Array>): Promise<boolean>;
@@ -150,5 +163,7 @@ export interface Seal {
 export interface Sealer {
   /** @returns the reason instead, when this machine could not decrypt the snapshot */
   open(): Promise<Seal | string>;
+  /** Encrypts for the keys of the backups, whether or not this machine has one. @throws QuorateError E_BACKUP_KEY */
+  openForOthers(): Promise<Seal>;
   warn(line: string): void;
 }

@@ -9,7 +9,7 @@ import { isCaKey, withoutCaKeys } from "./ca-keys.js";
 
 const allowed: readonly RegExp[] = [
   /^(formed|version|roster|places|unexpected|drills|rehearsals|notes)\.json$/,
-  /^(exports|clients|users|replacements|paused|shared)\.json$/,
+  /^(exports|clients|users|replacements|paused|shared|applied)\.json$/,
   /^runs\/[^/]+\.jsonl$/,
   /^signing\/(key\.pem|[^/]+\.pub)$/,
   /^pki\/(supplied-)?ca(-\d+)?\.pem$/,

@@ -7,7 +7,7 @@ import { makeRecordsFolder, replaceFile } from "../../base/files/durable-file.js
 import { roomIn } from "../../base/files/free-space.js";
 import { size } from "../../base/files/size-text.js";
 import type { Sealer } from "./ledger.js";
-import { isEncrypted, saveIn, savedIn, snapshotsFolder } from "./saved-snapshots.js";
+import { isEncrypted, isHistory, saveIn, savedIn, snapshotsFolder } from "./saved-snapshots.js";
 
 /** They have every value of the cluster. */
 const keptMs = 24 * 3_600_000;
@@ -32,7 +32,7 @@ export async function saveHistory(
   const folder = snapshotsFolder(records);
   const label = `history-${clusterId}`;
   await makeRecordsFolder(records);
-  const old = (await savedIn(folder)).filter((one) => one.label.startsWith("history-") && now - one.at > keptMs);
+  const old = (await savedIn(folder)).filter((one) => isHistory(one.label) && now - one.at > keptMs);
   for (const one of old) if (sealer === undefined || isEncrypted(one)) await forgetHistory(one.path);
   // The file stays for a day, in which a member on this disk may need room for a defragmentation.
   const needed = Number(bytes);

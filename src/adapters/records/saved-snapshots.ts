@@ -1,7 +1,7 @@
 /** The copies of the database in `snapshots` of the records. Their names say whether they are encrypted. */
 import { createReadStream } from "node:fs";
-import { mkdir, open, readdir, rename, rm, stat } from "node:fs/promises";
-import { join } from "node:path";
+import { mkdir, open, readdir, rename, rm, stat, utimes } from "node:fs/promises";
+import { dirname, join } from "node:path";
 import { QuorateError } from "../../base/errors/errors.js";
 import { syncFolder } from "../../base/files/durable-file.js";
 import { ifThere } from "../../base/files/if-there.js";
@@ -60,20 +60,49 @@ export async function saveIn(folder: string, label: string, stream: Bytes, seale
   const seal = typeof opened === "object" ? opened : undefined;
   const ending = seal !== undefined ? endings.encrypted : opened === undefined ? endings.plain : endings.exposed;
   const path = join(folder, `${label}.${Date.now()}${ending}`);
+  await writeSnapshot(path, stream, seal);
+  if (typeof opened === "string")
+    sealer?.warn(
+      `${path} is not encrypted, since this machine could not read it back: ${opened}. ${isHistory(label) ? untilBackup : untilRunEnds}`,
+    );
+}
+
+const untilRunEnds = "It is encrypted as soon as a run has come to its end";
+const untilBackup = "Once it is a day old, and a later backup is restore-tested, the next backup removes it";
+
+/** A later search for deleted keys reads such a snapshot. */
+export const isHistory = (label: string): boolean => label.startsWith("history-");
+
+/** Replaces each exposed snapshot, except a history, by an encrypted one. After a kill, the next call goes on. */
+export async function sealExposed(folder: string, sealer: Sealer): Promise<void> {
+  const saved = await savedIn(folder).catch((): SavedSnapshot[] => []);
+  for (const { path, at } of saved.filter((one) => isExposed(one) && !isHistory(one.label))) {
+    const sealed = `${path.slice(0, -endings.exposed.length)}${endings.encrypted}`;
+    try {
+      await removeAbandoned(folder);
+      await writeSnapshot(sealed, createReadStream(path, { highWaterMark: 1 << 20 }), await sealer.openForOthers());
+      // The time of the file says how old its data is.
+      await utimes(sealed, new Date(at), new Date(at));
+      await rm(path);
+      sealer.warn(`the snapshot is now encrypted, as ${sealed}; to read it, add --identity with a recipient's key`);
+    } catch (error) {
+      sealer.warn(`${path} stays in clear: ${error instanceof Error ? error.message : String(error)}. ${untilBackup}`);
+    }
+  }
+}
+
+async function writeSnapshot(path: string, stream: Bytes, seal: Seal | undefined): Promise<void> {
+  const folder = dirname(path);
   const part = `${path}.${process.pid}.part`;
   try {
     await demandWhole(part, await writePart(part, seal?.encrypt(stream) ?? stream), seal);
-    if (seal !== undefined) await recordKeyFiles(folder, seal.keyFiles);
+    if (seal?.keyFiles !== undefined) await recordKeyFiles(folder, seal.keyFiles);
     await rename(part, path);
     await syncFolder(folder);
   } catch (error) {
     await rm(part, { force: true });
     throw error;
   }
-  if (typeof opened === "string")
-    sealer?.warn(
-      `${path} is not encrypted, since this machine could not read it back: ${opened}. Once it is a day old, and a later backup is restore-tested, the next backup removes it`,
-    );
 }
 
 /** @returns the number of bytes that were received */

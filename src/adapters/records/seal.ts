@@ -3,6 +3,7 @@ import type { Decrypter, Encrypter } from "age-encryption";
 import { QuorateError } from "../../base/errors/errors.js";
 import { lenientText, withLineFeeds } from "../../base/files/user-text.js";
 import { revealed, type Secret } from "../pki/secret.js";
+import { classicAmongPostQuantum } from "../../cluster-file/backup-spec.js";
 
 /** Who can open the file: the recipients, or anyone with the passphrase. age does not allow both. */
 export type Lock = { readonly recipients: readonly string[] } | { readonly passphrase: Secret };
@@ -36,12 +37,10 @@ export async function encrypterFor(lock: Lock): Promise<Encrypter> {
   return encrypter;
 }
 
-export const isPostQuantum = (recipient: string): boolean => /^age1(tag)?pq1/.test(recipient);
-
 /** age refuses the mixture, since the classic recipient would undo what the other protects against. */
 function demandOneKind(recipients: readonly string[]): void {
-  const classic = recipients.filter((recipient) => !isPostQuantum(recipient));
-  if (classic.length === 0 || classic.length === recipients.length) return;
+  const classic = classicAmongPostQuantum(recipients);
+  if (classic.length === 0) return;
   throw new QuorateError("E_USAGE", "age does not encrypt for post-quantum and classic recipients together", {
     found: `the classic ${classic.join(", ")}`,
     next: "name only recipients that begin with age1pq1 or age1tagpq1, or only others",

@@ -55,7 +55,7 @@ const rows: readonly (readonly [commands: readonly string[], flags: readonly str
   ],
   [["certs"], [...user, ...hosts, sudo, caKey]],
   [
-    ["restart", "stop", "destroy", "logs", "log", "unlock"],
+    ["restart", "stop", "destroy", "logs", "log", "unlock", "state file"],
     [...user, sudo],
   ],
   [["init"], [...endpoints, ...user, "--become"]],

@@ -24,6 +24,8 @@ export const recordFormats = {
   "replacements.json": 1,
   "paused.json": 1,
   "shared.json": 1,
+  "applied.json": 1,
+  "seen.json": 1,
   "last-backup.json": 1,
   "project.json": 1,
   "quorate-key-paths.json": 1,

@@ -21,12 +21,14 @@ import { exit, type Session } from "../session.js";
 import { type VaultOptions } from "../vault-options.js";
 import { contextOf } from "../world.js";
 import { quorateText } from "../../base/errors/instructions.js";
+import { deviationText } from "../../data/backup/policy.js";
 
 interface Options extends VaultOptions, ConnectionFlags {
   readonly ifDue?: boolean;
   readonly verify?: boolean;
   readonly allowStale?: boolean;
   readonly acceptBreak?: boolean;
+  readonly acceptRevert?: boolean;
   readonly pin?: string;
 }
 
@@ -50,7 +52,8 @@ export async function run(session: Session, _args: readonly string[], options: O
     }
     if (round.verified?.proven.length === 0) return exit.trouble;
     const { v2Missing, controlPlaneMissing, stale } = round.taken?.backup.manifest ?? {};
-    const lack = v2Missing ?? controlPlaneMissing ?? (options.allowStale === true ? undefined : stale);
+    const lack =
+      v2Missing ?? controlPlaneMissing ?? round.taken?.deviation ?? (options.allowStale === true ? undefined : stale);
     const isWhole = round.problems.length === 0 && lack === undefined && round.ping?.sent !== false;
     return isWhole ? exit.done : exit.degraded;
   } finally {
@@ -112,6 +115,7 @@ function print(
     passedOver,
     unseen: taken?.unseen,
     unknownKeys: taken?.unknownKeys,
+    deviation: taken?.deviation,
   });
   if (backup !== undefined) {
     const { name, revision, keys, member, bytes, encrypted, stale, hasV2Keys, hasControlPlane } = backup;
@@ -132,6 +136,7 @@ function print(
     );
   if (verified !== undefined) session.print(...provenLines(verified, layout, backup?.stale !== undefined));
   for (const text of tidiedTexts(copied, pruned?.decisions)) done(text);
+  if (taken?.deviation !== undefined) session.warn(...signedLines("!", deviationText(taken.deviation), layout));
   for (const { vault, message } of taken?.setBack ?? [])
     session.warn(...signedLines("!", `Before this backup, in ${vault}: ${message}. ${mountAdvice}`, layout));
   for (const unknown of taken?.unknownKeys ?? [])

@@ -7,7 +7,7 @@ import { declareMoment, type MomentOptions } from "../moment-options.js";
 import { declareTrials } from "../rehearse.js";
 import type { SecretOptions } from "../secrets.js";
 import type { VaultOptions } from "../vault-options.js";
-import { collect, declareChange, rarely, revision, underHeading, type ChangeOptions } from "../verb.js";
+import { collect, declareChange, declareRevert, rarely, revision, underHeading, type ChangeOptions } from "../verb.js";
 
 /** What leads to the cluster and to its backups. */
 export type AccessFlags = SecretOptions & VaultOptions & ConnectionFlags;
@@ -60,6 +60,7 @@ export function declareJobs(command: Command): void {
     command,
     "--accept-no-auth",
     "--auth-from-backup",
+    "--accept-revert",
     "--drop-v2",
     "--bump-revision",
     "--fence",
@@ -83,7 +84,7 @@ function declareSource(command: Command): void {
 }
 
 function declareWholeCluster(command: Command): void {
-  command
+  declareRevert(command)
     .option("--accept-no-auth", "if the present users are unknown, let old data switch authentication off")
     .option("--auth-from-backup", "take the backup's users, roles and passwords, in place of the present ones")
     .option("--drop-v2", "leave out the backup's keys of the v2 API")

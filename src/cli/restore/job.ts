@@ -12,7 +12,7 @@ export type RestoreJob = ClusterJob | UndoJob | DirectoriesJob | NamespaceJob;
 /** A job that changes a cluster. */
 export interface ChangingJob {
   readonly access: AccessFlags;
-  readonly consent: NameOptions & Pick<JobFlags, "dryRun" | "stealLock">;
+  readonly consent: NameOptions & Pick<JobFlags, "dryRun" | "stealLock" | "acceptRevert">;
 }
 
 export interface ClusterJob extends ChangingJob {
@@ -83,7 +83,7 @@ function consentIn(flags: RestoreFlags): ChangingJob["consent"] {
     throw new QuorateError("E_USAGE", "without --to-dir, --name is the name of the cluster, and there is only one", {
       next: "give --name once; to write the directories of these members, add --to-dir and --initial-cluster",
     });
-  return { ...pick(flags, "yes", "dryRun", "stealLock"), ...(name !== undefined && { name }) };
+  return { ...pick(flags, "yes", "dryRun", "stealLock", "acceptRevert"), ...(name !== undefined && { name }) };
 }
 
 function directoryOptions(flags: RestoreFlags): DirectoriesJob["options"] {

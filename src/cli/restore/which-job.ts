@@ -19,6 +19,7 @@ const ofSource: readonly Flag[] = ["vault", "snapshot", "skipHashCheck", "revisi
 export const ofCluster = [
   "acceptNoAuth",
   "authFromBackup",
+  "acceptRevert",
   "dropV2",
   "exact",
   "bumpRevision",

@@ -14,7 +14,8 @@ const take: Subcommand = {
       .option("--pin <label>", "keep this backup until it is unpinned; the label names it")
       .option("--no-verify", "skip the test restore of the new backup")
       .option("--allow-stale", "without a quorum or a sound member: save a marked copy anyway")
-      .option("--accept-break", "let this backup count, although it does not continue the last one");
+      .option("--accept-break", "let this backup count, although it does not continue the last one")
+      .option("--accept-revert", "store it in clear after an encrypted one, or for a recipient who was taken out");
     declareBackupKeys(declareVaultUrl(command));
     declareConnection(command);
     examples(command, [

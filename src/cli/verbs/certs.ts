@@ -2,7 +2,7 @@
 import { reasons } from "../../adapters/pki/revocation-record.js";
 import { declareHosts } from "../connection/flags.js";
 import { declareSecrets } from "../secrets.js";
-import { collect, days, examples, loading, type Subcommand, type VerbGroup } from "../verb.js";
+import { collect, days, declareRevert, examples, loading, type Subcommand, type VerbGroup } from "../verb.js";
 
 const list: Subcommand = {
   summary: "show all certificates, and when they expire",
@@ -53,7 +53,7 @@ const csr: Subcommand = {
 const revoke: Subcommand = {
   summary: "make every member reject a certificate",
   declare(command) {
-    command
+    declareRevert(command)
       .argument("<name>", "a client, a member, root, or a serial number")
       .addOption(command.createOption("--reason <word>", "why it is revoked").choices(reasons))
       .option("--accept-downtime", "restart members although the cluster is unavailable meanwhile (one or two members)")
@@ -69,7 +69,7 @@ const revoke: Subcommand = {
 const renew: Subcommand = {
   summary: "renew the members' certificates, without a restart",
   declare(command) {
-    command
+    declareRevert(command)
       .argument("[member...]", "default: all")
       .option("--force", "renew certificates that are not due too")
       .option("--ca-key <path>", "with --ssh: a CA's key on this machine; repeatable", collect)
@@ -90,7 +90,7 @@ const renew: Subcommand = {
 const rotateCa: Subcommand = {
   summary: "trust a new CA, issue new certificates, drop the old CA",
   declare(command) {
-    command
+    declareRevert(command)
       .option("--replace-supplied", "also replace a CA that the cluster file supplies, and edit that file")
       .option("--accept-downtime", "restart members although the cluster is unavailable meanwhile (one or two members)")
       .option("--drop-old-ca", "drop the old CA although clients are known to have certificates of it")

@@ -23,7 +23,17 @@ import { repeatFlag } from "../parser/hints.js";
 import { declareSecrets, secretsOf } from "../secrets.js";
 import { exit, type Session } from "../session.js";
 import { declareVault } from "../vault-options.js";
-import { collect, declareChange, examples, notes, rarely, seconds, underHeading, type Verb } from "../verb.js";
+import {
+  collect,
+  declareChange,
+  declareRevert,
+  examples,
+  notes,
+  rarely,
+  seconds,
+  underHeading,
+  type Verb,
+} from "../verb.js";
 
 interface DoctorFlags extends FixFlags, Pick<DoctorOptions, "since" | "bundle" | "maskKeys"> {
   readonly logs?: readonly string[] | true;
@@ -77,6 +87,7 @@ const onlyWithFix: Readonly<Partial<Record<keyof FixFlags, string>>> = {
   stealLock: "--steal-lock",
   acceptDowntime: "--accept-downtime",
   acceptNoAuth: "--accept-no-auth",
+  acceptRevert: "--accept-revert",
 };
 
 function declareFix(command: Command): void {
@@ -86,7 +97,7 @@ function declareFix(command: Command): void {
     .option("--name <cluster>", "name of the cluster; --yes needs it where writes may be lost")
     .option("--accept-downtime", "defragment although no other member serves meanwhile")
     .option("--accept-no-auth", "if the present users are unknown, let a restore switch authentication off");
-  declareChange(command);
+  declareRevert(declareChange(command));
 }
 
 export const verb: Verb = {

@@ -15,6 +15,7 @@ import { demandName, type NameOptions } from "../typed-name.js";
 import { declareUpkeep, type UpkeepOptions } from "../upkeep-verb.js";
 import { examples, notes, type Verb } from "../verb.js";
 import { contextOf } from "../world.js";
+import { declareRevert } from "../verb.js";
 
 interface RebuildOptions extends UpkeepOptions, NameOptions, RehearseFlags {
   readonly force?: boolean;
@@ -29,7 +30,7 @@ export const verb: Verb = {
         "--name <cluster>",
         "confirm the cluster's name; --yes needs that if the member may have writes that the others lack",
       );
-    declareUpkeep(command);
+    declareUpkeep(declareRevert(command));
     declareTrials(command);
     declareWorkload(command);
     examples(command, [
@@ -49,7 +50,8 @@ export const verb: Verb = {
 async function rebuildMember(session: Session, member: string, options: RebuildOptions): Promise<number> {
   const context = contextOf(session, options);
   if (options.name !== undefined) demandName(session, await context.readSpec(), { ...options, yes: true });
-  if (options.rehearse === true) return printRehearsal(session, context, { repair: "rebuild", member });
+  if (options.rehearse === true)
+    return printRehearsal(session, context, { repair: "rebuild", member, acceptRevert: options.acceptRevert });
   const onEvent = (event: JobEvent): void => printDiagnosis(session, event);
   const change = followChange(session, context, { ...options, onEvent });
   const result = await rebuild(context, { ...options, ...change, member });

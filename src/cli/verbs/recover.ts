@@ -14,7 +14,7 @@ import { declareTrials, printRehearsal, type RehearseFlags } from "../rehearse.j
 import { declareSecrets, type SecretOptions } from "../secrets.js";
 import type { Session } from "../session.js";
 import { demandName, type NameOptions } from "../typed-name.js";
-import { collect, declareChange, examples, revision, type ChangeOptions, type Verb } from "../verb.js";
+import { collect, declareChange, declareRevert, examples, revision, type ChangeOptions, type Verb } from "../verb.js";
 import { contextOf } from "../world.js";
 
 interface Options extends RecoveryOptions, SecretOptions, ChangeOptions, NameOptions, RehearseFlags {
@@ -37,7 +37,7 @@ export const verb: Verb = {
       .option("--replace-data <member>", "give up the data of this member, which does not serve; repeatable", collect)
       .option("--start-over", "choose a survivor again instead of continuing a recovery")
       .option("--name <cluster>", "name of the cluster; --yes needs it to lose writes or a voter");
-    declareSecrets(declareChange(command));
+    declareSecrets(declareRevert(declareChange(command)));
     declareTrials(command);
     declareConnection(command);
     examples(command, [

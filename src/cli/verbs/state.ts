@@ -1,4 +1,4 @@
-/** `quorate state`: export this machine's records of a cluster as one encrypted file, import them, or rebuild them. */
+/** `quorate state`: export this machine's records of a cluster as one encrypted file, import or rebuild them, or print the applied file. */
 import type { Command } from "commander";
 import { declareSecrets } from "../secrets.js";
 import { collect, examples, loading, notes, type Subcommand, type VerbGroup } from "../verb.js";
@@ -58,9 +58,19 @@ const rebuild: Subcommand = {
   run: loading(() => import("../state/rebuild.js")),
 };
 
+const file: Subcommand = {
+  summary: "print the cluster file that was applied last",
+  declare(command) {
+    declareSecrets(command);
+    examples(command, [["quorate state file | diff - cluster.yaml", "what differs in this machine's file"]]);
+    notes(command, "Exit codes: 0 printed, 1 failure, 3 printed from a copy that no operator has signed.");
+  },
+  run: loading(() => import("../state/file.js")),
+};
+
 export const verb: VerbGroup = {
   declare(command) {
     examples(command, [["quorate state export --help", "the options of a subcommand"]]);
   },
-  subcommands: { export: exportState, import: importState, rebuild },
+  subcommands: { export: exportState, import: importState, rebuild, file },
 };

@@ -1,19 +1,23 @@
 /** The headers of age files, by the age library. */
 import { createHmac, hkdfSync } from "node:crypto";
 import type { Encrypter } from "age-encryption";
-import type { BackupSpec } from "../../cluster-file/backup-spec.js";
+import { isPostQuantum, type BackupSpec } from "../../cluster-file/backup-spec.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { readSecretLine } from "../../base/files/secret-file.js";
 import { Secret } from "../../adapters/pki/secret.js";
-import { decrypterFor, encrypterFor, isPostQuantum, type Key, type Lock } from "../../adapters/records/seal.js";
+import { decrypterFor, encrypterFor, type Key, type Lock } from "../../adapters/records/seal.js";
 import { headerLength } from "./age-payload.js";
 import { readKeyFile, unreadableKey } from "./signing-key.js";
 import type { Envelope, Keyring, StoreOptions } from "./store.js";
+import { byPassphrase } from "./policy.js";
 
 /** File keys that stay in memory, so that a machine without an identity can prove what it has just written. */
 const remembered = 10_000;
 
-export function ageKeys(settings: BackupSpec, options: StoreOptions): Pick<Keyring, "envelope" | "fileKey"> {
+export function ageKeys(
+  settings: BackupSpec,
+  options: StoreOptions,
+): Pick<Keyring, "recipients" | "envelope" | "fileKey"> {
   const known = new Map<string, Uint8Array>();
   const passphraseFile = options.passphraseFile ?? settings.passphraseFile;
   let ofPassphrase: Envelope | undefined;
@@ -35,8 +39,9 @@ export function ageKeys(settings: BackupSpec, options: StoreOptions): Pick<Keyri
     throw new QuorateError("E_BACKUP_KEY", "the backup is encrypted, and no age identity was supplied");
   }
   return {
-    async envelope() {
-      if (settings.recipients.length > 0) return remember(await envelopeFor({ recipients: settings.recipients }));
+    recipients: settings.recipients.length === 0 && passphraseFile !== undefined ? [byPassphrase] : settings.recipients,
+    async envelope(recipients = settings.recipients) {
+      if (recipients.length > 0) return remember(await envelopeFor({ recipients }));
       if (passphraseFile === undefined) return undefined;
       // scrypt takes seconds, so one process makes one header. Each object still has its own salt and payload key.
       return (ofPassphrase ??= remember(await envelopeFor({ passphrase: await passphrase() })));
@@ -68,7 +73,10 @@ async function envelopeFor(lock: Lock): Promise<Envelope> {
  */
 async function envelopeForRecipients(recipients: readonly string[]): Promise<Envelope> {
   const { Stanza } = await import("age-encryption");
-  const encrypter = await encrypterFor({ recipients });
+  const encrypter = await encrypterFor({ recipients }).catch((error: unknown) => {
+    if (!(error instanceof QuorateError)) throw error;
+    throw new QuorateError("E_BACKUP_KEY", error.message, { ...error.details, path: "backup.encrypt.recipients" });
+  });
   let fileKey: Uint8Array = new Uint8Array();
   encrypter.addRecipient({
     wrapFileKey(key) {

@@ -15,8 +15,10 @@ import { inOrder } from "./order.js";
 import { demandKnownCluster, isOfConnection } from "./owner.js";
 import type { Store } from "./store.js";
 import type { Described } from "./succession.js";
+import { choosePolicy, encryptingAs, policiesIn, type ChosenPolicy, type LaterPolicy } from "./policy.js";
 
-export interface Destination extends Numbering {
+export interface Destination extends Numbering, ChosenPolicy {
+  /** It encrypts as `policy` says. */
   readonly store: Store;
   /** The vaults that could be listed. */
   readonly reachable: readonly Vault[];
@@ -34,15 +36,26 @@ export interface Destination extends Numbering {
   readonly unknownKeys: readonly UnknownKey[];
 }
 
+export interface DestinationOptions {
+  /** Every manifest is read then, since the backup accepts all breaks before it. */
+  readonly acceptBreak?: boolean | undefined;
+  readonly acceptRevert?: boolean | undefined;
+  /** The policy of the applied file, where this machine's is older. */
+  readonly applied?: Promise<LaterPolicy | undefined> | undefined;
+}
+
 /**
  * Reads the vaults, and removes what killed backups have left in them.
- * @param whole read every manifest, as a backup must that accepts all breaks before it
- * @throws QuorateError E_BACKUP_KEY
+ * @throws QuorateError E_BACKUP_KEY, E_BACKUP_POLICY
  */
-export async function prepareDestination(store: Store, whole = false): Promise<Destination> {
-  demandKnownCluster(store);
-  await store.keys.signer();
-  const catalogue = await readForBackup(store, whole);
+export async function prepareDestination(own: Store, options: DestinationOptions = {}): Promise<Destination> {
+  demandKnownCluster(own);
+  await own.keys.signer();
+  const catalogue = await readForBackup(own, options.acceptBreak === true);
+  const applied = await options.applied;
+  const later = [...(applied === undefined ? [] : [applied]), ...policiesIn(catalogue)];
+  const chosen = choosePolicy(own.keys.recipients, later, options.acceptRevert);
+  const store = encryptingAs(own, () => chosen);
   const { backups, unreachable, refused, earlier, highest } = catalogue;
   const failures = new Map(
     store.vaults.flatMap((vault) =>
@@ -59,6 +72,7 @@ export async function prepareDestination(store: Store, whole = false): Promise<D
   const names = [highest, ...noted].filter((name) => name !== undefined);
   return {
     ...numberingAfter({ last, trusted, claimed, rivals: rivals.map(({ backup }) => backup), names }),
+    ...chosen,
     store,
     reachable,
     failures,

@@ -77,6 +77,11 @@ export const manifestShape = z.object({
   controlPlaneMissing: z.optional(z.string()),
   /** The file with the token of k3s or RKE2. A new host needs it to use the data, and the backup does not have it. */
   neededToken: z.optional(z.string()),
+  /**
+   * For whom it is encrypted, and who was taken out before it. "passphrase" stands for one. Absent in backups of
+   * earlier releases.
+   */
+  policy: z.optional(z.object({ recipients: strings, takenOut: strings })),
   parts: z.object({
     snapshot: partShape,
     context: partShape,

@@ -4,10 +4,10 @@ import { pipeline } from "node:stream/promises";
 import { checkDigest } from "../../adapters/etcd/snapshot-check.js";
 import type { Seal } from "../../adapters/records/ledger.js";
 import { invariant, QuorateError } from "../../base/errors/errors.js";
-import type { BackupSpec } from "../../cluster-file/backup-spec.js";
+import { classicAmongPostQuantum, type BackupSpec } from "../../cluster-file/backup-spec.js";
 import { ageKeys } from "./age-keys.js";
 import { decrypted, encrypted } from "./age-payload.js";
-import type { StoreOptions } from "./store.js";
+import type { Envelope, Keyring, StoreOptions } from "./store.js";
 
 /** @returns the reason instead, when the keys at hand do not decrypt it */
 export async function openSeal(settings: BackupSpec, options: StoreOptions): Promise<Seal | string> {
@@ -20,19 +20,32 @@ export async function openSeal(settings: BackupSpec, options: StoreOptions): Pro
     // Not the keyring that has made the envelope, which remembers its key.
     const reader = ageKeys(settings, keyFiles);
     await reader.fileKey(envelope.header);
-    return {
-      keyFiles,
-      encrypt: (snapshot) => encrypted(snapshot, envelope),
-      isWhole: (file) =>
-        pipeline(checkDigest(decrypted(file, reader)), discarded()).then(
-          () => true,
-          () => false,
-        ),
-    };
+    return { keyFiles, ...sealOf(envelope, reader) };
   } catch (error) {
     if (error instanceof QuorateError) return error.message;
     throw error;
   }
 }
+
+/**
+ * For a snapshot that no run needs any more. Of recipients of both kinds, which age refuses, it takes the post-quantum
+ * ones. @throws QuorateError E_BACKUP_KEY
+ */
+export async function openSealForOthers(settings: BackupSpec, options: StoreOptions): Promise<Seal> {
+  const classic = classicAmongPostQuantum(settings.recipients);
+  const keys = ageKeys(settings, options);
+  const envelope = await keys.envelope(settings.recipients.filter((recipient) => !classic.includes(recipient)));
+  invariant(envelope !== undefined, "the settings ask for encryption");
+  return sealOf(envelope, keys);
+}
+
+const sealOf = (envelope: Envelope, reader: Pick<Keyring, "fileKey">): Seal => ({
+  encrypt: (snapshot) => encrypted(snapshot, envelope),
+  isWhole: (file) =>
+    pipeline(checkDigest(decrypted(file, reader)), discarded()).then(
+      () => true,
+      () => false,
+    ),
+});
 
 const discarded = (): Writable => new Writable({ write: (_chunk, _encoding, done) => done() });

@@ -87,8 +87,10 @@ export interface Keyring {
   trusted(): Promise<readonly KeyObject[]>;
   /** The operator accepts what none of these keys has signed. */
   readonly allowUnsigned: boolean;
-  /** The age header for a new object; undefined when objects are not encrypted. */
-  envelope(): Promise<Envelope | undefined>;
+  /** For whom this machine encrypts, as a manifest's `policy` has them. */
+  readonly recipients: readonly string[];
+  /** The age header for a new object; undefined when objects are not encrypted. @param others replace `recipients` */
+  envelope(others?: readonly string[]): Promise<Envelope | undefined>;
   /** The key inside an age header. The last headers of `envelope` need no identity. */
   fileKey(header: Buffer): Promise<Uint8Array>;
 }

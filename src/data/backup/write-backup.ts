@@ -20,7 +20,9 @@ import type { Store } from "./store.js";
 import type { V2Reading } from "./v2-part.js";
 
 export interface NewBackup
-  extends Transfer, Pick<Manifest, "cluster" | "takenAt" | "stale" | "extra" | "lineage" | "series" | "follows"> {
+  extends
+    Transfer,
+    Pick<Manifest, "cluster" | "takenAt" | "stale" | "extra" | "lineage" | "series" | "follows" | "policy"> {
   readonly name: string;
   readonly source: Source;
   /** The source's fingerprint at a revision from before the transfer; undefined when it has no HashKV. */
@@ -146,6 +148,7 @@ function described(backup: NewBackup, position: Position, source: Manifest["sour
     raftIndex: `${position.index}`,
     source,
     series: backup.series,
+    policy: backup.policy,
     ...(backup.follows !== undefined && { follows: backup.follows }),
     ...(backup.stale !== undefined && { stale: backup.stale }),
     ...(backup.lineage !== undefined && { lineage: backup.lineage }),

@@ -47,6 +47,8 @@ export interface ApplyOptions<C extends Connection = Spec, W extends RunWorld = 
   readonly command: string;
   /** Text of the cluster file that is applied; without it, `undo` cannot return to this run. */
   readonly file?: string;
+  /** Adds that file to the records. It is called under the lock, before the first step. */
+  readonly recordFile?: () => Promise<void>;
   /** For the journal: the writes that the run gives up, as a phrase. */
   readonly loses?: string | undefined;
   readonly listen?: Listener;

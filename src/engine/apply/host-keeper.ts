@@ -28,6 +28,7 @@ interface HostRun extends HostSite {
   readonly plan: Plan;
   readonly versions: readonly string[];
   readonly steal?: boolean;
+  readonly recordFile?: () => Promise<void>;
   readonly seenClients?: ClientsObservation | undefined;
 }
 
@@ -85,6 +86,7 @@ export function hostKeeper(run: HostRun): Keeper {
         if (spec.etcd.version === undefined) await world.ledger.recordVersion(plan.version);
         await recordKnownMembers(world, spec, plan);
       }
+      await run.recordFile?.();
       // A runner that is killed takes its records with it.
       if (clearsHosts !== true) await pushRecords(run, locked);
       return formed;

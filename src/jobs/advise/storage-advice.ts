@@ -5,7 +5,7 @@ import { prefixEnd } from "../../adapters/etcd/keys/bytes.js";
 import { snapshotsFolder, unencryptedIn } from "../../adapters/records/saved-snapshots.js";
 import { ifThere } from "../../base/files/if-there.js";
 import { within } from "../../base/time/within.js";
-import { isEncrypting } from "../../cluster-file/backup-spec.js";
+import { classicAmongPostQuantum, isEncrypting } from "../../cluster-file/backup-spec.js";
 import { specBehind, type Connection } from "../../cluster-file/connection.js";
 import type { VaultSpec } from "../../cluster-file/vault-url.js";
 import { asFailure } from "../../data/backup/failure.js";
@@ -45,6 +45,7 @@ export async function storageAdvice(connection: Connection, world: Needed): Prom
     backup !== undefined && isEncrypting(backup) ? await world.recordsFolder().catch(asFailure) : undefined;
   const drafts = adviseOnStorage({
     places,
+    classicRecipients: classicAmongPostQuantum(backup?.recipients ?? []),
     isLocal: spec?.members.every(({ host }) => host.kind === "local") === true,
     lackedProvider: lacksKeys ? await providerOfSecrets(connection, world) : undefined,
     hasControlPlane: spec !== undefined && platformOfCluster(spec).hasControlPlane === true,

@@ -19,7 +19,7 @@ import {
   positionIn,
   type Position,
 } from "../../data/archive/position.js";
-import type { Backup } from "../../data/backup/backup.js";
+import type { Backup, Catalogue } from "../../data/backup/backup.js";
 import { readCatalogue } from "../../data/backup/catalogue.js";
 import { controlPlaneFailure } from "../../data/backup/control-plane-part.js";
 import { errorOf } from "../../data/backup/failure.js";
@@ -32,6 +32,7 @@ import { demandClient } from "../connect/ask-health.js";
 import { currentMember } from "../connect/cluster-keys.js";
 import type { Context } from "../connect/context.js";
 import { explainAccess } from "../connect/explain-access.js";
+import { choosePolicy, deviationText, encryptingAs, policiesIn, type ChosenPolicy } from "../../data/backup/policy.js";
 
 export interface ArchiveOptions {
   /** Aborting stores what was received, and returns. */
@@ -67,11 +68,19 @@ export const archive = (context: Context, options: ArchiveOptions = {}): Promise
 export async function runArchive(connection: Connection, world: Needs, options: ArchiveOptions = {}): Promise<void> {
   const { signal, once = false, intervalMs = 5_000, onEvent: emit = () => undefined } = options;
   await demandClient(connection, world);
-  const [store, { clock }] = [await world.backups(), world];
+  const { clock } = world;
+  let chosen: ChosenPolicy | undefined;
+  const store = encryptingAs(await world.backups(), () => chosen);
   demandKnownCluster(store);
   await store.keys.signer();
   const warn: Writer["warn"] = ({ code, message, details }) =>
     emit({ type: "archive-problem", code, message, where: details.where });
+  function followPolicy(catalogue: Catalogue): void {
+    const next = choosePolicy(store.keys.recipients, policiesIn(catalogue));
+    if (next.deviation !== undefined && chosen?.deviation === undefined)
+      warn(new QuorateError("E_BACKUP_POLICY", deviationText(next.deviation)));
+    chosen = next;
+  }
   const writer = {
     store,
     clock,
@@ -84,7 +93,7 @@ export async function runArchive(connection: Connection, world: Needs, options: 
   };
   const merger = new Merger(writer);
   try {
-    await keepFollowing(connection, world, { ...writer, merger, once });
+    await keepFollowing(connection, world, { ...writer, merger, once, followPolicy });
     if (once) await merger.finish();
   } finally {
     await merger.stop();
@@ -94,6 +103,8 @@ export async function runArchive(connection: Connection, world: Needs, options: 
 interface RunningWriter extends Writer {
   readonly merger: Merger;
   readonly once: boolean;
+  /** New segments are encrypted as the last backups are. @throws QuorateError E_BACKUP_POLICY */
+  followPolicy(catalogue: Catalogue): void;
 }
 
 async function keepFollowing(connection: Connection, world: Needs, writer: RunningWriter): Promise<void> {
@@ -177,10 +188,13 @@ function demandArchivable(store: Writer["store"], { clusterId, version }: Member
 }
 
 /** @throws QuorateError E_VAULT when no vault answers */
-async function backupsOf({ store, warn }: Writer, recent = false): Promise<Backup[]> {
-  const { backups, unreachable } = await readCatalogue(store, { recent });
+async function backupsOf(writer: RunningWriter, recent = false): Promise<Backup[]> {
+  const { store, warn } = writer;
+  const catalogue = await readCatalogue(store, { recent });
+  const { backups, unreachable } = catalogue;
   if (unreachable[0] !== undefined && unreachable.length === store.vaults.length) throw errorOf(unreachable[0]);
   for (const problem of unreachable) warn(errorOf(problem));
+  writer.followPolicy(catalogue);
   return backups.filter(canBeContinued);
 }
 
@@ -191,7 +205,7 @@ function newerThan(backups: readonly Backup[], name: string): Backup[] {
 }
 
 /** The newest chain comes before a newer backup, so that the revisions between the two are archived too. */
-async function storedPosition(writer: Writer, lost: ReadonlyMap<string, string>): Promise<Position | undefined> {
+async function storedPosition(writer: RunningWriter, lost: ReadonlyMap<string, string>): Promise<Position | undefined> {
   const listed = await backupsOf(writer);
   const later = [...lost.keys()].map((name) => new Set(newerThan(listed, name)));
   const backups = listed.filter((backup) => later.every((some) => some.has(backup)));

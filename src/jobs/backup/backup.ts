@@ -26,7 +26,7 @@ import { doAllButBackup } from "./due.js";
 import { copyRound, fill } from "./due-copies.js";
 import type { Needs, Round, RoundOptions } from "./options.js";
 import { sendPing, type Pinged } from "./ping.js";
-import { explainByHosts, sharedForBackup } from "./shared-for-backup.js";
+import { explainByHosts, sharedForBackup, type SharedForBackup } from "./shared-for-backup.js";
 import { takeBackup } from "./take-backup.js";
 
 export interface BackupOptions
@@ -37,7 +37,7 @@ export const backup = (context: Context, options: BackupOptions = {}): Promise<R
   context.inConnection(async (connection, world) => {
     const reportKey = await watchSigningKey(world, (path) => options.onEvent?.({ type: "signing-key-created", path }));
     const onFailure = (done: Round): void => void options.onEvent?.({ type: "backup-failed", done });
-    const readShared = (): Promise<string | undefined> => sharedForBackup(context, connection);
+    const readShared = (): Promise<SharedForBackup> => sharedForBackup(context, connection);
     try {
       const round = await inTransfer(options, (transfer) =>
         backupRound(connection, world, { ...options, ...transfer, onFailure, readShared }),

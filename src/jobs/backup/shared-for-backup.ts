@@ -1,4 +1,7 @@
-/** A backup carries the issued and revoked certificates, so that the loss of all hosts undoes no revocation. */
+/**
+ * A backup carries the issued and revoked certificates, so that the loss of all hosts undoes no revocation.
+ * The same reading shows whether this machine's cluster file is older than the applied one.
+ */
 import { ifQuorateError, QuorateError } from "../../base/errors/errors.js";
 import { specBehind, type Connection } from "../../cluster-file/connection.js";
 import { sharesRecords } from "../../cluster-file/local-cluster.js";
@@ -6,6 +9,7 @@ import { platformKeeps } from "../../platforms/of-cluster.js";
 import type { HostSite } from "../../world/upkeep-world.js";
 import type { Context } from "../connect/context.js";
 import { caChangeError, warnOfCaChange } from "../run/missed-ca-change.js";
+import type { AppliedForBackup } from "./applied-for-backup.js";
 
 /** A backup needs no SSH. Where the hosts do not answer, `use` gets what this machine knew before. */
 async function withRecordsOfHosts<T>(
@@ -14,7 +18,7 @@ async function withRecordsOfHosts<T>(
   use: (site: HostSite) => Promise<T>,
 ): Promise<T | undefined> {
   const spec = specBehind(connection);
-  if (spec?.tls === undefined || !sharesRecords(spec) || platformKeeps(spec, "certificates")) return undefined;
+  if (spec === undefined || !sharesRecords(spec)) return undefined;
   const { pullRecordsBriefly } = await import("../../engine/apply/exchange-records.js");
   return context.inWorld({ observing: true, connectSeconds: 2, isUnattended: true }, async (_spec, world) => {
     await pullRecordsBriefly({ spec, world });
@@ -24,16 +28,29 @@ async function withRecordsOfHosts<T>(
   });
 }
 
+export interface SharedForBackup extends AppliedForBackup {
+  /** What the backup carries; absent where quorate keeps no certificates. */
+  readonly line?: string | undefined;
+}
+
 /** Never rejects. */
-export const sharedForBackup = (context: Context, connection: Connection): Promise<string | undefined> =>
-  withRecordsOfHosts(context, connection, async (site) => {
+export async function sharedForBackup(context: Context, connection: Connection): Promise<SharedForBackup> {
+  async function read(site: HostSite): Promise<SharedForBackup> {
+    const { spec, world } = site;
+    const { appliedForBackup } = await import("./applied-for-backup.js");
+    const applied = await appliedForBackup(context, site);
+    if (spec.tls === undefined || platformKeeps(spec, "certificates")) return applied;
     warnOfCaChange(site);
-    return site.world.shared?.forBackup();
-  }).catch((error: unknown) => {
+    return { ...applied, line: await world.shared?.forBackup() };
+  }
+  try {
+    return (await withRecordsOfHosts(context, connection, read)) ?? {};
+  } catch (error) {
     const why = error instanceof Error ? error.message : String(error);
-    context.options.warn?.(`the backup lacks the list of issued and revoked certificates: ${why}`);
-    return undefined;
-  });
+    context.options.warn?.(`the backup lacks the shared records, with the issued and revoked certificates: ${why}`);
+    return {};
+  }
+}
 
 /** Only the hosts can tell that the members refuse this machine because somebody has changed the CA. */
 export async function explainByHosts(failure: unknown, context: Context, connection: Connection): Promise<unknown> {

@@ -36,7 +36,7 @@ export interface BackupJob {
   readonly world: Pick<ConnectionWorld, "cluster" | "authority" | "clock" | "openNode"> & Records;
   readonly destination: Destination;
   readonly caKeys: object | undefined;
-  readonly shared?: Promise<string | undefined> | undefined;
+  readonly shared?: string | undefined;
   readonly transfer: Transfer;
   readonly extra: boolean;
   /** As in `TakeOptions`. */
@@ -198,6 +198,7 @@ async function copy(
       cluster: destination.store.cluster ?? connection.name,
       name,
       series: destination.series,
+      policy: destination.policy,
       follows: destination.follows,
       takenAt: new Date(now).toISOString(),
       extra,
@@ -216,7 +217,7 @@ async function copy(
           pages,
           isStale,
         })),
-        shared: await shared,
+        shared,
       }),
     };
     return writeBackup(destination.store, backup, destination.failures);

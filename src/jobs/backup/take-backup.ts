@@ -20,6 +20,7 @@ import type { Records } from "./backup-lineage.js";
 import { demandFreeLabel } from "./pin-backup.js";
 import { storeBackup, type BackupJob } from "./store-backup.js";
 import { verifyBackup, type Verified } from "./verify-backup.js";
+import type { SharedForBackup } from "./shared-for-backup.js";
 
 export interface TakeOptions extends Transfer {
   /** Whether to prove the backup. Default: as the cluster file says. */
@@ -37,8 +38,10 @@ export interface TakeOptions extends Transfer {
   readonly pin?: string | undefined;
   /** The schedule has asked for this backup. Where the file has a schedule, any other backup is an extra one. */
   readonly scheduled?: boolean | undefined;
-  /** Gives the shared records for the backup to carry. It runs beside the snapshot, and never rejects. */
-  readonly readShared?: (() => Promise<string | undefined>) | undefined;
+  /** Store it as this machine's file says: in clear after an encrypted backup, or for a recipient who was taken out. */
+  readonly acceptRevert?: boolean | undefined;
+  /** Reads the shared records beside the locations. It never rejects. */
+  readonly readShared?: (() => Promise<SharedForBackup>) | undefined;
   /** Called before each attempt writes to these vaults, unless the cluster does not continue its last backup. */
   readonly makeRoom?: BackupJob["makeRoom"];
 }
@@ -56,6 +59,8 @@ export interface Taken {
   readonly unknownKeys?: readonly UnknownKey[];
   /** Breaks between earlier backups that nobody has accepted, not with this backup either. */
   readonly breaks?: readonly VaultProblem[];
+  /** Why it is encrypted for other recipients than this machine names; absent when it is not. */
+  readonly deviation?: string | undefined;
   /** Members that were unfit as the source, such as one whose data differs. */
   readonly passedOver?: readonly PassedOver[];
   /** Without a cluster file: the names of the voters that no endpoint has led to. */
@@ -68,7 +73,7 @@ type Needs = Pick<ConnectionWorld, "cluster" | "authority" | "openNode"> & Backu
 /**
  * Stream a snapshot from a member of the majority into every vault, and prove it. Retention is not applied.
  * @throws QuorateErrors when no vault has the backup; QuorateError E_NO_QUORUM, E_CORRUPT, E_HASH_SPLIT, E_SNAPSHOT,
- * E_BACKUP_KEY, E_BACKUP_BREAK, E_INTERRUPTED
+ * E_BACKUP_KEY, E_BACKUP_BREAK, E_BACKUP_POLICY, E_INTERRUPTED
  */
 export async function takeBackup(connection: Connection, world: Needs, options: TakeOptions = {}): Promise<Taken> {
   const begun = world.clock.elapsed();
@@ -78,15 +83,17 @@ export async function takeBackup(connection: Connection, world: Needs, options: 
   if (store.connected?.failure !== undefined) throw await explainUnknown(store.connected.failure, connection, world);
   if (label !== undefined) demandFreeLabel(await readCatalogue(store), label);
   const caKeys = store.settings.caKey ? await collectCaKeys(connection) : undefined;
-  const destination = await prepareDestination(store, options.acceptBreak);
-  const everyone = await withEveryMember(connection, world);
+  const reading = options.readShared?.();
+  const destination = await prepareDestination(store, { ...options, applied: reading?.then(({ policy }) => policy) });
+  const { line, members = connection.members } = (await reading) ?? {};
+  const everyone = await withEveryMember({ ...connection, members }, world);
   const { allowLone, acceptBreak, makeRoom } = options;
   const job = {
     connection: everyone,
     world,
     destination,
     caKeys,
-    shared: options.readShared?.(),
+    shared: line,
     transfer: options,
     extra: takesExtra(connection, options),
     allowLone,
@@ -110,6 +117,7 @@ export async function takeBackup(connection: Connection, world: Needs, options: 
     setBack: destination.setBack,
     unknownKeys: destination.unknownKeys,
     breaks: backup.manifest.lineage?.after === destination.last?.name ? [] : destination.breaks,
+    deviation: destination.deviation,
     passedOver,
     unseen,
     verified,

@@ -7,6 +7,7 @@ import type { ChangeResult } from "../run/result.js";
 import { demandMembers, demandTls } from "../run/check-options.js";
 import type { Context } from "../connect/context.js";
 import type { ClientChoices } from "../../engine/plan/clients/scene.js";
+import { withAppliedFile } from "../run/applied/applied-context.js";
 
 export interface RenewOptions extends ChangeOptions, Pick<ClientChoices, "clients"> {
   /** Default: all members. */
@@ -20,7 +21,8 @@ export interface RenewOptions extends ChangeOptions, Pick<ClientChoices, "client
  * @throws QuorateError E_KUBEADM for a cluster of kubeadm, after its login was read from the nodes again;
  * E_CA_KEY_ABSENT for `force` without the CA's key
  */
-export async function renewCertificates(context: Context, options: RenewOptions = {}): Promise<ChangeResult> {
+export async function renewCertificates(given: Context, options: RenewOptions = {}): Promise<ChangeResult> {
+  const context = await withAppliedFile(given, options);
   const spec = await context.readSpec();
   demandTls(spec, context.file);
   const { members = spec.members.map(({ name }) => name) } = options;

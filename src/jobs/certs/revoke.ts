@@ -19,6 +19,7 @@ import { checkOwnCertificate, revokedPeople } from "./revoked-holders.js";
 import { shutOut } from "./shut-out.js";
 import { demandRealRun, type TrustOptions } from "./trust-options.js";
 import { unrecordedCertificates } from "./unrecorded-certificates.js";
+import { withAppliedFile } from "../run/applied/applied-context.js";
 
 export interface RevokeOptions extends TrustOptions, Pick<Allowances, "acceptDowntime"> {
   /** The name of a client or member, "root", or a serial. */
@@ -30,7 +31,8 @@ export interface RevokeOptions extends TrustOptions, Pick<Allowances, "acceptDow
  * Revoke a certificate, and update every member's CRL. For a leaked key, a rolling restart also ends its connections.
  * Each part is confirmed.
  */
-export async function revokeCertificate(context: Context, options: RevokeOptions): Promise<ChangeResult> {
+export async function revokeCertificate(given: Context, options: RevokeOptions): Promise<ChangeResult> {
+  const context = await withAppliedFile(given, options);
   demandNotKept(await context.readSpec(), "CA");
   const { certificate, reason } = options;
   const { result, names, unrecorded } = await context.inWorld({ check: true }, async (spec, world) => {

@@ -14,6 +14,7 @@ import { demandTls } from "../run/check-options.js";
 import { obtainConsent } from "../run/consent.js";
 import type { Context } from "../connect/context.js";
 import { demandRealRun, type TrustOptions } from "./trust-options.js";
+import { withAppliedFile } from "../run/applied/applied-context.js";
 
 export interface RotateCaOptions extends TrustOptions, Pick<Allowances, "dropOldCa" | "acceptDowntime"> {
   /** Also replace a CA that the cluster file supplies. That file is edited, and the CA's own files stay as they are. */
@@ -29,8 +30,10 @@ const command = "quorate certs rotate-ca";
  * Create a new CA, and change the members to it. Each of the two is confirmed.
  * @throws QuorateError E_CA_GIVEN for a supplied CA, without `replaceSupplied`
  */
-export async function rotateCa(context: Context, options: RotateCaOptions = {}): Promise<ChangeResult> {
+export async function rotateCa(given: Context, options: RotateCaOptions = {}): Promise<ChangeResult> {
   demandRealRun(options);
+  // To replace a supplied CA, the job edits this machine's file.
+  const context = options.replaceSupplied === true ? given : await withAppliedFile(given, options);
   const spec = await context.readSpec({ warn: true });
   demandNotKept(spec, "CA");
   demandTls(spec, context.file);

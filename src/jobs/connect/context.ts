@@ -51,6 +51,10 @@ export interface Context {
   readonly decide?: Decide | undefined;
   /** The job is a part of a drill, which decides by itself until when a host may put a lost member back. */
   readonly isWithinDrill?: true | undefined;
+  /** The spec and the text are those of the applied file, since this machine's is older. That file is left as it is. */
+  readonly isAppliedFile?: true | undefined;
+  /** `inWorld` has only the world of the caller, and so takes no other spec. */
+  readonly hasOneWorld?: true | undefined;
   /**
    * The spec of a cluster file, or else the connection from flags, variables or a connection file. It is read once.
    * @throws QuorateError E_NO_FILE, E_USAGE; QuorateErrors with every problem of the file

@@ -22,6 +22,7 @@ export function worldContext(
     cwd: dirname(spec.file),
     command: run.command,
     options: {},
+    hasOneWorld: true,
     readConnection: async () => spec,
     inConnection: (work) => work(spec, connectedWorld(spec, world)),
     readSpec: async () => spec,

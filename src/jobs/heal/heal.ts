@@ -13,17 +13,17 @@ import { settledPlan } from "../run/settled-plan.js";
 import { lossOfPlan } from "../recover/loss-of-plan.js";
 import type { HealAction } from "./decision.js";
 import type { PlanOptions } from "../run/survey/survey-values.js";
+import { withAppliedFile } from "../run/applied/applied-context.js";
 
-export async function runAction(context: Context, action: HealAction, options: ChangeOptions): Promise<ChangeResult> {
+export async function runAction(given: Context, action: HealAction, options: ChangeOptions): Promise<ChangeResult> {
   if (action.kind === "shrink" || action.kind === "rebuild") {
     const { repair, member } = action;
     // Only the job knows how far its last run has come.
-    if (repair === undefined) return rebuild(context, { ...options, member });
-    return runRepair(context, repair, options);
+    if (repair === undefined) return rebuild(given, { ...options, member });
+    return runRepair(given, repair, options);
   }
+  const context = await withAppliedFile(given, options);
   const changed = specAfter(action, await context.readSpec());
-  // As `quorate up`, but no file has these members, so `undo` must not return to this run.
-  const withoutFile = { ...context, readText: async () => undefined };
   // Members in containers are not remembered, so a learner that is taken out of their spec has to be named.
   const remove = action.kind === "remove-learner" && changed.workload !== undefined ? [action.id] : [];
   const planning: PlanOptions = { remove, clients: "leave" };
@@ -32,8 +32,8 @@ export async function runAction(context: Context, action: HealAction, options: C
     const setAside = await lossOfPlan(planned, world);
     const needsName = losesWrites(setAside);
     if (needsName) options.onEvent?.({ type: "loss-found", setAside });
-    const change = { spec, world, planning, question: applyQuestion(spec), needsName };
-    return carryOut(withoutFile, await prepare(withoutFile, change, options, planned), options);
+    const change = { spec, world, planning, question: applyQuestion(spec), needsName, withoutFile: true };
+    return carryOut(context, await prepare(context, change, options, planned), options);
   });
 }
 

@@ -14,6 +14,7 @@ import { settledPlan } from "../run/settled-plan.js";
 import { surveyDatabase } from "../run/survey/survey-database.js";
 import type { PlanOptions } from "../run/survey/survey.js";
 import { lossOfPlan } from "./loss-of-plan.js";
+import { withAppliedFile } from "../run/applied/applied-context.js";
 
 /** `name` is needed only where writes may be lost. */
 export interface RebuildOptions extends ChangeOptions, NameOptions, TrialOptions {
@@ -29,8 +30,9 @@ export interface RebuildResult extends ChangeResult {
 }
 
 /** Replace wrong or broken data of a member by that of the others. */
-export const rebuild = (context: Context, options: RebuildOptions): Promise<RebuildResult> =>
-  context.inWorld({}, async (spec, world) => {
+export async function rebuild(given: Context, options: RebuildOptions): Promise<RebuildResult> {
+  const context = await withAppliedFile(given, options);
+  return context.inWorld({}, async (spec, world) => {
     demandSameName(spec.name, options);
     const result = await planAgain(
       async () => carryOut(context, await prepareRebuild(context, { spec, world }, options), options),
@@ -39,6 +41,7 @@ export const rebuild = (context: Context, options: RebuildOptions): Promise<Rebu
     const hashes = result.report?.outcome === "done" ? result.report.hashes : undefined;
     return hashes === undefined ? result : { ...result, hashes };
   });
+}
 
 export async function prepareRebuild(context: Context, site: HostSite, options: RebuildOptions): Promise<Prepared> {
   const { spec, world } = site;

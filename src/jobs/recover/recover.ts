@@ -10,6 +10,7 @@ import type { RecoverOptions, RecoverResult } from "./options.js";
 import type { PlannedRecovery } from "./plan-recovery.js";
 import { concludeCase, demandNewCase, prepareCase, withDiagnosedCase, type EndedCase } from "./recovery-case.js";
 import { afterRemoval, isRemovalDue, removeGone, resultOfRemoval } from "./remove-gone.js";
+import { withAppliedFile } from "../run/applied/applied-context.js";
 
 /** Is asked after a repair whether the job ends with that, and leaves this next case unreported. */
 export type EndsBefore = (next: PlannedRecovery) => boolean;
@@ -20,7 +21,7 @@ export async function recover(
   options: RecoverOptions = {},
   endsBefore?: EndsBefore,
 ): Promise<RecoverResult> {
-  let context = given;
+  let context = await withAppliedFile(given, options);
   let { gone = [] } = options;
   let repaired: RecoverResult[] = [];
   for (;;) {

@@ -15,24 +15,29 @@ import { demandNotAborted } from "../run/change.js";
 import type { JobOptions } from "../run/job.js";
 import { noTrials, problemOf } from "../run/preflight/trial.js";
 import { rehearseRebuild, rehearseRecovery, rehearseRestore, type Rehearsed } from "./repairs.js";
+import { withAppliedFile } from "../run/applied/applied-context.js";
+import type { RevertOptions } from "../run/applied/compare-file.js";
 
 export type RehearseOptions = JobOptions & RehearsedChoice;
 
 /** The options are those of the repair itself. */
-export type RehearsedChoice =
-  | ({ readonly repair?: "restore" | undefined } & SourceChoice &
-      Pick<
-        RestoreOptions,
-        "acceptNoAuth" | "authFromBackup" | "dropV2" | "exact" | "bumpRevision" | "fence" | "moveAside"
-      >)
-  | ({ readonly repair: "recover" } & RecoveryOptions)
-  | { readonly repair: "rebuild"; readonly member: string };
+export type RehearsedChoice = RevertOptions &
+  (
+    | ({ readonly repair?: "restore" | undefined } & SourceChoice &
+        Pick<
+          RestoreOptions,
+          "acceptNoAuth" | "authFromBackup" | "dropV2" | "exact" | "bumpRevision" | "fence" | "moveAside"
+        >)
+    | ({ readonly repair: "recover" } & RecoveryOptions)
+    | { readonly repair: "rebuild"; readonly member: string }
+  );
 
 /** These say nothing about the repair, so they are thrown, and the last result stays. */
 const noResults: readonly ErrorCode[] = ["E_USAGE", "E_INTERRUPTED", "E_LOCKED", "E_NEEDS_HOSTS", "E_NO_FILE"];
 
 /** An obstacle is a result. It is stored, in place of the last one for the same repair. */
-export async function rehearse(context: Context, options: RehearseOptions = {}): Promise<Rehearsal> {
+export async function rehearse(given: Context, options: RehearseOptions = {}): Promise<Rehearsal> {
+  const context = await withAppliedFile(given, options);
   const connection = await context.readConnection();
   if (options.repair === "recover" && (await isRemovalDue(context, options.gone ?? [])))
     throw new QuorateError("E_USAGE", "the removal of a member has no rehearsal", {

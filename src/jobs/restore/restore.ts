@@ -14,6 +14,7 @@ import {
 } from "./options.js";
 import { planRestore } from "./restore-run.js";
 import { withoutGone } from "./without-gone.js";
+import { withAppliedFile } from "../run/applied/applied-context.js";
 
 export async function restore(
   given: Context,
@@ -21,11 +22,12 @@ export async function restore(
 ): Promise<RestoreResult> {
   demandFitOptions(options);
   if (given.options.vaults?.from !== undefined) await inheritRecords(given, options);
-  const spec = await given.readSpec();
+  const applied = await withAppliedFile(given, options);
+  const spec = await applied.readSpec();
   demandPossibleFence(spec, options);
   const hasNodes = platformOfCluster(spec).hasControlPlane === true;
-  const nodes = hasNodes ? await (await import("./lost-nodes.js")).lostNodes(given, options) : undefined;
-  const context = await withoutGone(given, options.gone ?? []);
+  const nodes = hasNodes ? await (await import("./lost-nodes.js")).lostNodes(applied, options) : undefined;
+  const context = await withoutGone(applied, options.gone ?? []);
   return inWorkFolder((folder) =>
     inWorldOfRepair(context, { check: true, behindFence: options.fence }, async (site, isBehindFence) => {
       const fence = isBehindFence || options.fence;

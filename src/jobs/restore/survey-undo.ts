@@ -45,7 +45,6 @@ export async function withWayBack(surveyed: Survey, world: World): Promise<Surve
     );
   return {
     ...surveyed,
-    later: undefined,
     restoration: {
       record: { ...record, replaces, undone: true },
       undoing: Object.fromEntries(changed.map((one) => [one.member.name, undoingOf(one, spec)])),

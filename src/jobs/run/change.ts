@@ -29,6 +29,7 @@ import { sideEffectsOf } from "./side-effects.js";
 import type { PlanOptions, Survey } from "./survey/survey.js";
 import { takeOverLostMember } from "./take-over-drill.js";
 import { withUsualRemedies } from "./usual-remedies.js";
+import { checkFile, withFileChecked, type FileCheck } from "./applied/guard-plan.js";
 
 /** One change of one cluster. */
 export interface Change {
@@ -43,12 +44,19 @@ export interface Change {
   readonly loses?: string | undefined;
   /** A new text of the cluster file. It is written once the caller agrees. */
   readonly rewrite?: string;
+  /** No cluster file has this spec, so the run records none, and `undo` does not return to it. */
+  readonly withoutFile?: boolean;
   /** Adds to the survey what only this plan needs. */
   readonly closer?: (surveyed: Survey) => Promise<Survey>;
   /** Finds what else refuses a plan that has steps. */
   readonly obstaclesTo?: (surveyed: Survey, plan: Plan) => Promise<readonly Problem[]>;
   /** Applies the plan in place of `applyPlan`. */
   readonly apply?: typeof applyPlan;
+}
+
+/** The first plan of a job that has made it by itself, and may have compared its cluster file too. */
+export interface FirstPlan extends Planned {
+  readonly check?: FileCheck;
 }
 
 type Options = ChangeOptions & NameOptions & TrialOptions;
@@ -60,7 +68,12 @@ const healthAfterFailureMs = 2_000;
  * Prepares and asks again when the cluster changed between planning and applying.
  * @param first the first plan, of a job that has made it by itself
  */
-export function makeChange(context: Context, change: Change, options: Options, first?: Planned): Promise<ChangeResult> {
+export function makeChange(
+  context: Context,
+  change: Change,
+  options: Options,
+  first?: FirstPlan,
+): Promise<ChangeResult> {
   const unused = [first];
   return planAgain(
     async () => carryOut(context, await prepare(context, change, options, unused.pop()), options),
@@ -76,12 +89,15 @@ export async function prepare(
   context: Context,
   change: Change,
   options: Options,
-  planned?: Planned,
+  planned?: FirstPlan,
 ): Promise<Prepared> {
   const { spec, planning, closer, rewrite, loses, needsName = false, apply = applyPlan } = change;
   const found = planned ?? (await inSurvey(options, spec, () => settledPlan(spec, change.world, planning, closer)));
   const { surveyed: survey } = found;
-  const { plan: secured, world } = await secureReleases(found, change.world, progressOf(options));
+  const check =
+    planned?.check ?? (await checkFile(context, change.world, survey, found.plan.goal, { ...options, rewrite }));
+  const checked = { surveyed: survey, plan: withFileChecked(survey, found.plan, check) };
+  const { plan: secured, world } = await secureReleases(checked, change.world, progressOf(options));
   const stealsLock = options.stealLock ?? false;
   const trials = needsTrials(secured, options)
     ? await tryPlan({ surveyed: survey, plan: secured }, world, { command: context.command, stealsLock })
@@ -91,25 +107,31 @@ export async function prepare(
   // A repair that is continued may have its data in place already.
   const plan = restOfRepair(spec, tried, 0) === undefined ? tried : withProblemsAfter(spec, tried);
   let file = rewrite;
+  async function recordFile(): Promise<void> {
+    const text = change.withoutFile === true ? undefined : (file ?? (await context.readText()));
+    if (text !== undefined) await check.record(text);
+  }
   return preparedOf({
+    recordFile,
     plan,
     survey,
     site: { spec, world },
     trials,
     question: { cluster: spec.name, text: change.question, plan, needsName },
     async onConsent() {
+      if (change.withoutFile === true) return;
       const written = await context.readText();
       // The file first: if this run is interrupted, `up` continues it.
       if (rewrite !== undefined && rewrite !== written) await replaceClusterFile(spec.file, rewrite);
       const { addedUsers } = survey;
-      if (addedUsers !== undefined && goals[plan.goal].fulfilsFile === true) {
+      if (addedUsers !== undefined && goals[plan.goal].fulfilsFile === true && context.isAppliedFile !== true) {
         const { writeUsers } = await import("./users-in-file.js");
         // A file that cannot be written loses nothing, since the next survey finds the same users.
         file = (await writeUsers(context, spec, addedUsers).catch(ifReadOnly)) ?? file;
       }
       file ??= written;
     },
-    run: (run) => apply({ ...planning, ...run, spec, world, survey, plan, file, loses, steal: stealsLock }),
+    run: (run) => apply({ ...planning, ...run, spec, world, survey, plan, file, recordFile, loses, steal: stealsLock }),
   });
 }
 
@@ -137,6 +159,7 @@ function withObstacles(plan: Plan, obstacles: readonly Problem[]): Plan {
 export async function carryOut(context: Context, prepared: Prepared, options: Options): Promise<ChangeResult> {
   options.onEvent?.({ type: "planned", plan: prepared.plan, survey: prepared.survey });
   const isLeft = options.dryRun === true || (await context.decide?.(prepared)) === "leave";
+  if (prepared.kind === "nothing-to-do" && !isLeft) await prepared.recordFile?.();
   const result =
     prepared.kind === "plan" && !isLeft ? await askAndApply(context, prepared, options) : unapplied(prepared);
   options.onEvent?.({ type: "result", result });
@@ -162,6 +185,8 @@ async function askAndApply(context: Context, prepared: Applicable, options: Opti
     }),
   );
   const { outcome, deviations, undone, rest } = report;
+  // After any other end, the way back may need a snapshot that this machine can read.
+  if (outcome === "done" || (outcome === "degraded" && deviations.length === 0)) await world.ledger.sealSnapshots();
   const isInPlace = outcome === "done" || rest !== undefined;
   const plan = isInPlace ? withProblemsAfter(spec, prepared.plan, rest) : prepared.plan;
   const { problems } =
@@ -196,7 +221,7 @@ export async function changeAndCheck(
   context: Context,
   change: Change,
   options: Options,
-  first?: Planned,
+  first?: FirstPlan,
 ): Promise<ChangeResult> {
   const result = await makeChange(context, change, options, first);
   if (!hasEnded(result) || options.dryRun === true) return result;

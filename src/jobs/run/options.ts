@@ -5,8 +5,9 @@ import { demandMembers, demandPrompts } from "./check-options.js";
 import type { ConsentOptions } from "./consent.js";
 import type { JobOptions } from "./job.js";
 import type { ClientChoices } from "../../engine/plan/clients/scene.js";
+import type { RevertOptions } from "./applied/compare-file.js";
 
-export interface ChangeOptions extends JobOptions, ConsentOptions {
+export interface ChangeOptions extends JobOptions, ConsentOptions, RevertOptions {
   /** Only plan. */
   readonly dryRun?: boolean | undefined;
   /** Take over the lock; the holder's run is aborted. */

@@ -10,6 +10,8 @@ import type { Survey } from "./survey/survey.js";
 interface Found {
   readonly plan: Plan;
   readonly survey: Survey;
+  /** Records the cluster file as applied. A run does that by itself. */
+  readonly recordFile?: () => Promise<void>;
 }
 
 /** A plan with work in it. It can be applied only while the world of its site is open. */
@@ -32,9 +34,9 @@ export type Prepared = Applicable | (Found & { readonly kind: "refusal" | "nothi
 export type Decide = (prepared: Prepared) => Promise<"go-on" | "leave">;
 
 export function preparedOf(work: Omit<Applicable, "kind">): Prepared {
-  const { plan, survey } = work;
+  const { plan, survey, recordFile } = work;
   if (refused(plan)) return { kind: "refusal", plan, survey };
-  if (isEmpty(plan)) return { kind: "nothing-to-do", plan, survey };
+  if (isEmpty(plan)) return { kind: "nothing-to-do", plan, survey, recordFile };
   return { ...work, kind: "plan" };
 }
 

@@ -124,8 +124,11 @@ async function demandWritable(path: string): Promise<void> {
 const entriesOf = async (spec: Spec): Promise<RecordsEntry[]> =>
   entriesWithoutHashes(await entriesBelow(spec.stateDir, "", [...left, ...vaultsInRecords(spec)]));
 
-/** Not exported: data of local members, programs, snapshots and vaults, which are large, and notes about vaults. */
-const left = ["members", "bin", "snapshots", defaultVault, "backup-notes"];
+/**
+ * Not exported: data of local members, programs, snapshots and vaults, which are large; notes about vaults; and what this
+ * machine's cluster file has had, since another machine's may be older.
+ */
+const left = ["members", "bin", "snapshots", defaultVault, "backup-notes", "seen.json"];
 
 async function entriesBelow(root: string, folder: string, except: readonly string[]): Promise<RecordsEntry[]> {
   const found = (await ifThere(readdir(join(root, folder), { withFileTypes: true }))) ?? [];

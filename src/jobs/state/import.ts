@@ -14,6 +14,7 @@ import { ownCertificateIn, personIn } from "../../adapters/pki/person.js";
 import { parseCertificate } from "../../base/tls/parse.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { carryOver } from "./carry-over.js";
+import { noteImportedFile } from "../run/applied/notice-file.js";
 
 export interface ImportOptions {
   readonly content: Uint8Array;
@@ -68,6 +69,7 @@ export async function importRecords(options: ImportOptions): Promise<Imported> {
   const { ca, peerCa } = spec.tls ?? {};
   const withheld = person?.hasCaKey === false ? [ca?.kind === "given" ? ca.key : undefined, peerCa?.key] : [];
   if (here === undefined) await replaceFile(clusterFile, bundle.clusterFile, 0o644);
+  await noteImportedFile(here ?? bundle.clusterFile, spec, env);
   const { cluster, exportedAt, exportedBy, hasCaKey } = bundle;
   return {
     ...{ cluster, exportedAt, exportedBy, stateDir, movedTo, hasCaKey },

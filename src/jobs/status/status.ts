@@ -20,6 +20,7 @@ import { observeClients } from "../../engine/observe/clients/observe-clients.js"
 import { clientHostsIn } from "../../engine/plan/clients/client-hosts.js";
 import { disksOfMembers } from "../../engine/observe/disk-room.js";
 import type { DisksByMember } from "../../engine/observe/member-disk.js";
+import { warnOfOlderFile } from "../run/applied/notice-file.js";
 
 export interface Status {
   /** The state of the cluster, its causes and the next step. */
@@ -61,6 +62,7 @@ export async function status(context: Context): Promise<Status> {
       backupSummary(spec, world),
     ]);
     warnOfCaChange({ spec, world });
+    await warnOfOlderFile(context, { spec, world });
     const verdict = await withUnfinishedRun(await observeVerdict(spec, world, observation), world);
     const problems = clientProblemsNow({ spec, observation: { ...observation, ...listed }, clients });
     const hosts = clientHostsIn(listed);

@@ -7,6 +7,8 @@ import type { Survey } from "../run/survey/survey.js";
 import type { Context } from "../connect/context.js";
 import { inSurvey, type JobOptions } from "../run/job.js";
 import { planningOf, type Allowances } from "../run/options.js";
+import type { RevertOptions } from "../run/applied/compare-file.js";
+import { checkFile, withFileChecked } from "../run/applied/guard-plan.js";
 
 export interface Planned {
   readonly plan: Plan;
@@ -16,7 +18,10 @@ export interface Planned {
 }
 
 /** What `up` would do. */
-export const plan = (context: Context, options: Allowances & Pick<JobOptions, "onEvent"> = {}): Promise<Planned> =>
+export const plan = (
+  context: Context,
+  options: Allowances & RevertOptions & Pick<JobOptions, "onEvent"> = {},
+): Promise<Planned> =>
   context.inWorld({ check: true, newPasswords: options.newPassword }, async (spec, world) => {
     demandCurrentFile(spec);
     const planned = await inSurvey(options, spec, () =>
@@ -25,5 +30,7 @@ export const plan = (context: Context, options: Allowances & Pick<JobOptions, "o
         return withDeferredEdits(surveyed, world.ledger, context.options.env);
       }),
     );
-    return { plan: planned.plan, survey: planned.surveyed, digest: digestOf(planned.plan) };
+    const { surveyed: survey } = planned;
+    const checked = withFileChecked(survey, planned.plan, await checkFile(context, world, survey, "running", options));
+    return { plan: checked, survey, digest: digestOf(checked) };
   });

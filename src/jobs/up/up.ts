@@ -13,6 +13,10 @@ import { withDeferredEdits } from "./applied-file.js";
 import { blockedPorts } from "./blocked-ports.js";
 import { undo } from "./undo.js";
 import { firstUnfinishedRun } from "./way-back.js";
+import { checkFile } from "../run/applied/guard-plan.js";
+import { inSurvey } from "../run/job.js";
+import { settledPlan } from "../run/settled-plan.js";
+import { onlyStart } from "./only-start.js";
 
 export interface UpOptions extends ChangeOptions, Allowances, TrialOptions {}
 
@@ -37,7 +41,10 @@ const applyFile = (context: Context, options: UpOptions): Promise<ChangeResult> 
       return withDeferredEdits(surveyed, world.ledger, context.options.env);
     };
     const change = { spec, world, planning, question: applyQuestion(spec), closer, obstaclesTo };
-    return changeAndCheck(context, change, options);
+    const planned = await inSurvey(options, spec, () => settledPlan(spec, world, planning, closer));
+    const check = await checkFile(context, world, planned.surveyed, "running", options);
+    const started = check.takenBack.length === 0 ? undefined : await onlyStart(context, check.takenBack, options);
+    return started ?? changeAndCheck(context, change, options, { ...planned, check });
   });
 
 /**

@@ -27,6 +27,7 @@ export class Machine {
     const keys = {
       signer: async () => this.key.privateKey,
       trusted: async () => [...this.trusted],
+      recipients: [],
       allowUnsigned: false,
       envelope: async () => undefined,
       fileKey: () => Promise.reject(new Error("nothing is encrypted")),
@@ -37,7 +38,7 @@ export class Machine {
 
   /** Reads the location. Other machines may store backups before `finish` is called. */
   async begin(store: Store, acceptBreak: boolean): Promise<Destination> {
-    const destination = await prepareDestination(store, acceptBreak);
+    const destination = await prepareDestination(store, { acceptBreak });
     if (!this.isReleased) return destination;
     const { backups, others } = await readCatalogue(store);
     const highestFirst = backups.toSorted((a, b) => numberOf(b.name) - numberOf(a.name));

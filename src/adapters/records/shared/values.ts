@@ -11,6 +11,7 @@ import type { Succession } from "../../pki/ca-succession.js";
 import { readPause, readReplacements, writePause, writeReplacements, type Pause } from "../healing.js";
 import type { ExportRecord, Formed, Ledger } from "../ledger.js";
 import { usersValue } from "./users-value.js";
+import { appliedFileIn, joinChanges, type AppliedFile, type FileChange } from "../applied-file.js";
 
 export interface SharedValue<T = unknown> {
   /** @returns undefined when this machine has none */
@@ -55,6 +56,7 @@ export function sharedValues(spec: Spec, ledger: Ledger, ownCa: Succession | und
       (clients) => ledger.recordClients(clients),
     ),
     users: usersValue(spec, spec.tls?.suppliedClient === undefined && (namesMachines || hasSuppliedKey(spec))),
+    file: fileValue(ledger),
     pause: value<Pause>({ read: async () => readPause(stateDir), adopt: (pause) => writePause(stateDir, pause) }),
     ...(ownCa && {
       places: value<readonly MemberSpec[]>({
@@ -99,6 +101,18 @@ const isSameExport =
   (one: ExportRecord) =>
   (other: ExportRecord): boolean =>
     one.client === other.client && one.scope === other.scope && one.etcdUser === other.etcdUser;
+
+/** The changes that only this machine knew stay, since they may still show that a file is older. */
+const fileValue = (ledger: Ledger): SharedValue<AppliedFile> => ({
+  read: () => ledger.appliedFile(),
+  async adopt(theirs) {
+    const applied = appliedFileIn(theirs);
+    const { changes = [] } = (await ledger.appliedFile()) ?? {};
+    const isEarlier = ({ serial }: FileChange): boolean => applied !== undefined && serial < applied.serial;
+    if (applied !== undefined)
+      await ledger.recordAppliedFile({ ...applied, changes: joinChanges(changes.filter(isEarlier), applied.changes) });
+  },
+});
 
 /** `unreported` is about the run of this machine's operator, so it stays here. */
 function formedValue(ledger: Ledger, namesMachines: boolean): SharedValue<Formed> {

@@ -20,6 +20,8 @@ export interface BackupStorage {
   readonly hasControlPlane: boolean;
   /** Files in the records with readable values, although backups are encrypted. */
   readonly unencrypted: readonly string[];
+  /** The classic recipients of `backup.encrypt`, if it has post-quantum ones too. */
+  readonly classicRecipients?: readonly string[];
 }
 
 const source = "etcd.io/docs, op-guide/recovery";
@@ -30,7 +32,21 @@ const elsewhere = [
 ];
 
 export const adviseOnStorage = (storage: BackupStorage): Draft[] =>
-  [onPlaces(storage), onSecrets(storage), onCopies(storage)].filter((draft) => draft !== undefined);
+  [onRecipients(storage), onPlaces(storage), onSecrets(storage), onCopies(storage)].filter(
+    (draft) => draft !== undefined,
+  );
+
+function onRecipients({ classicRecipients = [] }: BackupStorage): Draft | undefined {
+  if (classicRecipients.length === 0) return undefined;
+  return {
+    id: "mixed-recipients",
+    severity: "warn",
+    what: `no backup can be taken: \`backup.encrypt\` has post-quantum recipients, and the classic ${namesText(classicRecipients)}`,
+    why: "age refuses the mixture, since a classic key would undo what the others protect against",
+    do: "name only recipients that begin with age1pq1 or age1tagpq1, or only others",
+    source: "c2sp.org/age",
+  };
+}
 
 function onPlaces({ places, isLocal }: BackupStorage): Draft | undefined {
   const members = places.flatMap((place) => (place.on === "member" ? [place.member] : []));

@@ -15,7 +15,6 @@ import type { Problem } from "../../../engine/plan/plan.js";
 import type { PlanRequest } from "../../../engine/plan/request.js";
 import type { Restoration } from "../../../engine/plan/restoration.js";
 import type { Upkeep } from "../../../engine/plan/upkeep.js";
-import type { LaterRun } from "./later-run.js";
 import type { UpgradePath } from "./upgrade-path.js";
 import type { UnresolvedNames } from "../../../engine/plan/hazards/names.js";
 
@@ -45,8 +44,6 @@ export interface Survey<C extends Connection = Spec> {
   readonly pathWarnings: readonly Problem[];
   /** Why there is no upgrade path to the version; undefined when there is one. */
   readonly blocked: UpgradePath["blocked"];
-  /** Another operator's run that is later than this operator's last. */
-  readonly later?: LaterRun | undefined;
   /** Another machine's change of the CA, which this machine's records lack. */
   readonly caChange?: CaChange | undefined;
   /** The clients that exports were made for. */

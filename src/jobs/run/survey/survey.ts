@@ -50,7 +50,6 @@ import type { World } from "../../../world/world.js";
 import { withCaChange } from "../missed-ca-change.js";
 import { withUsualRemedies } from "../usual-remedies.js";
 import { knownClients } from "./known-clients.js";
-import { laterRun, laterRunProblem } from "./later-run.js";
 import { rememberTrust } from "./remember-trust.js";
 import { formedOnVolumes, podsIn } from "./survey-pods.js";
 import { withStartScripts } from "./survey-scripts.js";
@@ -145,7 +144,6 @@ async function surveyByRecords(fileSpec: Spec, world: World, goal: Goal): Promis
     unpinned,
     outlook:
       connects && goals[goal].changesNoHost !== true ? await surveyTls({ spec, world }, latest, version) : undefined,
-    later: await laterRun(spec, world, observation),
     clients: await knownClients(spec, world),
     ...(lockout.length > 0 && { lockout }),
     ...(spec.auth !== undefined && { createdUsers: await createdUsers(world) }),
@@ -241,8 +239,6 @@ export function planOf(surveyed: Survey, options: PlanOptions = {}): Plan {
   ];
   const fit = checkedPlan({ ...context, ...ownership, unresolved: surveyed.unresolved }, found);
   const planned = withSettingChanges(context, withDropIns(context, fit));
-  const mayUndo = planned.stages.length > 0 && goals[goal].changesNoHost !== true;
-  const later = surveyed.later !== undefined && mayUndo ? laterRunProblem(spec, surveyed.later) : [];
   const closed = closedPortHazards(context, planned);
   const stuck = [
     ...(unmended?.(spec, observation, planned) ?? []),
@@ -253,7 +249,7 @@ export function planOf(surveyed: Survey, options: PlanOptions = {}): Plan {
     ...listedProblemsAfter(spec, request.clientScene, planned),
     ...clientProblemsAfter(surveyed, planned),
   ];
-  const problems = [...planned.problems, ...closed, ...stuck, ...later, ...clients];
+  const problems = [...planned.problems, ...closed, ...stuck, ...clients];
   const plan = { ...planned, problems: withCaChange(spec, problems, surveyed.caChange) };
   if (refused(plan) || !isEmpty(plan)) return withUsualRemedies(spec, plan);
   const evidence = {

@@ -74,7 +74,7 @@ class Attempt {
   async run(): Promise<void> {
     const { watched, decision } = this;
     const command = `${fixCommand} (serve: healing: ${decision.reason.text})`;
-    await alone(watched, command, {}, async (connection, { listen, signal }) => {
+    await alone(watched, command, {}, async (connection, { file, listen, signal }) => {
       this.#connection = connection;
       const onEvent = (event: JobEvent): void => {
         if (event.type === "loss-found") this.#setAside = event.setAside;
@@ -88,7 +88,7 @@ class Attempt {
         if (prepared.kind === "plan") this.#drop ??= await this.#agreeTo(prepared.question);
         return this.#drop === undefined ? "go-on" : "leave";
       };
-      const context = { ...repairContext(watched, connection, { command }), decide };
+      const context = { ...repairContext(watched, connection, { command, text: file }), decide };
       this.#drop = await this.#tryPorts(context);
       if (this.#drop !== undefined) return;
       await runAction(context, decision.action, { signal, onEvent, planAgain: false, checkHealth: false });

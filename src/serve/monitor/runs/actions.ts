@@ -17,8 +17,7 @@ interface Kind {
   readonly task: Task;
 }
 
-const actions: Readonly<Record<Exclude<Action, "rehearse">, Kind>> = {
-  apply: { command: "quorate up", task: apply },
+const actions: Readonly<Record<Exclude<Action, "rehearse" | "apply">, Kind>> = {
   defragment: { command: "quorate defrag", task: defragment },
   backup: { command: "quorate backup", task: backup },
   drill: { command: "quorate drill", task: drill },
@@ -26,13 +25,17 @@ const actions: Readonly<Record<Exclude<Action, "rehearse">, Kind>> = {
 
 function kindOf(watched: Watched, action: RunKind, accepted: Acceptance = {}): Kind {
   if (action === "fix") return { command: fixCommand, task: fixTask(watched, accepted) };
+  if (action === "apply") return { command: "quorate up", task: apply(watched) };
   return action === "rehearse" ? { command: rehearsalCommand, task: rehearsalTask(watched) } : actions[action];
 }
 
 export async function prepare(watched: Watched, action: RunKind): Promise<Prepared> {
-  const { connection } = watched.demandFile();
+  const { connection, text } = watched.demandFile();
   const { task } = kindOf(watched, action);
-  return { action, ...(await withAccess(() => inOwnWorld(watched, connection, (cluster) => task.plan(cluster)))) };
+  return {
+    action,
+    ...(await withAccess(() => inOwnWorld(watched, connection, (cluster) => task.plan(cluster, text)))),
+  };
 }
 
 export async function perform(

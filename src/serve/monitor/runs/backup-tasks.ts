@@ -20,6 +20,7 @@ import { backupSettings } from "../observe/backups.js";
 import type { PlanView, StepView } from "../state.js";
 import { journalled } from "./journalled.js";
 import type { Task } from "./task.js";
+import { deviationText } from "../../../data/backup/policy.js";
 
 type StageOf = (member: string, settings: BackupSpec) => { title: string; steps: StepView[] };
 type Due = (state: BackupState) => boolean;
@@ -47,7 +48,10 @@ function taskOf(
         const onEvent: JobOptions["onEvent"] = (event) => {
           if (event.type === "backup-failed") for (const line of linesOf(event.done)) note(line);
         };
-        const done = await job(contextIn(cluster, context), { signal: context.signal, onEvent });
+        const done = await job(contextIn(cluster, { ...context, text: context.file }), {
+          signal: context.signal,
+          onEvent,
+        });
         for (const line of linesOf(done)) note(line);
         return failureOf(done);
       });
@@ -59,6 +63,7 @@ function failureOf({ problems: [problem], taken }: Round): QuorateError | undefi
   if (problem !== undefined || taken === undefined) return problem && errorOf(problem);
   const { name, manifest } = taken.backup;
   if (manifest.stale !== undefined) return new QuorateError("E_SNAPSHOT", `${name} is a stale copy: ${manifest.stale}`);
+  if (taken.deviation !== undefined) return new QuorateError("E_BACKUP_POLICY", deviationText(taken.deviation));
   const missing = manifest.controlPlaneMissing;
   return missing === undefined ? undefined : controlPlaneFailure(name, missing);
 }

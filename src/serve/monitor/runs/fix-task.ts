@@ -53,8 +53,8 @@ function takeShown(watched: Watched): Examined | undefined {
 
 export function fixTask(watched: Watched, accepted: Acceptance): Task {
   return {
-    async plan({ connection }) {
-      const context = repairContext(watched, connection, { command: "quorate serve" });
+    async plan({ connection }, file) {
+      const context = repairContext(watched, connection, { command: "quorate serve", text: file });
       watched.shownFix = undefined;
       const begun = { begunAt: Date.now(), file: watched.loaded };
       const examined = await examine(context, watched.signal);

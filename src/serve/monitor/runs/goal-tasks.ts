@@ -16,6 +16,8 @@ import { contextIn } from "../../../jobs/watch/open-cluster.js";
 import { planView } from "./plan-view.js";
 import { endOf, type PlannedTask, type Task } from "./task.js";
 import type { ClientChoices } from "../../../engine/plan/clients/scene.js";
+import type { Watched } from "../watched.js";
+import { repairContext } from "./repair-context.js";
 
 const shown = (plan: Plan, { observation }: Survey): PlannedTask => ({
   plan: planView(plan, observation.hosts),
@@ -33,16 +35,17 @@ const asMonitor: ChangeOptions & ClientChoices = {
 function taskOf<Result extends ChangeResult>(
   job: (context: Context, options: ChangeOptions) => Promise<Result>,
   remark: (result: Result) => string = () => "",
+  contextOf: typeof contextIn = contextIn,
 ): Task {
   return {
-    async plan(cluster) {
-      const context = contextIn(cluster, { command: "quorate serve" });
+    async plan(cluster, file) {
+      const context = contextOf(cluster, { command: "quorate serve", text: file });
       const { plan, survey } = await job(context, { ...asMonitor, dryRun: true });
       return shown(plan, survey);
     },
     async run(cluster, { command, file, listen, signal }, admit) {
       const decide: Decide = async ({ plan, survey }) => (admit(shown(plan, survey)) ? "go-on" : "leave");
-      const context = { ...contextIn(cluster, { command, text: file }), decide };
+      const context = { ...contextOf(cluster, { command, text: file }), decide };
       const result = await job(context, {
         ...asMonitor,
         signal,
@@ -57,8 +60,14 @@ function taskOf<Result extends ChangeResult>(
   };
 }
 
-export const apply = taskOf(up);
-export const renewal = taskOf(renewCertificates);
+/** These jobs may go on with the applied file, and then need a world for its members. */
+const withOwnWorlds =
+  (watched: Watched): typeof contextIn =>
+  (cluster, run) =>
+    cluster.hosts === undefined ? contextIn(cluster, run) : repairContext(watched, cluster.connection, run);
+
+export const apply = (watched: Watched): Task => taskOf(up, undefined, withOwnWorlds(watched));
+export const renewal = (watched: Watched): Task => taskOf(renewCertificates, undefined, withOwnWorlds(watched));
 export const defragment = taskOf(defrag);
 
 const verdictOf = (result: DrillResult): string => `; verdict: ${result.drill?.verdict}`;

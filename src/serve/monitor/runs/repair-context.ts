@@ -34,7 +34,7 @@ export function repairContext(
     file: connection.file ?? "",
     cwd: connection.file === undefined ? watched.shared.cwd : dirname(connection.file),
     command: run.command,
-    options: { env: watched.shared.env },
+    options: { env: watched.shared.env, warn: (line) => watched.log("warn", line) },
     readConnection,
     inConnection,
     readSpec,

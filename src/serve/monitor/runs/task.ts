@@ -10,8 +10,8 @@ import type { JobResult, Prepared } from "../state.js";
 import type { Watched } from "../watched.js";
 
 export interface Task {
-  /** Changes nothing. */
-  plan(cluster: OpenCluster): Promise<PlannedTask>;
+  /** Changes nothing. @param file the text of the cluster file */
+  plan(cluster: OpenCluster, file?: string): Promise<PlannedTask>;
   /** Plans, and runs the plan if it is admitted. @returns undefined when nothing was run */
   run(cluster: OpenCluster, context: RunContext, admit: Admit): Promise<Ended | undefined>;
 }

@@ -104,7 +104,7 @@ export const jobs: readonly JobKind[] = [
   {
     job: "renewal",
     command: "quorate certs renew",
-    task: () => renewal,
+    task: renewal,
     inWindow: true,
     everyMs: (connection) =>
       renews(connection) && specBehind(connection)?.tls !== undefined && !platformKeeps(connection, "certificates")

@@ -1,0 +1,52 @@
+/** What a backup takes from the applied file, where this machine's cluster file is older. */
+import type { Spec } from "../../cluster-file/spec.js";
+import { byPassphrase, type LaterPolicy } from "../../data/backup/policy.js";
+import type { HostSite } from "../../world/upkeep-world.js";
+import type { Context } from "../connect/context.js";
+import { appliedSpec } from "../run/applied/applied-context.js";
+import { latestApplied, noteSeen, takenBackBy } from "../run/applied/compare-file.js";
+import { olderText, originText } from "../run/applied/older-file.js";
+
+export interface AppliedForBackup {
+  /** The members to compare and to copy from. */
+  readonly members?: Spec["members"] | undefined;
+  readonly policy?: LaterPolicy | undefined;
+}
+
+function recipientIn(field: string, value: string | null): string[] {
+  if (value === null) return [];
+  if (field === "backup.encrypt.passphrase-file") return [byPassphrase];
+  return field === "backup.encrypt.recipients"
+    ? [value]
+    : (/^backup\.encrypt\.recipients\[(.*)\]$/.exec(field)?.slice(1) ?? []);
+}
+
+/** The world has read the shared records. */
+export async function appliedForBackup(context: Context, { spec, world }: HostSite): Promise<AppliedForBackup> {
+  const written = await context.readText();
+  const latest = await latestApplied(world);
+  if (written === undefined || latest === undefined) return {};
+  const site = { spec, world, env: context.options.env };
+  await noteSeen(written, latest, site);
+  const older = await takenBackBy(written, latest, site);
+  const counting = await world.ledger.appliedFile();
+  const ofMembers = older.filter(({ name }) => name.startsWith("members."));
+  const members =
+    ofMembers.length > 0 && counting ? appliedSpec(counting, written, spec, context)?.spec.members : undefined;
+  if (members !== undefined) context.options.warn?.(`${olderText(ofMembers)}. The backup uses the applied members`);
+  const ofEncryption = older.filter(({ name }) => name.startsWith("backup.encrypt."));
+  if (ofEncryption[0] === undefined) return { members };
+  const named = Object.entries(latest.fields).flatMap(([name, value]) => recipientIn(name, value));
+  const policy: LaterPolicy = {
+    source: `the file that was applied by ${originText(ofEncryption[0].by)}`,
+    isEncrypted: named.length > 0,
+    isSigned: world.shared?.isSigned === true && counting?.serial === latest.serial,
+    supersedes: true,
+    // A variable has its value only on the machine that has applied the file.
+    recipients: named.some((one) => one.includes("$")) ? [] : named,
+    takenOut: ofEncryption
+      .flatMap(({ name, here }) => recipientIn(name, here))
+      .filter((one) => named.length > 0 && !named.includes(one)),
+  };
+  return { members, policy };
+}

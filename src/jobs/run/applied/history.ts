@@ -1,0 +1,86 @@
+/** Tells a cluster file that is older than the applied one from one that was edited. Pure. */
+import {
+  joinChanges,
+  type AppliedFile,
+  type FileChange,
+  type Origin,
+  type SeenChanges,
+} from "../../../adapters/records/applied-file.js";
+import { oldestFirst } from "../../../base/versions/versions.js";
+import type { Fields } from "../../../cluster-file/text/fields.js";
+
+/** A field in which a file would take an applied change back. null: a file does not have the field. */
+export interface TakenBack {
+  readonly name: string;
+  readonly applied: string | null;
+  readonly here: string | null;
+  readonly by: Origin;
+}
+
+interface FieldHistory {
+  readonly latest: Origin;
+  readonly applied: string | null;
+  readonly earlier: readonly (string | null)[];
+}
+
+const valueIn = (fields: Fields, name: string): string | null =>
+  (Object.hasOwn(fields, name) ? fields[name] : null) ?? null;
+
+function byField(changes: readonly FileChange[]): Map<string, FieldHistory> {
+  const histories = new Map<string, FieldHistory>();
+  for (const { fields, ...latest } of changes)
+    for (const { name, from, to } of fields)
+      histories.set(name, { latest, applied: to, earlier: [...(histories.get(name)?.earlier ?? []), from] });
+  return histories;
+}
+
+/** `seen`, after this machine's file was read with these fields. */
+export function seenIn(fields: Fields, changes: readonly FileChange[], seen: SeenChanges): SeenChanges {
+  const files = seen.fields === undefined ? [fields] : [fields, seen.fields];
+  const had = [...byField(changes)].filter(
+    ([name, { latest, applied }]) =>
+      seen.changes[name] === latest.at || files.some((file) => valueIn(file, name) === applied),
+  );
+  return { changes: Object.fromEntries(had.map(([name, { latest }]) => [name, latest.at])), fields };
+}
+
+/**
+ * The fields that have a value from before an applied change. A value that was never applied is an edit.
+ * @param isKnown whether the file's author knew of this change, so that taking it back is meant
+ */
+export function takenBack(
+  fields: Fields,
+  changes: readonly FileChange[],
+  isKnown: (name: string, change: Origin) => boolean,
+): TakenBack[] {
+  return [...byField(changes)].flatMap(([name, { latest, applied, earlier }]) => {
+    const here = valueIn(fields, name);
+    const isOlder = here !== applied && (earlier.includes(here) || isLowerVersion(name, here, applied));
+    return isOlder && !isKnown(name, latest) ? [{ name, applied, here, by: latest }] : [];
+  });
+}
+
+/** An old file with a new patch version still takes a colleague's upgrade back. */
+const isLowerVersion = (name: string, here: string | null, applied: string | null): boolean =>
+  name === "etcd.version" && here !== null && applied !== null && oldestFirst([applied, here])[0] === here;
+
+/** The record after this file was applied. @returns `before` itself when no field has changed */
+export function afterApplying(
+  before: AppliedFile | undefined,
+  file: Pick<AppliedFile, "text" | "fields">,
+  by: Omit<Origin, "serial">,
+): AppliedFile {
+  const origin = { serial: (before?.serial ?? 0) + 1, ...by };
+  if (before === undefined) return { ...origin, ...file, changes: [] };
+  const fields = [...new Set([...Object.keys(before.fields), ...Object.keys(file.fields)])]
+    .map((name) => ({ name, from: valueIn(before.fields, name), to: valueIn(file.fields, name) }))
+    .filter(({ from, to }) => from !== to);
+  if (fields.length === 0) return before;
+  return { ...origin, ...file, changes: joinChanges(before.changes, [{ ...origin, fields }]) };
+}
+
+/** The latest of these records, with the changes of all. Among equals the first wins. */
+export function latestOf(records: readonly AppliedFile[]): AppliedFile | undefined {
+  const [latest] = records.toSorted((a, b) => b.serial - a.serial);
+  return latest && { ...latest, changes: joinChanges(...records.map(({ changes }) => changes)) };
+}
