@@ -271,8 +271,10 @@ export interface TrustPhase {
   readonly reported: boolean;
   /** Whether certificates of the former CA must be replaced. */
   readonly renew: boolean;
-  /** The CA that signs certificates now. */
+  /** The CA that signs the CRL and the certificates of clients now. */
   readonly issuer: "desired" | "former";
+  /** Set while awaited clients may trust only the former CA, which so signs for the members: whether its key is here. */
+  readonly formerKey?: "here" | "absent" | undefined;
   /** Whether the CAs are changing: a former one is still trusted, or a member may not have loaded a desired one. */
   readonly changing?: boolean;
 }

@@ -4,6 +4,7 @@ import type {
   Authority,
   ClientIdentity,
   CrlCheck,
+  MemberIssuer,
   MemberTrust,
   TrustFile,
   CertificateCheck,
@@ -56,6 +57,8 @@ export class FakeAuthority implements Authority {
   shortLived = false;
   /** Clients that still have certificates of the old CA. */
   waiting: readonly string[] = [];
+  /** While true, only the desired CA can sign once it has been adopted. */
+  lacksFormerKey = false;
   /** Problems that the check of the listeners returns. */
   complaints: readonly string[] = [];
 
@@ -119,6 +122,13 @@ export class FakeAuthority implements Authority {
     return this.#signing;
   }
 
+  #signerFor(issuer: MemberIssuer | undefined): string {
+    const signing = this.#make();
+    if (issuer !== "former" || signing !== this.#desired) return signing;
+    if (this.lacksFormerKey) throw new Error("bug in quorate: the former CA cannot sign");
+    return this.#trusted.find((ca) => ca !== signing) ?? signing;
+  }
+
   async trusted(): Promise<string | undefined> {
     return this.#trusted.length === 0 ? undefined : this.#trusted.join("");
   }
@@ -132,6 +142,7 @@ export class FakeAuthority implements Authority {
       trusted: tags(...this.#trusted),
       signing: tags(this.#signing),
       waiting: this.#trusted.length > 1 ? this.waiting : [],
+      ...(this.lacksFormerKey && this.#trusted.length > 1 && { lacksFormerKey: true }),
       ...(this.#expired !== undefined && { expired: this.#expired }),
     };
   }
@@ -144,12 +155,17 @@ export class FakeAuthority implements Authority {
     return casIn(pem).map(tagOf).sort();
   }
 
-  async renew(member: string, shown: { server: string; peer: string }): Promise<{ server: string; peer: string }> {
+  async renew(
+    member: string,
+    shown: { server: string; peer: string },
+    issuer?: MemberIssuer,
+  ): Promise<{ server: string; peer: string }> {
     if (shown.server === "" || shown.peer === "")
       throw new Error("bug in quorate: the existing certificates are missing");
     const places = (leaf: string): string => [...new Set([this.#place(member), ...placesIn(leaf)])].join(" ");
     const isMoving = [shown.server, shown.peer].some((one) => !placesIn(one).includes(this.#place(member)));
-    const leaf = (use: "server" | "peer"): string => this.#leaf(member, use, isMoving ? places(shown[use]) : undefined);
+    const leaf = (use: "server" | "peer"): string =>
+      this.#leaf(member, use, this.#signerFor(issuer), isMoving ? places(shown[use]) : undefined);
     return { server: leaf("server"), peer: leaf("peer") };
   }
 
@@ -214,24 +230,24 @@ export class FakeAuthority implements Authority {
     return this.#sets.get(member)?.trust;
   }
 
-  async issue(member: string, trustedCas?: readonly string[]): Promise<MemberTrust> {
-    const signed = this.#make();
+  async issue(member: string, trustedCas?: readonly string[], issuer?: MemberIssuer): Promise<MemberTrust> {
+    const signed = this.#signerFor(issuer);
     const trusted = trustedCas === undefined ? this.#trusted.join("") : await this.bundle(trustedCas);
     const stored = this.#sets.get(member);
     const place = this.#place(member);
     if (stored?.place === place && stored.signed === signed && stored.trustedCas === trusted) return stored.trust;
-    const trust = this.#set(member, trusted);
+    const trust = this.#set(member, trusted, signed);
     this.#sets.set(member, { place, signed, trustedCas: trusted, trust });
     return trust;
   }
 
-  #leaf(member: string, use: string, places = this.#place(member)): string {
+  #leaf(member: string, use: string, ca = this.#make(), places = this.#place(member)): string {
     this.issued += 1;
-    return `${use} certificate ${this.issued} of ${member} at ${places}, by: ${this.#make()}${this.shortLived ? "renewal due\n" : ""}`;
+    return `${use} certificate ${this.issued} of ${member} at ${places}, by: ${ca}${this.shortLived ? "renewal due\n" : ""}`;
   }
 
-  #set(member: string, trustedCas: string): MemberTrust {
-    const [server, peer] = [this.#leaf(member, "server"), this.#leaf(member, "peer")];
+  #set(member: string, trustedCas: string, signer: string): MemberTrust {
+    const [server, peer] = [this.#leaf(member, "server", signer), this.#leaf(member, "peer", signer)];
     const key = (use: string): string => `${keyCanary} ${use} ${member} ${this.issued}`;
     const file = (name: TrustFile["name"], text: string): TrustFile => ({
       name,
@@ -255,9 +271,11 @@ export class FakeAuthority implements Authority {
     member: string,
     requests: { server: string; peer: string },
     trustedCas?: readonly string[],
+    issuer?: MemberIssuer,
   ): Promise<{ generation: string; ca: string; server: string; peer: string }> {
     if (requests.server === "" || requests.peer === "") throw new Error("bug in quorate: an empty certificate request");
-    const [server, peer] = [this.#leaf(member, "server"), this.#leaf(member, "peer")];
+    const server = this.#leaf(member, "server", this.#signerFor(issuer));
+    const peer = this.#leaf(member, "peer", this.#signerFor(issuer));
     const ca = trustedCas === undefined ? this.#trusted.join("") : await this.bundle(trustedCas);
     return { generation: digestOf(server + peer), ca, server, peer };
   }

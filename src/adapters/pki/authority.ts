@@ -22,7 +22,11 @@ export interface Authority {
    * @param shown the member's present certificates, in PEM; they contain the public keys
    * @throws QuorateError E_CERT_CHAIN for a key that this cluster has not certified before
    */
-  renew(member: string, shown: { server: string; peer: string }): Promise<{ server: string; peer: string }>;
+  renew(
+    member: string,
+    shown: { server: string; peer: string },
+    issuer?: MemberIssuer,
+  ): Promise<{ server: string; peer: string }>;
   /** Sign with the desired CA from now on, starting with quorate's own client certificate. Idempotent. */
   adoptCa(): Promise<void>;
   /** Trust only the desired CA from now on. Idempotent. */
@@ -40,12 +44,13 @@ export interface Authority {
    * is none. Idempotent.
    * @param trustedCas fingerprints of the CAs that the member is to trust; by default, all that quorate trusts
    */
-  issue(member: string, trustedCas?: readonly string[]): Promise<MemberTrust>;
+  issue(member: string, trustedCas?: readonly string[], issuer?: MemberIssuer): Promise<MemberTrust>;
   /** Sign the certificate requests of a member whose keys stay on its host. Requests and certificates are PEM. */
   sign(
     member: string,
     requests: { server: string; peer: string },
     trustedCas?: readonly string[],
+    issuer?: MemberIssuer,
   ): Promise<{ generation: string; ca: string; server: string; peer: string; peerCa?: string }>;
   /** quorate's own client certificate, issued at first use; undefined for a plaintext cluster. */
   client(): Promise<ClientIdentity | undefined>;
@@ -72,6 +77,12 @@ export interface Authority {
   /** Absent when this authority must not write to the records. */
   readonly memory?: TrustMemory;
 }
+
+/**
+ * The CA that signs a member's certificates during a rotation; by default, the one that signs those of clients. Only a
+ * plan knows whether every client trusts the desired one.
+ */
+export type MemberIssuer = "desired" | "former";
 
 /** The certificates of the clients that the cluster file lists. */
 export interface ClientIssuer {
@@ -159,7 +170,7 @@ export interface UpcomingCertificates {
   readonly isClientIssued: boolean;
   /** The CAs of `tls.peer-ca`, by fingerprint. */
   readonly peerCas: readonly string[] | undefined;
-  /** Whether the key of the desired CA is here, and that of the CA which signs until a rotation reaches it. */
+  /** Whether the key of the desired CA is here, and that of the CA which a rotation leaves. */
   readonly canSign: Readonly<Record<"desired" | "former", boolean>>;
   /** The records have a CRL that is fit to be installed. */
   readonly hasCrl: boolean;
@@ -179,6 +190,8 @@ export interface TrustAnchors {
   readonly waiting: readonly string[];
   /** Those of them that are people, as in `state export --for NAME`; absent when there are none. */
   readonly waitingPeople?: readonly string[];
+  /** The desired CA signs already, and the key of the one that is left is not on this machine. */
+  readonly lacksFormerKey?: true;
   /** When each trusted CA that has expired ended, ISO 8601; absent when none has. */
   readonly expired?: Readonly<Record<string, string>>;
 }

@@ -46,6 +46,8 @@ export interface Succession {
   readonly desired: Ca;
   /** The CA that signs now. */
   signing(): Ca;
+  /** The CA that the rotation leaves, as long as members accept it; otherwise the one that signs. */
+  former(): Ca;
   /** All trusted CA certificates, in PEM; undefined before there is a CA. */
   trusted(): string | undefined;
   /** Like trusted(), for supplied certificates, which need a CA. @throws QuorateError E_TLS_FILE */
@@ -116,16 +118,32 @@ export function succession({ desired, ...context }: Omit<TrustContext, "cas"> & 
 
   function signing(): Ca {
     const now = record();
-    const isSigning = (ca: Ca): boolean => rootsOf(ca.trusted()).some((root) => now?.signing.includes(root));
-    if (now === undefined || isSigning(desired)) return trusting(desired);
+    return now === undefined ? trusting(desired) : caAmong(now.signing, now);
+  }
+
+  function former(): Ca {
+    const now = record();
+    if (now === undefined) return signing();
+    const target = rootsOf(desired.trusted());
+    const expired = expiredIn(now.trusted);
+    const left = rootsOf(now.trusted).filter((root) => !target.includes(root) && !(root in expired));
+    return left.length > 0 && hasAdopted(now) ? caAmong(left, now) : signing();
+  }
+
+  const hasAdopted = (now: CaRecord): boolean => rootsOf(desired.trusted()).some((root) => now.signing.includes(root));
+
+  /** @param roots fingerprints */
+  function caAmong(roots: readonly string[], now: CaRecord): Ca {
+    const isSigning = (ca: Ca): boolean => rootsOf(ca.trusted()).some((root) => roots.includes(root));
+    if (isSigning(desired)) return trusting(desired);
     for (let index = ownCaCount(folder); index >= 1; index -= 1) {
-      const former = ownCa(spec, tls, folder, options, index);
-      if (isSigning(former)) return trusting(former);
+      const own = ownCa(spec, tls, folder, options, index);
+      if (isSigning(own)) return trusting(own);
     }
     const supplied = formerSupplied(now);
     if (supplied !== undefined && isSigning(supplied)) return trusting(supplied);
     const { file } = desired;
-    const trusted = bundle(now.signing);
+    const trusted = bundle(roots);
     return { file, trusted: () => trusted, canSign: () => false, signer: () => Promise.reject(formerKeyAbsent(file)) };
   }
 
@@ -190,6 +208,7 @@ export function succession({ desired, ...context }: Omit<TrustContext, "cas"> & 
   return {
     desired,
     signing,
+    former,
     trusted: () => record()?.trusted,
     demandTrusted: async () => record()?.trusted ?? certificatesOnly(await readTlsFile(desired.file), desired.file),
     bundle,
@@ -208,6 +227,7 @@ export function succession({ desired, ...context }: Omit<TrustContext, "cas"> & 
       return {
         ...anchors,
         ...(waitingPeople.length > 0 && { waitingPeople }),
+        ...(changing && hasAdopted(now) && !former().canSign() && { lacksFormerKey: true }),
         ...(Object.keys(expired).length > 0 && { expired }),
       };
     },

@@ -54,11 +54,11 @@ export function handshakeFacts(
     async upcoming(sets, now) {
       const members = spec.members.map(async ({ name }) => [name, await leavesOf(name, sets, now)] as const);
       const forPeers = peerCa?.canSign() !== false;
-      const canSign = { desired: cas.desired.canSign() && forPeers, former: cas.signing().canSign() && forPeers };
+      const canSign = { desired: cas.desired.canSign() && forPeers, former: cas.former().canSign() && forPeers };
       const { list } = readRevocations(folder);
       const isClientIssued = tls.suppliedClient === undefined && canSign.desired;
       // quorate issues its own certificate again whenever the stored one is not fit.
-      const stored = isClientIssued && canSign.former ? undefined : await sources.storedClient();
+      const stored = isClientIssued && cas.signing().canSign() ? undefined : await sources.storedClient();
       return {
         members: Object.fromEntries(await Promise.all(members)),
         client: stored === undefined ? toBeIssued(rootProfile) : leafIn(stored.cert, knownCas(sets), now),

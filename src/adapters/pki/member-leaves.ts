@@ -1,5 +1,6 @@
 /** Issues a member's two certificates, each with the CA that is responsible for it. */
 import type { KeyObject } from "node:crypto";
+import type { Ca } from "./ca.js";
 import type { TrustContext } from "./ca-succession.js";
 import { certify, issueSet } from "./leaf.js";
 import type { Profile } from "./profile.js";
@@ -8,12 +9,12 @@ import type { SetFiles } from "./sets.js";
 /** @returns a whole set, with new keys */
 export async function issueMember(
   [server, peer]: readonly [server: Profile, peer: Profile],
-  context: TrustContext,
+  context: TrustContext & { readonly ca: Ca },
 ): Promise<SetFiles> {
-  const { cas, peerCa } = context;
-  if (peerCa === undefined) return issueSet({ server, peer }, { ...context, ca: cas.signing() });
+  const { peerCa } = context;
+  if (peerCa === undefined) return issueSet({ server, peer }, context);
   // One after the other, since each CA may ask for its passphrase.
-  const forClients = await issueSet({ server }, { ...context, ca: cas.signing() });
+  const forClients = await issueSet({ server }, context);
   const { "ca.pem": trusted = "", ...forPeers } = await issueSet({ peer }, { ...context, ca: peerCa });
   return { ...forClients, ...forPeers, "peer-ca.pem": trusted };
 }
@@ -26,11 +27,11 @@ export async function issueMember(
 export async function certifyMember(
   profiles: readonly Profile[],
   keys: readonly KeyObject[],
-  context: TrustContext,
+  context: TrustContext & { readonly ca: Ca },
 ): Promise<SetFiles> {
-  const { cas, peerCa } = context;
+  const { peerCa } = context;
   const count = peerCa === undefined ? 2 : 1;
-  const { trusted, certificates } = await certify(profiles.slice(0, count), keys, { ...context, ca: cas.signing() });
+  const { trusted, certificates } = await certify(profiles.slice(0, count), keys, context);
   const [server = "", peer = ""] = certificates;
   const files = { "ca.pem": trusted, "server.pem": server, "peer.pem": peer };
   if (peerCa === undefined) return files;

@@ -3,13 +3,14 @@ import { join } from "node:path";
 import { QuorateError, invariant } from "../../base/errors/errors.js";
 import type { MemberSpec, SuppliedPair } from "../../cluster-file/spec.js";
 import { adoptedNames } from "./adopted-names.js";
-import type { Authority, CertificateCheck, InstalledSet, MemberTrust } from "./authority.js";
-import { nowOf } from "./ca.js";
+import type { Authority, CertificateCheck, InstalledSet, MemberIssuer, MemberTrust } from "./authority.js";
+import { nowOf, type Ca } from "./ca.js";
 import type { TrustContext } from "./ca-succession.js";
 import { checkLeaf, memberNeeds } from "./check-given.js";
 import { checkAlgorithm, checkContent, checkSuperseded } from "./installed-set.js";
 import { recordIssued } from "./issued-members.js";
 import { verdictOn, type Requirement, missingNames } from "./judge.js";
+import { readableCertificates } from "./leaf-certificate.js";
 import { certifyMember, issueMember } from "./member-leaves.js";
 import { certificatesIn, alternativeNames, joinPem } from "./pem.js";
 import { throwAny } from "./problems.js";
@@ -74,14 +75,15 @@ export function memberSets(context: TrustContext): MemberPart & NextSets {
     return { "ca.pem": trusted, "server.pem": cert, "server-key.pem": key, "peer.pem": cert, "peer-key.pem": key };
   }
 
-  async function issue(name: string, trustedCas: readonly string[] | undefined): Promise<MemberTrust> {
+  async function issue(name: string, trustedCas: readonly string[] | undefined, ca: Ca): Promise<MemberTrust> {
     const member = memberOf(name);
     const stored = await storedFiles(name);
     await cas.admit();
     const trusting = (files: SetFiles): MemberTrust =>
       memberTrust(trustedCas === undefined ? files : { ...files, "ca.pem": cas.bundle(trustedCas) });
-    if (stored !== undefined && fit(member, stored)) return trusting(stored);
-    const files = await issueMember(profilesOf(member), context);
+    const isOfCa = isSupplied(name) || !ca.canSign() || leadsTo(ca.trusted(), stored?.["server.pem"]);
+    if (stored !== undefined && isOfCa && fit(member, stored)) return trusting(stored);
+    const files = await issueMember(profilesOf(member), { ...context, ca });
     await recordIssued(context.folder, name, files);
     await publishSet(folderOf(name), files);
     return trusting(files);
@@ -131,21 +133,22 @@ export function memberSets(context: TrustContext): MemberPart & NextSets {
       const files = await storedFiles(name);
       return files === undefined ? undefined : memberTrust(files);
     },
-    issue: (name, trustedCas) => {
-      const running = underWay.get(name) ?? issue(name, trustedCas).finally(() => underWay.delete(name));
+    issue: (name, trustedCas, issuer) => {
+      const running =
+        underWay.get(name) ?? issue(name, trustedCas, caFor(context, issuer)).finally(() => underWay.delete(name));
       underWay.set(name, running);
       return running;
     },
     renew: renewal({ ...context, signedMember, storedFiles, folderOf, fit, profilesOf }),
     peerNames: (name) => profilesOf(memberOf(name))[1].names,
-    sign: async (name, requests, trustedCas) => {
+    sign: async (name, requests, trustedCas, issuer) => {
       const profiles = profilesOf(signedMember(name));
       const { readRequest } = await import("./requests.js");
       const keys = await Promise.all([
         readRequest(requests.server, `the server request of ${name}`),
         readRequest(requests.peer, `the peer request of ${name}`),
       ]);
-      const files = await certifyMember(profiles, keys, context);
+      const files = await certifyMember(profiles, keys, { ...context, ca: caFor(context, issuer) });
       await recordIssued(context.folder, name, files);
       const {
         "ca.pem": trusted = "",
@@ -203,16 +206,17 @@ function renewal(context: RenewalContext): Authority["renew"] {
   const trustedFor = (use: keyof Shown, usual: string | undefined): string | undefined =>
     use === "peer" && peerCa !== undefined ? peerCa.trusted() : usual;
 
-  return async (name, shown) => {
+  return async (name, shown, issuer) => {
+    const ca = caFor(context, issuer);
     const member = context.signedMember(name);
     const keys = [keyOf(name, "server", shown), keyOf(name, "peer", shown)];
     const stored = await context.storedFiles(name);
     const mirrored = stored !== undefined && keysIn(stored).every((key, index) => key.equals(keys[index]!));
     // A killed run signed these certificates but did not send them.
-    if (mirrored && stored["server.pem"] !== shown.server && context.fit(member, stored) && isOfSigner(stored))
+    if (mirrored && stored["server.pem"] !== shown.server && context.fit(member, stored) && isOf(ca, stored))
       return { server: stored["server.pem"] ?? "", peer: stored["peer.pem"] ?? "" };
     const profiles = withNamesOf([shown.server, shown.peer], context.profilesOf(member));
-    const files = await certifyMember(profiles, keys, context);
+    const files = await certifyMember(profiles, keys, { ...context, ca });
     await recordIssued(context.folder, name, files, [shown.server, shown.peer]);
     if (mirrored) await publishSet(context.folderOf(name), { ...stored, ...files });
     return { server: files["server.pem"] ?? "", peer: files["peer.pem"] ?? "" };
@@ -227,15 +231,18 @@ function renewal(context: RenewalContext): Authority["renew"] {
     return keyIn(shown[use]);
   }
 
-  function isOfSigner(files: SetFiles): boolean {
+  function isOf(ca: Ca, files: SetFiles): boolean {
     const uses = ["server", "peer"] as const;
-    return uses.every((use) => leadsTo(trustedFor(use, cas.signing().trusted()), files[`${use}.pem`] ?? ""));
+    return uses.every((use) => leadsTo(trustedFor(use, ca.trusted()), files[`${use}.pem`]));
   }
+}
 
-  function leadsTo(trusted: string | undefined, pem: string): boolean {
-    const [leaf, ...between] = certificatesIn(pem, "the certificate");
-    return leaf !== undefined && chainTo(certificatesIn(trusted ?? "", cas.desired.file), leaf, between) !== undefined;
-  }
+const caFor = ({ cas }: TrustContext, issuer: MemberIssuer | undefined): Ca =>
+  issuer === "former" ? cas.former() : cas.signing();
+
+function leadsTo(trusted: string | undefined, pem: string | undefined): boolean {
+  const [leaf, ...between] = readableCertificates(pem);
+  return leaf !== undefined && chainTo(readableCertificates(trusted), leaf, between) !== undefined;
 }
 
 /**

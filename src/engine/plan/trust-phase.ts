@@ -22,15 +22,32 @@ export function phaseOf(request: PlanRequest, now: Facts): PhaseName {
   if (includesAll(desired, casIn(now.trusted))) return "spread";
   if (!isSpread(request, now)) return "spread";
   if (!includesAll(desired, casIn(now.signing))) return "leaves";
-  const waiting = [...awaitedCertificates(request), ...awaitedClients(request, now)];
-  if (waiting.length > 0 && request.dropOldCa !== true) return "wait";
+  if (awaitsClients(request, now)) return "wait";
   return counted(now).every(({ issuer }) => issuer === "desired") ? "drop" : "leaves";
+}
+
+const awaitsClients = (request: PlanRequest, now: Facts): boolean =>
+  request.dropOldCa !== true && awaitedCertificates(request).length + awaitedClients(request, now).length > 0;
+
+/**
+ * Whether the members' certificates must stay with the former CA, although the desired one signs those of clients. That
+ * does not depend on the phase, since a member that joins or is repaired has loaded no CA yet.
+ */
+function keepsFormerCa(request: PlanRequest, now: Facts, cas: readonly string[]): boolean {
+  const { desired = [], expired = {} } = request.trustAnchors ?? {};
+  const former = cas.filter((ca) => !desired.includes(ca) && !(ca in expired));
+  if (former.length === 0 || !awaitsClients(request, now)) return false;
+  const members = counted(now);
+  const issuers = members.flatMap(({ issuer }) => issuer ?? []);
+  // After a run with `--drop-old-ca`, the members may have left that CA already.
+  if (issuers.length > 0 && !issuers.includes("former")) return false;
+  return members.every(({ trustedCas = "" }) => trustedCas === "" || includesAll(casIn(trustedCas), former));
 }
 
 /** The request with the next desired state, including the CAs to trust and the one that signs. */
 export function inPhase(whole: PlanRequest, now: Facts): PlanRequest {
   const request = onTheWayToTls(whole, now);
-  const { first = [], desired = [] } = request.trustAnchors ?? {};
+  const { first = [], desired = [], lacksFormerKey = false } = request.trustAnchors ?? {};
   if (desired.length === 0) return request;
   // The old CA is dropped only after the new certificates were verified on every listener.
   const isAtOnce = replacesExpiredCa(request, now);
@@ -38,7 +55,14 @@ export function inPhase(whole: PlanRequest, now: Facts): PlanRequest {
   const issuer = includesAll(desired, casIn(now.signing)) ? "desired" : "former";
   const renew = issuer === "desired" && (isAtOnce || phaseOf(request, now) === "leaves");
   const changing = !includesAll(desired, casIn(now.trusted)) || !isSpread(request, now);
-  const phase: TrustPhase = { cas, reported: joinCas(cas) !== joinCas(first), renew, issuer, changing };
+  const phase: TrustPhase = {
+    cas,
+    reported: joinCas(cas) !== joinCas(first),
+    renew,
+    issuer,
+    changing,
+    ...(issuer === "desired" && keepsFormerCa(request, now, cas) && { formerKey: lacksFormerKey ? "absent" : "here" }),
+  };
   const { spec } = request;
   return { ...request, spec: { ...spec, tls: spec.tls && { ...spec.tls, phase } } };
 }

@@ -46,7 +46,7 @@ export const installTrust: StepKind<InstallTrust, MemberTrust | undefined> = {
     });
   },
   prefetch: async (step, { world }) =>
-    step.keysOn === "operator" ? world.authority.issue(step.member, step.cas) : undefined,
+    step.keysOn === "operator" ? world.authority.issue(step.member, step.cas, step.issuer) : undefined,
   run: (step, context, issued) =>
     issued === undefined ? makeKeysThere(step, context) : sendSet(step, context, issued),
 };
@@ -89,7 +89,7 @@ async function makeKeysThere(step: InstallTrust, { world }: StepContext): Promis
     makeKey("server"),
     makeKey("peer"),
   ]);
-  const signed = await world.authority.sign(step.member, requests, step.cas);
+  const signed = await world.authority.sign(step.member, requests, step.cas, step.issuer);
   const put = (name: string, text: string): HostAction =>
     putText({ path: join(staging, name), mode: "0644", ...own, text });
   const folder = join(step.path, signed.generation);

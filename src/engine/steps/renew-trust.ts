@@ -31,7 +31,7 @@ export const renewTrust: StepKind<RenewTrust> = {
   effect: (step, now) =>
     withMember(now, step.member, { trust: "ok", ...(step.issuer !== undefined && { issuer: step.issuer }) }),
   async run(step, context) {
-    const renewed = await context.world.authority.renew(step.member, await shownBy(step.member, context));
+    const renewed = await context.world.authority.renew(step.member, await shownBy(step.member, context), step.issuer);
     const put = (name: string, text: string): HostAction =>
       putText({ ...step, path: join(liveSet(step.path), name), mode: "0644", text });
     await context.world.host(step.member).act([put("server.pem", renewed.server), put("peer.pem", renewed.peer)]);

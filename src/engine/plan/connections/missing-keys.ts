@@ -2,6 +2,7 @@
 import { byHand, quorate } from "../../../base/errors/advice.js";
 import { adviceFor } from "../../../platforms/of-cluster.js";
 import { replacesCertificates, type Step } from "../../steps/kinds.js";
+import { finishCaChange } from "../hazards/former-ca-key.js";
 import { upWithKey } from "../hazards/own-certificate.js";
 import { refuse, type Plan, type Problem } from "../plan.js";
 import type { TlsContext } from "./simulate.js";
@@ -26,6 +27,10 @@ function caKeyOf(step: Step, context: TlsContext): Problem | undefined {
   const { own } = context.observation;
   if (own?.person !== undefined && !own.hasCaKey)
     return refuse("E_CA_KEY_ABSENT", step.member, lack, adviceFor(context.spec, upWithKey));
+  if (signer === "former" && context.observation.trustAnchors?.lacksFormerKey === true) {
+    const message = `${needs} of the former CA, since awaited clients may trust only that one, and its key is not on this machine`;
+    return refuse("E_CA_KEY_ABSENT", step.member, message, adviceFor(context.spec, finishCaChange));
+  }
   if (signer === "former") {
     const message = `${needs} before the members trust the new CA, and the key of the former CA is not on this machine`;
     const remedy = byHand`put \`tls.ca\` back, and run ${quorate("up")} for the other changes; then change the CA`;

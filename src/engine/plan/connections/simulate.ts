@@ -86,10 +86,13 @@ function stateAfter(step: Step, state: TlsState, facts: Facts, context: TlsConte
 function leavesAfter(
   step: CertificateStep,
   present: InstalledLeaves,
-  { signing }: Facts,
-  { outlook }: TlsContext,
+  { signing, trusted }: Facts,
+  { outlook, observation }: TlsContext,
 ): InstalledLeaves {
   const { peerCas } = outlook;
+  const isDesired = (ca: string): boolean => observation.trustAnchors?.desired.includes(ca) === true;
+  const isBehindClients = step.issuer === "former" && casIn(signing).some(isDesired);
+  const signers = isBehindClients ? casIn(trusted).filter((ca) => !isDesired(ca)) : knownCas(signing);
   const upcoming = outlook.members[step.member];
   const leaf = (use: "server" | "peer", issuers: readonly string[] | undefined): LeafCertificate | undefined => {
     if (upcoming === undefined) return undefined;
@@ -97,5 +100,5 @@ function leavesAfter(
     const installed = upcoming.installed[use];
     return installed && !upcoming.isSigned ? { ...installed, issuers } : installed;
   };
-  return { server: leaf("server", knownCas(signing)), peer: leaf("peer", peerCas ?? knownCas(signing)), peerCas };
+  return { server: leaf("server", signers), peer: leaf("peer", peerCas ?? signers), peerCas };
 }

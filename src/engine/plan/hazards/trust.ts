@@ -9,6 +9,7 @@ import type { CertificateCheck } from "../../../adapters/pki/authority.js";
 import { factsAbout, type Facts } from "../../observe/facts.js";
 import { newExport } from "../../observe/own-certificate.js";
 import { hasMissedChange } from "./earlier-ca.js";
+import { formerKeyHazards } from "./former-ca-key.js";
 import { isBehind } from "../rules/roll.js";
 import type { HazardCheck, HazardContext } from "../hazards.js";
 import { upWithKey } from "./own-certificate.js";
@@ -89,8 +90,10 @@ export function isPeerCaChanged(
     : observation.trust[member.name]?.hasWrongPeerCa === true;
 }
 
+export const trustHazards: HazardCheck = (context) => [...memberHazards(context), ...formerKeyHazards(context)];
+
 /** A running member that trusts another CA, and certificates that expire and that quorate cannot renew. */
-export const trustHazards: HazardCheck = (context) =>
+const memberHazards: HazardCheck = (context) =>
   context.spec.members.flatMap((member): Problem[] => {
     const { spec, observation, facts, recordedClusterId } = context;
     const now = facts.members[member.name];

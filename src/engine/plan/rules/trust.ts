@@ -1,8 +1,9 @@
 /** The steps for one member's certificates: install them, renew them in place, or change the trusted CAs. */
+import type { MemberIssuer } from "../../../adapters/pki/authority.js";
 import type { MemberFacts } from "../../observe/facts.js";
 import { joinCas, casIn } from "../../observe/trusted-cas.js";
 import { trustRoot } from "../../observe/question.js";
-import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
+import type { MemberSpec, Spec, TrustPhase } from "../../../cluster-file/spec.js";
 import type { Step } from "../../steps/kinds.js";
 
 const reasons: Partial<Record<MemberFacts["trust"], string>> = {
@@ -19,16 +20,31 @@ const isSuperseded = ({ tls }: Spec, { superseded }: MemberFacts): boolean =>
 export const getsNewKeys = ({ tls }: Spec, { otherKeys, trust }: MemberFacts): boolean =>
   otherKeys === true && (trust === "renewal-due" || trust === "renewal-forced") && tls?.phase?.changing !== true;
 
+/**
+ * The CA that is to sign a member's next certificates. Without the former CA's key, a member that clients cannot use
+ * anyway gets them of the desired one, so that it can be repaired.
+ */
+export function issuerFor({ issuer, formerKey }: TrustPhase, facts: MemberFacts): MemberIssuer {
+  if (formerKey === undefined) return issuer;
+  const isUsable = facts.issuer === "former" && facts.serving === "yes" && facts.trust !== "wrong";
+  return formerKey === "here" || isUsable ? "former" : "desired";
+}
+
+/** Whether a renewal that is only due waits, since it would cut awaited clients off. */
+export const isRenewalHeld = ({ tls }: Spec, { trust, issuer }: MemberFacts): boolean =>
+  tls?.phase?.formerKey === "absent" && trust === "renewal-due" && issuer === "former";
+
 export function trustSteps(spec: Spec, member: MemberSpec, facts: MemberFacts): Step[] {
   const { tls } = spec;
   if (tls === undefined) return [];
   const where = placeOfSets(spec, member, facts);
   const { phase } = tls;
   const isSupplied = tls.supplied?.[member.name] !== undefined;
+  const issuer = phase && issuerFor(phase, facts);
   const install = (why: string): Step[] => [
     {
       ...{ kind: "install-trust", ...where, keysOn: tls.keysOn, algorithm: tls.algorithm, why },
-      ...(phase !== undefined && { cas: phase.cas, issuer: isSupplied ? "desired" : phase.issuer }),
+      ...(phase !== undefined && { cas: phase.cas, issuer: isSupplied ? "desired" : issuer }),
     },
   ];
   if (facts.trust === "none") return install("none installed yet");
@@ -37,10 +53,10 @@ export function trustSteps(spec: Spec, member: MemberSpec, facts: MemberFacts): 
   if (others && isSupplied) return install("the present ones are of another CA");
   if (isSuperseded(spec, facts)) return install("the supplied ones have changed");
   if (getsNewKeys(spec, facts)) return install(`with new ${tls.algorithm} keys`);
-  const why = others ? "of the new CA" : isSupplied ? undefined : reasons[facts.trust];
+  const why = others ? "of the new CA" : isSupplied || isRenewalHeld(spec, facts) ? undefined : reasons[facts.trust];
   return [
     ...caSteps(spec, member, facts),
-    ...(why === undefined ? [] : [{ kind: "renew-trust" as const, ...where, issuer: phase?.issuer, why }]),
+    ...(why === undefined ? [] : [{ kind: "renew-trust" as const, ...where, issuer, why }]),
   ];
 }
 
