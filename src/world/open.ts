@@ -10,6 +10,7 @@ import { checkFence, openFenceTunnels } from "../adapters/host/ssh/fence-tunnels
 import { openTunnels } from "../adapters/host/ssh/tunnel.js";
 import { dialPort } from "../adapters/host/dial-port.js";
 import type { Host } from "../adapters/host/host.js";
+import type { AuthorityOptions } from "../adapters/pki/ca.js";
 import type { Authority } from "../adapters/pki/authority.js";
 import { x509 } from "../adapters/pki/library.js";
 import { thisArch } from "../adapters/release/arch.js";
@@ -31,6 +32,7 @@ import { backupsForRepair, openBackups, openBackupsOfEndpoints } from "./open-ba
 import { sealerOf } from "./open-sealer.js";
 import { clock } from "./real-clock.js";
 import { openEndpoints, transportTimeouts } from "./open-endpoints.js";
+import { openHostClocks } from "./open-host-clocks.js";
 import { openPeerRoutes } from "./open-peer-routes.js";
 import { releaseForTrials, scratchEtcdFrom } from "./open-scratch-etcd.js";
 import type { ConnectedWorld, ConnectionWorld, World } from "./world.js";
@@ -154,12 +156,16 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
     demandProc("a member on this machine");
   const ledger = ledgerOf(spec, options);
   const [knownMembers, places] = await Promise.all([ledger.knownMembers(), ledger.places()]);
+  const hostClocks = openHostClocks(spec, async () =>
+    (await ledger.formed()) === undefined ? [] : spec.members.map((member) => [member, world.host(member.name)]),
+  );
+  const signing = { ...options, hostClocks };
   // Loaded here, so that `openClusterApi` does not wait for these modules.
   const [{ openPlace }, { openRelease }, { openPasswords }, api] = await Promise.all([
     import("./open-place.js"),
     import("../adapters/release/open-release.js"),
     import("../adapters/pki/user-passwords.js"),
-    clusterApi(spec, knownMembers, options, options.observing === true ? "storedClient" : "client"),
+    clusterApi(spec, knownMembers, signing, options.observing === true ? "storedClient" : "client"),
   ]);
   // Without a client certificate, certificates will be issued soon: load the library while the hosts are observed.
   if (spec.tls !== undefined && (await api.authority.storedClient()) === undefined)
@@ -173,7 +179,7 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
   const ofMembers = wasFound(spec)
     ? (await import("./member-programs.js")).openMemberPrograms(spec, options.sudoPassword)
     : undefined;
-  const clients = spec.clients && (await import("./open-clients.js")).openListedClients(spec, api.authority, options);
+  const clients = spec.clients && (await import("./open-clients.js")).openListedClients(spec, api.authority, signing);
   const hosts = new Map<string, Host>();
   async function programsFor(version: string): Promise<string> {
     const { etcdForProof } = await import("../adapters/release/for-proof.js");
@@ -215,12 +221,16 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
     release: openRelease(spec.release, process.env, options.notice),
     ledger,
     ...(shared && { shared }),
+    hostClocks,
     passwords: openPasswords(spec, { ask: options.userPassword, anew: options.newPasswords }),
     async close() {
       await Promise.allSettled([...hosts.values(), vaults, ofMembers, clients].map(async (opened) => opened?.close()));
       await api.close();
     },
   };
+  // Its renewal at the first connection would ask for the clocks, and use up the time of that request.
+  const own = options.observing === true ? undefined : api.authority.ownCertificate?.();
+  if (own?.canRenew === true && own.isDue) await hostClocks.read();
   return world;
 }
 
@@ -258,7 +268,7 @@ const ledgerOf = (spec: Spec, options?: OpenOptions): World["ledger"] => ({
 async function clusterApi(
   spec: Spec,
   knownMembers: readonly MemberSpec[],
-  options: OpenOptions,
+  options: OpenOptions & Pick<AuthorityOptions, "hostClocks">,
   identity: "client" | "storedClient",
 ): Promise<Omit<ClusterApi, "ledger">> {
   if (wasFound(spec)) {

@@ -6,6 +6,7 @@ import type { ScratchEtcd, Store } from "../data/backup/store.js";
 import type { Cluster, Member, Through, V2Key } from "../adapters/etcd/cluster.js";
 import type { Container, Host, Route } from "../adapters/host/host.js";
 import type { Authority, ClientIdentity, ClientIssuer } from "../adapters/pki/authority.js";
+import type { HostClocks } from "../adapters/pki/host-clocks.js";
 import type { OwnProgram, Release } from "../adapters/release/release.js";
 import type { Passwords } from "../adapters/pki/passwords.js";
 import type { Ledger, Sealer } from "../adapters/records/ledger.js";
@@ -72,6 +73,8 @@ export interface World {
   ledger: Ledger;
   /** Only with a cluster file whose members do not live inside this machine's records. */
   shared?: SharedRecords;
+  /** The clocks by which the authority judges what is due, and whether it may sign. */
+  hostClocks?: HostClocks;
   passwords: Passwords;
   /** The vaults and their keys. Opened on first use. */
   backups(): Promise<Store>;

@@ -2,6 +2,14 @@ import type { KeyObject } from "node:crypto";
 import type { Clock } from "../../base/time/clock.js";
 import { mismatch } from "./certificate-problems.js";
 import type { Issuer } from "./certificate.js";
+import {
+  clockFault,
+  commonSkew,
+  demandNoClockFault,
+  hostClocksOf,
+  type HostClocks,
+  type Skews,
+} from "./host-clocks.js";
 import { signingKey } from "./keys.js";
 import { certificatesIn, validityOf } from "./pem.js";
 import type { AskPassphrase } from "./secret.js";
@@ -56,6 +64,8 @@ export interface AuthorityOptions {
   /** Asks for the passphrase of the CA's key, only when the key is created or used. */
   readonly passphrase?: AskPassphrase;
   readonly clock?: Pick<Clock, "now">;
+  /** Default: those of `withHostClocks`, or else none. */
+  readonly hostClocks?: HostClocks;
   /** Renew these members' certificates that were issued before this time (ms since the epoch), even if not due. */
   readonly renew?: { readonly members: readonly string[]; readonly before: number };
   /** Returns the path of a local socket for a port that this machine cannot reach directly, or undefined. */
@@ -66,5 +76,15 @@ export interface AuthorityOptions {
   readonly warn?: (line: string) => void;
 }
 
+/** Milliseconds since the epoch, by the clocks of the hosts where these are known to differ from this machine's. */
 export const nowOf = (options: AuthorityOptions): number =>
-  options.clock === undefined ? Date.now() : options.clock.now();
+  (options.clock?.now() ?? Date.now()) + commonSkew(hostClocksOf(options)?.known() ?? {});
+
+/** Asks the hosts for their clocks, unless these are known. `nowOf` follows them afterwards. */
+export const readSkews = async (options: AuthorityOptions): Promise<Skews> =>
+  (await hostClocksOf(options)?.read()) ?? {};
+
+/** Called before a certificate is signed. @throws QuorateError E_CLOCK_SKEW */
+export async function demandRightClock(options: AuthorityOptions): Promise<void> {
+  demandNoClockFault(clockFault(await readSkews(options)));
+}

@@ -2,10 +2,11 @@
 import { join } from "node:path";
 import { inspect } from "node:util";
 import type { Authority, ClientIdentity } from "./authority.js";
-import { nowOf } from "./ca.js";
+import { nowOf, readSkews } from "./ca.js";
 import type { TrustContext } from "./ca-succession.js";
 import type { SuppliedPair } from "../../cluster-file/spec.js";
 import { checkLeaf, clientNeeds } from "./check-given.js";
+import { clockFault } from "./host-clocks.js";
 import { verdictOn, type Requirement } from "./judge.js";
 import { issuePerson } from "./issue-person.js";
 import { issueSet } from "./leaf.js";
@@ -73,6 +74,9 @@ export function clientIdentity(context: TrustContext): ClientPart {
     if (stored !== undefined && cas.desired.trusted() === undefined) await cas.desired.signer();
     if (stored !== undefined && (fit(stored) || isCaExpired())) return identity(await withTrusted(stored));
     if (stored !== undefined && mustStay()) return identity(await withTrusted(stored));
+    // A wrong clock must not replace the certificate with which this machine can still connect.
+    if (stored !== undefined && clockFault(await readSkews(options)) !== undefined)
+      return identity(await withTrusted(stored));
     const person = ownPerson(spec);
     const files = await (person === undefined
       ? issueSet({ root: rootProfile, probe: probeProfile(spec) }, { ...context, ca: cas.signing() })

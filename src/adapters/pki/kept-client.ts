@@ -3,7 +3,7 @@ import { join } from "node:path";
 import type { Spec } from "../../cluster-file/spec.js";
 import { invariant } from "../../base/errors/errors.js";
 import type { Authority } from "./authority.js";
-import { nowOf, type AuthorityOptions } from "./ca.js";
+import { nowOf, readSkews, type AuthorityOptions } from "./ca.js";
 import { chainTo } from "./chain.js";
 import { pkiFolder } from "./files.js";
 import { issueClient } from "./issue-client.js";
@@ -30,6 +30,7 @@ export async function keptClient(
   const subject = commonName === "" ? { withoutCommonName: true } : { commonName };
   // No organization: the one in the cluster file may grant rights in Kubernetes.
   const isKept = pem !== undefined && pem === (await currentClient(spec, name)) && userOf(pem) === commonName;
+  if (isKept && !(await isFit(pem, spec, authority, nowOf(options)))) await readSkews(options);
   if (!isKept || !(await isFit(pem, spec, authority, nowOf(options))))
     await issueClient(spec, name, { ...subject, organizations: [] }, options);
   const [files, trusted] = [await stored(), await authority.trusted()];

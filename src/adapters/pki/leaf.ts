@@ -4,7 +4,7 @@ import { count } from "../../base/errors/count.js";
 import { byHand, quorate } from "../../base/errors/advice.js";
 import type { Spec, TlsSpec } from "../../cluster-file/spec.js";
 import { QuorateError } from "../../base/errors/errors.js";
-import { nowOf, type AuthorityOptions, type Ca, type Signer } from "./ca.js";
+import { demandRightClock, nowOf, type AuthorityOptions, type Ca, type Signer } from "./ca.js";
 import { keyPem, makeKey } from "./keys.js";
 import { x509 } from "./library.js";
 import type { Profile } from "./profile.js";
@@ -26,6 +26,7 @@ export async function certify(
   { spec, tls, ca, options }: Signing,
   days: number = tls.leafDays,
 ): Promise<{ trusted: string; certificates: readonly string[] }> {
+  await demandRightClock(options);
   const issuer = await ca.signer();
   demandUnexpired(ca, issuer, options);
   const validity = leafValidity(spec, issuer, days, options);

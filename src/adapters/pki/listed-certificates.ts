@@ -4,7 +4,7 @@ import { certificateNameOf } from "../../cluster-file/clients/every-kind.js";
 import { listedKinds, type ListedClient, type ListedKind } from "../../cluster-file/clients/listed-client.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import type { Authority, ClientIssuer, ClientLeaf } from "./authority.js";
-import { nowOf, type AuthorityOptions } from "./ca.js";
+import { nowOf, readSkews, type AuthorityOptions } from "./ca.js";
 import { pkiFolder } from "./files.js";
 import { issueClient } from "./issue-client.js";
 import { keptClient } from "./kept-client.js";
@@ -54,6 +54,11 @@ export function openClientIssuer(spec: Spec, authority: Authority, options: Auth
     return isDue || (await isSuperseded(leaf)) ? "due" : "fit";
   }
 
+  async function described(pem: string): Promise<ClientLeaf | undefined> {
+    const leaf = leafIn(pem, readableCertificates(await authority.trusted()), nowOf(options));
+    return leaf && { ...leaf, state: await stateOf(leaf) };
+  }
+
   async function issue({ kind, user }: ListedClient, isFirst: boolean): ReturnType<ClientIssuer["pairFor"]> {
     const name = certificateNameOf(kind);
     if (isForced && isFirst) await issueClient(spec, name, { commonName: user, organizations: [] }, options);
@@ -73,8 +78,11 @@ export function openClientIssuer(spec: Spec, authority: Authority, options: Auth
 
   return {
     async describe(pem) {
-      const leaf = leafIn(pem, readableCertificates(await authority.trusted()), nowOf(options));
-      return leaf && { ...leaf, state: await stateOf(leaf) };
+      const leaf = await described(pem);
+      if (leaf === undefined || (leaf.state === "fit" && leaf.issuers?.length !== 0)) return leaf;
+      // The members' hosts may be observed only now, so their clocks may not be known yet.
+      await readSkews(options);
+      return described(pem);
     },
     pairFor,
     async renewKept() {

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { createPublicKey, type KeyObject } from "node:crypto";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { Spec, TlsSpec } from "../../cluster-file/spec.js";
-import { nowOf, signerOf, untilFailure, type AuthorityOptions, type Ca, type Signer } from "./ca.js";
+import { demandRightClock, nowOf, signerOf, untilFailure, type AuthorityOptions, type Ca, type Signer } from "./ca.js";
 import { encryptKey } from "./encrypted-key.js";
 import { sweep } from "../../base/files/durable-file.js";
 import { makeFolder, readIfThere, writeOnce } from "./files.js";
@@ -49,6 +49,7 @@ export function ownCa(
     const storedCa = readCertificateFile(file);
     const storedKey = await readIfThere(keyFile);
     if (storedKey === undefined && storedCa !== undefined) throw keyAbsent(file, keyFile);
+    if (storedCa === undefined) await demandRightClock(options);
     const key = storedKey === undefined ? await makeCaKey() : await openKey(storedKey);
     const trusted = storedCa ?? (await writeOnce(file, await certify(key)));
     await sweep(folder);

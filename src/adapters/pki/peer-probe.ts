@@ -1,8 +1,9 @@
 /** The certificate with which quorate checks peer listeners that have a CA of their own. */
 import { join } from "node:path";
 import type { ClientIdentity } from "./authority.js";
-import { nowOf, type Ca } from "./ca.js";
+import { nowOf, readSkews, type Ca } from "./ca.js";
 import type { TrustContext } from "./ca-succession.js";
+import { clockFault } from "./host-clocks.js";
 import { dateFaults, verdictOn } from "./judge.js";
 import { issueSet } from "./leaf.js";
 import { certificatesIn } from "./pem.js";
@@ -37,6 +38,7 @@ export async function peerProbe(context: TrustContext, ca: Ca): Promise<Probe> {
     const measure = { trusted, now, renewAt: tls.renewAt, revoked: revokedSerials(context.folder) };
     if (verdictOn(pairs, stored["ca.pem"] ?? "", measure).state === "ok") return probeIn(stored);
   }
+  if (clockFault(await readSkews(options)) !== undefined) return probeIn(stored);
   const files = await issueSet({ probe: profile }, { ...context, ca });
   await publishSet(folderOf(context), files);
   return probeIn(files);

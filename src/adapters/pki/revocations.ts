@@ -10,9 +10,10 @@ import { replaceFile } from "../../base/files/durable-file.js";
 import { ifThere } from "../../base/files/if-there.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import type { Authority, CrlCheck } from "./authority.js";
-import { nowOf, type Ca } from "./ca.js";
+import { nowOf, readSkews, type Ca } from "./ca.js";
 import type { TrustContext } from "./ca-succession.js";
 import { makeFolder } from "./files.js";
+import { commonClockFault, demandNoClockFault } from "./host-clocks.js";
 import { certificatesIn, fingerprintOf, rootsIn } from "./pem.js";
 import {
   readRevocations,
@@ -23,7 +24,7 @@ import {
   type RevokedCertificate,
   type Reason,
 } from "./revocation-record.js";
-import { shareLeft } from "./validity.js";
+import { backDatedMilliseconds, shareLeft } from "./validity.js";
 import { webcrypto } from "node:crypto";
 import { authorityKey } from "./certificate.js";
 import { integer } from "./encrypted-key.js";
@@ -56,6 +57,7 @@ export function revocations({ spec, tls, cas, folder, options }: TrustContext): 
   }
 
   async function make(): ReturnType<Authority["revocations"]> {
+    const skews = await readSkews(options);
     const now = nowOf(options);
     const record = readRevocations(folder);
     const { list } = record;
@@ -67,10 +69,12 @@ export function revocations({ spec, tls, cas, folder, options }: TrustContext): 
       const signsAnew = ca.canSign() && trustedNow.some((root) => signedBy(ca, root));
       if (isCurrent(list) || !signsAnew) return { sha256: list.sha256, bytes: there };
     }
-    const entries = due(now);
+    demandNoClockFault(commonClockFault(skews));
+    const behindMs = Math.min(day, -Math.min(0, ...Object.values(skews)));
+    const entries = due(now - behindMs);
     const signer = await ca.signer();
     const number = (list?.number ?? 0) + 1;
-    const bytes = await revocationList(ca, entries, { now, days: listDays, number });
+    const bytes = await revocationList(ca, entries, { now, days: listDays, number, behindMs });
     const sha256 = sha256Of(bytes);
     const [issuer] = certificatesIn(signer.certificate, ca.file);
     await makeFolder(folder);
@@ -112,18 +116,19 @@ const day = 24 * 60 * 60 * 1000;
  * Create a CRL, signed by the CA.
  * @param number must be higher than that of every earlier CRL
  * @param days until the next CRL is due; etcd does not enforce it
+ * @param behindMs how far the slowest clock of a host is behind; the CRL is back-dated by that much more
  */
 export async function revocationList(
   ca: Ca,
   revoked: readonly Revoked[],
-  { now, days, number }: { now: number; days: number; number: number },
+  { now, days, number, behindMs = 0 }: { now: number; days: number; number: number; behindMs?: number },
 ): Promise<Uint8Array> {
   const [library, signer] = await Promise.all([x509(), ca.signer()]);
   const issuer = new library.X509Certificate(signer.certificate);
   const list = await library.X509CrlGenerator.create(
     {
       issuer: issuer.subjectName,
-      thisUpdate: new Date(now),
+      thisUpdate: new Date(now - backDatedMilliseconds - behindMs),
       nextUpdate: new Date(now + days * day),
       signingAlgorithm: signer.key.algorithm,
       signingKey: signer.key.key,

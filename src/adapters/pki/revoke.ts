@@ -5,10 +5,11 @@ import { QuorateError, invariant } from "../../base/errors/errors.js";
 import type { Remedy } from "../../base/errors/remedy.js";
 import { sha256Of } from "../../base/files/digest.js";
 import type { Spec, TlsSpec } from "../../cluster-file/spec.js";
-import { nowOf, type AuthorityOptions } from "./ca.js";
+import { demandRightClock, nowOf, readSkews, type AuthorityOptions } from "./ca.js";
 import { issuedClients } from "./issued-clients.js";
 import { issuedMembers } from "./issued-members.js";
 import { pkiFolder } from "./files.js";
+import { commonClockFault, demandNoClockFault } from "./host-clocks.js";
 import { successionOf } from "./open-authority.js";
 import { certificatesIn, validityOf } from "./pem.js";
 import {
@@ -47,7 +48,7 @@ const serialForm = /^[0-9A-F]{8,40}$/;
  * Record certificates as revoked, and with each one every other that has its key.
  * @param what a name from `certs issue` or from `known`, or a serial in hex, with or without colons
  * @param known certificates other than those of clients that are in use, such as members'
- * @throws QuorateError E_REVOKE_UNKNOWN, E_REVOKE_NEEDED, E_REVOCATION_OFF, and the CA's errors when it cannot sign
+ * @throws QuorateError E_REVOKE_UNKNOWN, E_REVOKE_NEEDED, E_REVOCATION_OFF, E_CLOCK_SKEW, and what signing throws
  */
 export async function revoke(
   spec: Spec,
@@ -59,6 +60,7 @@ export async function revoke(
   const { tls } = spec;
   invariant(tls !== undefined, `${spec.name} has TLS`);
   demandList(spec);
+  demandNoClockFault(commonClockFault(await readSkews(options)));
   await successionOf(spec, tls, options).signing().signer();
   const now = nowOf(options);
   const folder = pkiFolder(spec);
@@ -74,6 +76,8 @@ export async function revoke(
   const found = matching(all, what);
   const current = new Set([...clients, ...known]);
   for (const one of found) if (current.has(one)) demandSpare(tls, what, one.name);
+  // This machine could not replace its own certificate, and so would shut itself out.
+  if (found.some(({ name }) => name === "root")) await demandRightClock(options);
   const serial = what.replaceAll(":", "").toUpperCase();
   const entries: RevokedCertificate[] = found.map((one) => ({
     ...{ serial: one.serial, name: one.name, reason, at: new Date(now).toISOString(), ends: one.ends },

@@ -3,6 +3,7 @@ import { basename } from "node:path";
 import { EtcdError, ifEtcdFails, isProxyListing, type Member } from "../../adapters/etcd/cluster.js";
 import type { HostQuestion, Reachable } from "../../adapters/host/host.js";
 import type { CrlCheck, CertificateCheck, InstalledSet } from "../../adapters/pki/authority.js";
+import { commonSkew } from "../../adapters/pki/host-clocks.js";
 import {
   needsRecordedClient,
   specBehind,
@@ -16,6 +17,7 @@ import { observeAuth } from "./auth.js";
 import { endpointAfter } from "./failed-request.js";
 import { withLineage } from "./founded-anew.js";
 import { refuseNewerHostRecords } from "./host-records.js";
+import { skewsIn } from "./host-skews.js";
 import { readListing } from "./member-list.js";
 import { reachableHost, type EndpointObservation, type Observation } from "./observation.js";
 import { withSource } from "./observe-source.js";
@@ -212,14 +214,17 @@ export function peersIn({ members }: Spec, etcd: Observation["etcd"]): NonNullab
   );
 }
 
-/** Checks the certificates and CRLs on the hosts, and reads the CAs in the operator's records. */
+/** Checks the certificates and CRLs on the hosts by the clocks there, and reads the CAs in the operator's records. */
 export async function observeTrust(
   spec: Spec,
   world: World,
   hosts: Observation["hosts"],
-  now: number,
+  at: number,
 ): Promise<Pick<Observation, "trust" | "certificates" | "lists" | "caCopies" | "revokes" | "trustAnchors" | "own">> {
   if (spec.tls === undefined) return { trust: {} };
+  const skews = skewsIn(spec, hosts);
+  world.hostClocks?.note(skews);
+  const now = at + commonSkew(skews);
   const caCopies = spec.members.flatMap(({ name, paths: { caCopy = "" } }) => {
     const pem = reachableHost({ hosts }, name)?.certificates?.[caCopy];
     return pem === undefined ? [] : [[name, world.authority.fingerprints?.(pem) ?? []] as const];

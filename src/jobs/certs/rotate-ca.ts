@@ -1,3 +1,4 @@
+import { withHostClocks } from "../../adapters/pki/host-clocks.js";
 import { demandFormerKey, demandOwnCa, isRotating, makeNextCa, makeSuccessor } from "../../adapters/pki/next-ca.js";
 import { recordEndorsements } from "../../adapters/records/shared/cache.js";
 import { parseSpec, readFileText } from "../../cluster-file/load.js";
@@ -85,7 +86,9 @@ async function afterPresentCa(context: Context, spec: Spec, { onEvent }: RotateC
 async function afterSuppliedCa(context: Context, spec: Spec, { onEvent }: RotateCaOptions): Promise<NextState> {
   const { passphrase, warn, env } = context.options;
   const { files, isNew } = await context.inWorld({ spec }, (_spec, world) =>
-    whileLocked(spec, world, command, () => makeSuccessor(spec, { passphrase, warn })),
+    whileLocked(spec, world, command, () =>
+      withHostClocks(world.hostClocks, () => makeSuccessor(spec, { passphrase, warn })),
+    ),
   );
   const present = readFileText(spec.file, { cwd: context.cwd, env });
   const { text, changes } = withoutSuppliedCa(present.text, spec, files);

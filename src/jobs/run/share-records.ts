@@ -1,5 +1,6 @@
 /** Changes of the records that need no plan, and their way to the hosts. */
 import { randomUUID } from "node:crypto";
+import { withHostClocks } from "../../adapters/pki/host-clocks.js";
 import { recordAccess } from "../../adapters/records/shared/cache.js";
 import { watchIssuing } from "../../adapters/records/shared/note-issued.js";
 import type { AccessEntry } from "../../adapters/records/shared/shared-records.js";
@@ -39,7 +40,7 @@ export function changeTrust<T>(site: HostSite, command: string, work: () => Prom
   return whileLocked(site.spec, site.world, command, async (locked) => {
     await pullRecords(site, locked);
     demandPresentCa(site.world);
-    return work().finally(() => pushRecords(site, locked));
+    return withHostClocks(site.world.hostClocks, work).finally(() => pushRecords(site, locked));
   });
 }
 
@@ -94,12 +95,14 @@ export async function withSharedRecords<T>(context: Context, sharing: Sharing<T>
     await noteAccess(ofFile, Date.now(), sharing.notes?.(result) ?? []);
     return result;
   }
-  if (!sharesRecords(ofFile)) return noted();
+  if (!sharesRecords(ofFile) && sharing.signs !== true) return noted();
   return context.inWorld({ observing: true, connectSeconds }, async (spec, world) => {
     const site = { spec, world };
     if ((await world.ledger.formed()) !== undefined) await pullRecords(site);
     if (sharing.signs === true) demandPresentCa(world);
-    const result = await noted();
+    // Hosts that have not answered are not waited for again.
+    if (world.shared?.answering().length === 0) world.hostClocks?.note({});
+    const result = await withHostClocks(world.hostClocks, noted);
     const why = await shareRecords(site, context.command, lockWaitMs);
     if (why !== undefined)
       context.options.warn?.(

@@ -44,7 +44,7 @@ function caKeyOf(step: Step, context: TlsContext): Problem | undefined {
 }
 
 /** @returns undefined when the step installs nothing that has yet to be signed */
-function signerFor(step: Step, { outlook, facts }: TlsContext): "desired" | "former" | undefined {
+export function signerFor(step: Step, { outlook, facts }: TlsContext): "desired" | "former" | undefined {
   if (step.kind === "put-list") {
     const needsOtherSigner = step.signer === "desired" && facts.members[step.member]?.list === "former";
     return outlook.hasCrl && !needsOtherSigner ? undefined : step.signer;

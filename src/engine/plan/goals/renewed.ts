@@ -2,6 +2,7 @@ import { byHand, quorate } from "../../../base/errors/advice.js";
 import { adviceFor } from "../../../platforms/of-cluster.js";
 import type { HazardCheck } from "../hazards.js";
 import type { Problem } from "../plan.js";
+import { dueClockHazards } from "../hazards/clocks.js";
 import { dueHazards } from "../hazards/own-certificate.js";
 import { ownerHazards, unitHazards } from "../hazards/places.js";
 import { reachHazards } from "../hazards/reach.js";
@@ -47,7 +48,16 @@ export const renewed: GoalKind<"renewed"> = {
   goal: "renewed",
   rules: [renew, listWherePrepared],
   clients: { rules: [forClients(updateClients("certificate"))], updates: "certificate" },
-  hazards: [unitHazards, reachHazards, tlsOffHazards, ownerHazards, trustHazards, dueHazards, unpreparedHazards],
+  hazards: [
+    unitHazards,
+    reachHazards,
+    tlsOffHazards,
+    ownerHazards,
+    trustHazards,
+    dueHazards,
+    dueClockHazards,
+    unpreparedHazards,
+  ],
   unmended: foreignListLeft,
   nothingToDo: (cluster, but) =>
     `Nothing to do: no certificate of a member of ${cluster} is due${but}; --force renews them anyway.`,

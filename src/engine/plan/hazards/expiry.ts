@@ -4,6 +4,7 @@ import type { Remedy } from "../../../base/errors/remedy.js";
 import { adviceFor, platformKeeps } from "../../../platforms/of-cluster.js";
 import { reachableHost, servingIn } from "../../observe/observation.js";
 import type { HazardCheck, HazardContext } from "../hazards.js";
+import { falseExpiryHazards } from "./clocks.js";
 import { refuse, type Problem } from "../plan.js";
 import { strandedMembers } from "../rules/replace-expired-ca.js";
 import { replacesExpiredCa } from "../trust-phase.js";
@@ -12,6 +13,8 @@ import { replacesExpiredCa } from "../trust-phase.js";
 export const expiryHazards: HazardCheck = (context) => {
   const { goal, request } = context;
   if (goal === "stopped" || goal === "absent") return [];
+  const byClock = falseExpiryHazards(context);
+  if (byClock.length > 0) return byClock;
   const { desired = [], expired = {} } = request.trustAnchors ?? {};
   const isCaExpired = desired.length > 0 && desired.every((ca) => ca in expired);
   const isStranded = strandedMembers(request, context.facts).length > 0;

@@ -6,6 +6,7 @@ import { needsOf } from "../../steps/kinds.js";
 import type { StepNeed } from "../../steps/needs.js";
 import type { HazardContext } from "../hazards.js";
 import type { Plan, Problem } from "../plan.js";
+import { signingClockHazards } from "./clocks.js";
 import { diskProblems } from "./disks.js";
 import { machineProblems } from "./machine.js";
 import { nameProblems } from "./names.js";
@@ -43,6 +44,7 @@ export function unmetNeeds(context: HazardContext, plan: Plan): Problem[] {
     ...(decidesAccess
       ? [...otherCaHazards(context, plan), ...listHazards(context), ...droppedCrlHazards(context)]
       : []),
+    ...signingClockHazards(context, plan),
     ...withNeed(all, "peer-name").flatMap(({ member }) => nameProblems(context, member)),
   ];
 }

@@ -24,7 +24,7 @@ import {
   type Leaf,
 } from "./leaves.js";
 import { namedLeaves } from "./named-files.js";
-import { demandKnownRevocations, demandNoKeeper, demandTimelyClock, demandValidCa } from "./refusals.js";
+import { demandKnownRevocations, demandNoKeeper, demandTimelyClocks, demandValidCa } from "./refusals.js";
 import type { CertificateState, ClientRestart, FileRenewal } from "./report.js";
 import { selfMadeLeft } from "./self-made.js";
 import type { HostSurvey } from "./survey.js";
@@ -91,7 +91,7 @@ export function decideRenewal(hosts: readonly HostSurvey[], choice: RenewalChoic
   const copies = unnamed.flatMap((leaf) => renewalOfCopy(leaf, originals, renewals) ?? []);
   if (renewals.length + copies.length > 0) {
     hosts.forEach(demandKnownRevocations);
-    hosts.forEach(demandTimelyClock);
+    demandTimelyClocks(hosts);
   }
   const starts = chosen.filter((host) => needsStart(host, used, now));
   const renewed = renewals.map(({ leaf }) => leaf);

@@ -1,5 +1,6 @@
 /** What prevents a renewal in place as a whole. Pure. */
 import { posix } from "node:path";
+import { clockFault, demandNoClockFault, type Skews } from "../../../adapters/pki/host-clocks.js";
 import { commonNameOf } from "../../../adapters/pki/pem.js";
 import { backDatedMilliseconds } from "../../../adapters/pki/validity.js";
 import { again, byHand, quorate, repeating } from "../../../base/errors/advice.js";
@@ -65,8 +66,19 @@ export function demandKnownRevocations({ name, crls }: HostSurvey): void {
   });
 }
 
-/** @throws QuorateError E_CERT_NOT_YET_VALID */
-export function demandTimelyClock({ name, found }: HostSurvey): void {
+/** By the name of each host that has a member. */
+export const skewsOn = (hosts: readonly HostSurvey[]): Skews =>
+  Object.fromEntries(
+    hosts.flatMap(({ name, found }) => (found?.member.clockSkew === undefined ? [] : [[name, found.member.clockSkew]])),
+  );
+
+/** @throws QuorateError E_CERT_NOT_YET_VALID for a host that is behind, E_CLOCK_SKEW for those that are ahead */
+export function demandTimelyClocks(hosts: readonly HostSurvey[]): void {
+  hosts.forEach(demandNotBehind);
+  demandNoClockFault(clockFault(skewsOn(hosts)));
+}
+
+function demandNotBehind({ name, found }: HostSurvey): void {
   const behindMs = -(found?.member.clockSkew ?? 0);
   if (behindMs < backDatedMilliseconds) return;
   const message = `the clock of ${name} is ${Math.round(behindMs / 60_000)} minutes behind this machine's`;

@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { resolve } from "node:path";
 import type { Host } from "../../../adapters/host/host.js";
+import { commonSkew } from "../../../adapters/pki/host-clocks.js";
 import { signAgain } from "../../../adapters/pki/sign-again.js";
 import { holderOf, takeLock } from "../../../engine/apply/lock.js";
 import { withBoundCallbacks } from "../../../world/access.js";
@@ -12,6 +13,7 @@ import { decideRenewal, fileRenewalOf, memberNameOn, type Decision, type Renewal
 import { leavesOn } from "./leaves.js";
 import { listingOf } from "./listing.js";
 import { onNamedHosts, type NamedHosts } from "./named-hosts.js";
+import { skewsOn } from "./refusals.js";
 import type { FileRenewal, HostCertificate, RenewalPlan, RenewalResult } from "./report.js";
 import { demandNotAborted, type RenewalRun, type RenewOnHostsOptions } from "./run.js";
 import { readBytesOn } from "./survey.js";
@@ -24,7 +26,7 @@ import { readBytesOn } from "./survey.js";
 export function renewCertificatesOnHosts(given: RenewOnHostsOptions): Promise<RenewalResult> {
   const options = withBoundCallbacks(given);
   return onNamedHosts(options, async (hosts) => {
-    const now = Date.now();
+    const now = Date.now() + commonSkew(skewsOn(hosts.surveys));
     const decision = decideRenewal(hosts.surveys, options, now);
     const hasWork = decision.renewals.length + decision.starts.length > 0;
     const keys: CaKeys = hasWork ? await readKeys(hosts, decision, options, now) : new Map();
