@@ -6,7 +6,7 @@ import { makeCa } from "../../src/adapters/pki/certificate.js";
 import { signingKey } from "../../src/adapters/pki/keys.js";
 import { makeNextCa } from "../../src/adapters/pki/next-ca.js";
 import { validityFor } from "../../src/adapters/pki/validity.js";
-import { recordEndorsements } from "../../src/adapters/records/shared/cache.js";
+import { recordAccess, recordEndorsements } from "../../src/adapters/records/shared/cache.js";
 import { issueClient } from "../../src/adapters/pki/issue-client.js";
 import { issuedClients } from "../../src/adapters/pki/issued-clients.js";
 import { issuePerson } from "../../src/adapters/pki/issue-person.js";
@@ -260,4 +260,117 @@ test("the copy of a newer quorate is named and left as it is, and the records ho
   expect(laptop.warnings).toEqual([expect.stringContaining("a newer quorate")]);
   expect(String(hosts["m1"]!.records)).toContain('"kind":"member"');
   expect(String(hosts["m1"]!.records)).not.toContain("PRIVATE");
+});
+
+/** The laptop has run nothing since a runner, whose certificate has expired by now, stored a colleague's changes. */
+async function afterExpiry() {
+  const all = await team();
+  const { laptop, machine, clock, hosts } = all;
+  const ci = await issuePerson({ name: "ci", hasCaKey: false }, laptop.signing());
+  await laptop.ledger.recordExports([{ client: "flannel" }]);
+  await laptop.push();
+  const [colleague, other] = [machine("colleague", "laptop"), machine("other", "laptop")];
+  clock.days = 1;
+  await issueClient(colleague.spec, "app", { days: 3000 });
+  await recordAccess(colleague.spec, [{ ...issuing, at: new Date().toISOString() }]);
+  await colleague.ledger.recordExports([{ client: "flannel" }, { client: "patroni" }]);
+  await colleague.ledger.recordFormed({ clusterId: "b2", at: new Date().toISOString(), recovery: "10.64.3.66" });
+  await colleague.ledger.recordKnownMembers(
+    parseSpec(`name: etcd\n${members}`.replace("10.64.3.9", "10.64.3.66"), {
+      file: colleague.spec.file,
+      cwd: "/",
+      env: {},
+    }).members,
+  );
+  await colleague.push();
+  const stored = () => parseSharedFile(String(hosts["m0"]!.records))!;
+  function storeAsRunner(line = stored().line, on = Object.keys(hosts)) {
+    const signature = signAs({ certificate: ci["root.pem"]!, key: createPrivateKey(ci["root-key.pem"]!) }, line);
+    for (const name of on) hosts[name] = { ...hosts[name]!, records: Buffer.from(fileText(line, signature)) };
+  }
+  storeAsRunner();
+  clock.days = laptop.spec.tls!.leafDays + 1;
+  return { ...all, colleague, other, stored, storeAsRunner };
+}
+
+const issuing = { action: "issued", name: "app", operator: "colleague", machine: "desk" } as const;
+
+test("the expiry of a signer loses no certificate, export, cluster ID or entry of the access log", async () => {
+  const { laptop, other, stored } = await afterExpiry();
+  await laptop.push();
+  await other.pull();
+  for (const one of [laptop, other]) {
+    expect((await one.ledger.exports()).map(({ client }) => client)).toEqual(["flannel", "patroni"]);
+    expect(await one.ledger.formed()).toEqual({ clusterId: "b2", at: expect.any(String) });
+    await one.revoking("app");
+    expect(one.revoked()).toEqual(["app"]);
+  }
+  expect([stored().content.access, other.warnings]).toEqual([[expect.objectContaining(issuing)], []]);
+});
+
+test("a machine that only an expired signer names is carried on, until one who knows it vouches for it", async () => {
+  const { laptop, other, colleague, stored } = await afterExpiry();
+  expect(await laptop.push()).toEqual(["m0", "m1", "m2"]);
+  expect([await other.push(), await laptop.push()]).toEqual([[], []]);
+  expect([await laptop.addresses(), await other.addresses()]).toEqual([own, own]);
+  expect(JSON.stringify(stored().content)).not.toContain("10.64.3.66");
+  expect(JSON.stringify(other.shared.claims("members"))).toContain("10.64.3.66");
+  await colleague.push();
+  await laptop.pull();
+  const moved = [...own.slice(0, 2), "10.64.3.66"];
+  expect([await colleague.addresses(), await laptop.addresses()]).toEqual([moved, moved]);
+  expect([await laptop.push(), stored().line.includes("carried")]).toEqual([[], false]);
+});
+
+test("records that were never shared do not replace a carried value, and a later change does", async () => {
+  const { laptop, colleague } = await afterExpiry();
+  rmSync(join(laptop.spec.stateDir, "shared.json"));
+  await laptop.push();
+  await colleague.pull();
+  expect(await colleague.addresses()).toContain("10.64.3.66");
+  await laptop.ledger.recordKnownMembers(laptop.spec.members.slice(0, 1));
+  await laptop.push();
+  await colleague.pull();
+  expect(await colleague.addresses()).toEqual(own.slice(0, 1));
+});
+
+test("an expired signer on one host changes no cluster ID, makes no operator and ends no revocation", async () => {
+  const { laptop, colleague, hosts, stored, storeAsRunner, forge } = await afterExpiry();
+  const client = await issueClient(colleague.spec, "api", { commonName: "root", days: 3000 });
+  const crl = await colleague.revoking("app");
+  const { serial } = readRevocations(colleague.pki).revoked[0]!;
+  const line = contentLine({
+    ...stored().content,
+    certificates: [{ kind: "operator", name: "root", pem: client.cert }],
+    revoked: [{ serial, name: "app", reason: "unspecified", at: "2026-01-01", ends: "2026-01-02" }],
+  });
+  for (const name of Object.keys(hosts)) hosts[name] = { ...hosts[name]!, records: "absent", crl };
+  storeAsRunner(line, ["m0"]);
+  await laptop.push();
+  expect((await laptop.ledger.formed())?.clusterId).toBe("a1");
+  expect(readRevocations(laptop.pki).revoked.map(({ ends }) => ends)).toEqual([undefined]);
+  expect(laptop.shared.rootCertificates()).toContain(client.cert);
+  forge({ cert: client.cert, key: readFileSync(client.files.key, "utf8") }, "m0");
+  await laptop.pull();
+  expect([await laptop.addresses(), laptop.warnings.at(-1)]).toEqual([own, expect.stringContaining("no operator")]);
+});
+
+test("a revoked signer counts for nothing after its end either, also by a CRL that was made since", async () => {
+  const { laptop, colleague, hosts, stored } = await afterExpiry();
+  hosts["m2"] = { ...hosts["m2"]!, crl: await colleague.revoking("ci") };
+  await laptop.push();
+  expect(laptop.warnings).toEqual([expect.stringMatching(/are ignored: .* is revoked/)]);
+  expect((await issuedClients(laptop.spec)).map(({ name }) => name)).toEqual(["ci"]);
+  expect(stored().line).not.toContain("10.64.3.66");
+});
+
+test("an expired signer's copy that was changed afterwards gives nothing", async () => {
+  const { laptop, hosts } = await afterExpiry();
+  for (const [name, copy] of Object.entries(hosts))
+    hosts[name] = { ...copy, records: Buffer.from(String(copy.records).replace("patroni", "kubeadm")) };
+  await laptop.pull();
+  expect([await laptop.ledger.exports(), laptop.warnings]).toEqual([
+    [{ client: "flannel" }],
+    [expect.stringContaining("changed after they were signed")],
+  ]);
 });

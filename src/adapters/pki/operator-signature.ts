@@ -46,29 +46,42 @@ export const signAs = ({ certificate, key }: OperatorKey, text: string): Signatu
   signature: sign(digestFor(key), signedBytes(text), key).toString("base64"),
 });
 
-/** @returns why the signature does not count, as a clause; undefined when it does */
-export function signatureFault(text: string, { signer, signature }: Signature, signers: Signers): string | undefined {
+export interface SignatureFault {
+  /** Why the signature does not count, as a clause. */
+  readonly reason: string;
+  /** Nothing is wrong but the dates of the signer's certificate. */
+  readonly isLapse?: true;
+}
+
+/** @returns undefined when the signature counts */
+export function signatureFault(
+  text: string,
+  { signer, signature }: Signature,
+  signers: Signers,
+): SignatureFault | undefined {
   const [leaf] = readableCertificates(signer);
   const fault = signerFault(signer, signers);
-  if (leaf === undefined || fault !== undefined) return fault;
+  if (leaf === undefined || (fault !== undefined && fault.isLapse !== true)) return fault;
   const isSound = verify(
     digestFor(leaf.publicKey),
     signedBytes(text),
     leaf.publicKey,
     Buffer.from(signature, "base64"),
   );
-  return isSound ? undefined : "they were changed after they were signed";
+  return isSound ? fault : { reason: "they were changed after they were signed" };
 }
 
-function signerFault(signer: string, { cas, listed, revoked, now }: Signers): string | undefined {
+function signerFault(signer: string, { cas, listed, revoked, now }: Signers): SignatureFault | undefined {
   const [leaf, ...between] = readableCertificates(signer);
-  if (leaf === undefined) return "their signer's certificate cannot be read";
+  if (leaf === undefined) return { reason: "their signer's certificate cannot be read" };
   const isCa = cas.some(({ fingerprint256 }) => fingerprint256 === leaf.fingerprint256);
-  if (!isCa && chainTo(cas, leaf, between) === undefined) return "their signer is of no CA that this machine trusts";
-  if (!isCa && !isOperatorCertificate(leaf) && !listed.has(leaf.fingerprint256)) return "their signer is no operator";
-  if (revoked.has(leaf.serialNumber)) return "their signer's certificate is revoked";
+  if (!isCa && chainTo(cas, leaf, between) === undefined)
+    return { reason: "their signer is of no CA that this machine trusts" };
+  if (!isCa && !isOperatorCertificate(leaf) && !listed.has(leaf.fingerprint256))
+    return { reason: "their signer is no operator" };
+  if (revoked.has(leaf.serialNumber)) return { reason: "their signer's certificate is revoked" };
   const [lapse] = dateFaults(leaf, now);
-  return lapse && `their signer's certificate ${lapse.reason}`;
+  return lapse && { reason: `their signer's certificate ${lapse.reason}`, isLapse: true };
 }
 
 /**

@@ -11,6 +11,7 @@ import { issuedMembers } from "./issued-members.js";
 import { pkiFolder } from "./files.js";
 import { commonClockFault, demandNoClockFault } from "./host-clocks.js";
 import { successionOf } from "./open-authority.js";
+import { isOperatorCertificate } from "./operator-certificate.js";
 import { certificatesIn, validityOf } from "./pem.js";
 import {
   readRevocations,
@@ -30,6 +31,8 @@ export interface Known {
   readonly ends: string;
   /** Digest of its public key. */
   readonly key?: string;
+  /** It stays on the CRL after its end, since an expired signer of the shared records still counts for something. */
+  readonly isOperator?: boolean;
 }
 
 export interface Revocation {
@@ -80,7 +83,11 @@ export async function revoke(
   if (found.some(({ name }) => name === "root")) await demandRightClock(options);
   const serial = what.replaceAll(":", "").toUpperCase();
   const entries: RevokedCertificate[] = found.map((one) => ({
-    ...{ serial: one.serial, name: one.name, reason, at: new Date(now).toISOString(), ends: one.ends },
+    serial: one.serial,
+    name: one.name,
+    reason,
+    at: new Date(now).toISOString(),
+    ...(one.isOperator !== true && { ends: one.ends }),
   }));
   if (found.length === 0) {
     if (!serialForm.test(serial)) throw unknown(what, all);
@@ -97,7 +104,13 @@ export async function revoke(
 
 export function knownOf(name: string, leaf: X509Certificate): Known {
   const key = sha256Of(leaf.publicKey.export({ type: "spki", format: "der" }));
-  return { name, serial: leaf.serialNumber, ends: validityOf(leaf).notAfter.toISOString(), key };
+  return {
+    name,
+    serial: leaf.serialNumber,
+    ends: validityOf(leaf).notAfter.toISOString(),
+    key,
+    isOperator: isOperatorCertificate(leaf),
+  };
 }
 
 /** Certificates with this name or serial, and those with one of their keys. Of duplicates, the last one is taken. */

@@ -16,7 +16,9 @@ export interface ReadCopy extends HostCopy {
 export interface CheckedCopy extends ReadCopy {
   /** The file, if it counts. */
   readonly accepted?: SharedFile;
-  /** Why it does not, as a clause; absent where that is no news, such as on a host that has none. */
+  /** The file, if it would count but for the dates of its signer's certificate. */
+  readonly lapsed?: SharedFile;
+  /** Why it does not count, as a clause; absent where that is no news, such as on a host that has none. */
   readonly fault?: string;
 }
 
@@ -49,7 +51,8 @@ export function checkCopies(spec: Spec, copies: readonly ReadCopy[], signers: Si
     // A cluster that is changing to TLS has had no key so far.
     if (file.signature === undefined) return copy.cas === "absent" ? copy : { ...copy, fault: "they are not signed" };
     const fault = signatureFault(file.line, file.signature, signers);
-    return fault === undefined ? { ...copy, accepted: file } : { ...copy, fault };
+    if (fault === undefined) return { ...copy, accepted: file };
+    return { ...copy, fault: fault.reason, ...(fault.isLapse && { lapsed: file }) };
   });
 }
 

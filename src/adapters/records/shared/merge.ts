@@ -9,6 +9,7 @@ import { issuedClients, recordClient } from "../../pki/issued-clients.js";
 import { issuedMembers, recordIssued } from "../../pki/issued-members.js";
 import { describeRevocations, storedCrl } from "../../pki/join-revocations.js";
 import { readableCertificates } from "../../pki/leaf-certificate.js";
+import { isOperatorCertificate } from "../../pki/operator-certificate.js";
 import { validityOf } from "../../pki/pem.js";
 import { readRevocations, type RevokedCertificate } from "../../pki/revocation-record.js";
 import { readCache, updateCache, type Cache } from "./cache.js";
@@ -19,9 +20,15 @@ type Values = Readonly<Record<string, SharedValue>>;
 
 /**
  * Takes each value of which another machine has stored a later generation.
+ * @param origin "lapsed" for what `takeablePart` has left of copies. These take no entry of a list away
  * @returns whether a record has changed
  */
-export async function takeValues(spec: Spec, values: Values, contents: readonly SharedContent[]): Promise<boolean> {
+export async function takeValues(
+  spec: Spec,
+  values: Values,
+  contents: readonly SharedContent[],
+  origin: "counting" | "lapsed" = "counting",
+): Promise<boolean> {
   const cache = readCache(spec);
   const next = { values: { ...cache.values }, agreed: { ...cache.agreed } };
   let hasChanged = false;
@@ -30,13 +37,31 @@ export async function takeValues(spec: Spec, values: Values, contents: readonly 
     if (latest === undefined || latest.generation <= (cache.values[name]?.generation ?? 0)) continue;
     const ours = await shared.read().catch(ifQuorateError);
     if (!isDeepStrictEqual(plain(ours), latest.value)) await shared.adopt(latest.value ?? undefined);
-    next.values[name] = latest;
+    // Its writer may have more of that generation than was left, and two such values would replace each other for ever.
+    next.values[name] = origin === "lapsed" ? { ...latest, generation: latest.generation + 1 } : latest;
     next.agreed[name] = digestOf(await shared.read());
-    if (ours !== undefined && digestOf(ours) !== cache.agreed[name]) await shared.keep?.(ours);
+    if (ours !== undefined && (origin === "lapsed" || digestOf(ours) !== cache.agreed[name])) await shared.keep?.(ours);
     hasChanged ||= !isDeepStrictEqual(plain(ours), plain(await shared.read()));
   }
   await updateCache(spec, next);
   return hasChanged;
+}
+
+/**
+ * Where a later generation is carried that this machine may not take, what it has so far counts as older. So only what
+ * it changes from now on becomes a new generation.
+ */
+export async function yieldTo(spec: Spec, values: Values, later: SharedContent["values"]): Promise<void> {
+  const cache = readCache(spec);
+  const agreed = { ...cache.agreed };
+  for (const [name, shared] of Object.entries(values)) {
+    const generation = later[name]?.generation ?? 0;
+    const seen = `${name}, yielded to`;
+    if (generation <= Math.max(cache.values[name]?.generation ?? 0, Number(agreed[seen] ?? 0))) continue;
+    agreed[seen] = String(generation);
+    agreed[name] = digestOf(await shared.read().catch(ifQuorateError));
+  }
+  await updateCache(spec, { agreed });
 }
 
 /** The values with this machine's changes, each as a new generation. Writes nothing. */
@@ -82,13 +107,17 @@ function isIssuedByOneOf(cas: readonly X509Certificate[], pem: string): boolean 
   return leaf !== undefined && chainTo(cas, leaf, between) !== undefined;
 }
 
+export const isInForce = (pem: string, cas: readonly X509Certificate[], now: number): boolean =>
+  isIssuedByOneOf(cas, pem) && readableCertificates(pem).every((one) => validityOf(one).notAfter.getTime() > now);
+
 /** A CRL of 0.4.0 comes without shared records, and this machine may know its certificates all the same. */
 function namedByCertificates(spec: Spec, certificates: readonly SharedCertificate[]): RevokedCertificate[] {
   const { revoked } = readRevocations(pkiFolder(spec));
   return (revoked.length === 0 ? [] : certificates).flatMap(({ name, pem }) => {
     const [leaf] = readableCertificates(pem);
     const entry = revoked.find(({ serial }) => serial === leaf?.serialNumber);
-    return leaf && entry ? [{ ...entry, name, ends: validityOf(leaf).notAfter.toISOString() }] : [];
+    if (leaf === undefined || entry === undefined) return [];
+    return { ...entry, name, ...(!isOperatorCertificate(leaf) && { ends: validityOf(leaf).notAfter.toISOString() }) };
   });
 }
 
@@ -108,11 +137,12 @@ type TrustContent = Pick<SharedContent, "certificates" | "crl" | "earlierCrls" |
 export async function ownTrust(spec: Spec, cas: readonly X509Certificate[], now: number): Promise<TrustContent> {
   const folder = pkiFolder(spec);
   const { revoked, list, before } = readRevocations(folder);
-  const isInForce = ({ pem }: SharedCertificate): boolean =>
-    isIssuedByOneOf(cas, pem) && readableCertificates(pem).every((one) => validityOf(one).notAfter.getTime() > now);
   const listed = revoked.filter(({ serial }) => list?.serials.includes(serial) === true);
   return {
-    certificates: sortedBy((await ownCertificates(spec)).filter(isInForce), ({ pem }) => pem),
+    certificates: sortedBy(
+      (await ownCertificates(spec)).filter(({ pem }) => isInForce(pem, cas, now)),
+      ({ pem }) => pem,
+    ),
     crl: (await storedCrl(folder))?.toString("base64"),
     earlierCrls: [...before],
     revoked: sortedBy(listed, ({ serial }) => serial),

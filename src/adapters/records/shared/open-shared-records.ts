@@ -28,7 +28,8 @@ import {
   type CheckedCopy,
 } from "./check-copies.js";
 import { contentLine, fileText, noContent, parseSharedFile, type SharedContent, type SharedFile } from "./content.js";
-import { ownTrust, ownValues, takeCertificates, takeValues } from "./merge.js";
+import { beyond, carriedFrom, carriedIn, takeablePart, withCarried, type Carried } from "./lapsed.js";
+import { isInForce, ownTrust, ownValues, takeCertificates, takeValues, yieldTo } from "./merge.js";
 import { watchIssuing } from "./note-issued.js";
 import type { AccessEntry, HostCopy, SharedRecords } from "./shared-records.js";
 import { plain, sharedValues, type SharedValue } from "./values.js";
@@ -99,18 +100,35 @@ export function openSharedRecords(sources: SharedSources): SharedRecords {
     const hasNewCrl = cas !== undefined && (await joinCrls(folder, crls, believed()));
     copies = checkCopies(spec, read, isSigned ? await signers() : undefined);
     const contents = copies.flatMap(({ accepted }) => accepted?.content ?? []);
+    const parts = takeableParts();
     await recordAccess(
       spec,
-      contents.flatMap(({ access }) => access),
+      [...contents, ...parts].flatMap(({ access }) => access),
     );
     const replaced = readReplacements(spec.stateDir).map(({ at }) => at);
-    const hasNewValues = await takeValues(spec, values(), contents);
+    const taken = [await takeValues(spec, values(), contents), await takeValues(spec, values(), parts, "lapsed")];
+    const hasNewValues = taken.includes(true);
+    await yieldTo(spec, values(), carried().values);
     newReplacements.push(...readReplacements(spec.stateDir).filter(({ at }) => !replaced.includes(at)));
-    const hasNewCertificates = isSigned && (await takeCertificates(spec, contents, believed()));
+    const hasNewCertificates = isSigned && (await takeCertificates(spec, [...parts, ...contents], believed()));
     if (hasNewValues) await sources.onChange();
     caChange = cas && caChangeIn(read, trusted(), readCache(spec).access);
     if (!hasLostCa()) warnOfFaults();
     return hasNewCrl || hasNewCertificates || hasNewValues;
+  }
+
+  const lapsedFiles = (): SharedFile[] => copies.flatMap(({ lapsed }) => lapsed ?? []);
+
+  function takeableParts(): SharedContent[] {
+    const files = lapsedFiles();
+    const hostsWith = ({ line }: SharedFile): number => files.filter((other) => other.line === line).length;
+    return files.map((file) => takeablePart(file, hostsWith(file) > spec.members.length / 2));
+  }
+
+  function carried(): Carried {
+    const counting = isSigned ? copies.flatMap(({ accepted }) => accepted ?? []) : [];
+    const all = carriedFrom(counting, lapsedFiles(), revokedSerials(folder));
+    return { ...all, operators: all.operators.filter((pem) => isInForce(pem, believed(), now())) };
   }
 
   /** Such a machine cannot check the copies, or none that it signs would count. */
@@ -119,8 +137,9 @@ export function openSharedRecords(sources: SharedSources): SharedRecords {
 
   function warnOfFaults(): void {
     for (const fault of new Set(copies.flatMap((copy) => copy.fault ?? []))) {
-      const members = copies.filter((copy) => copy.fault === fault).map(({ member }) => member);
-      warn(`the shared records on ${namesText(members)} are ignored: ${fault}`);
+      const faulty = copies.filter((copy) => copy.fault === fault);
+      const result = faulty.some(({ lapsed }) => lapsed) ? "add no CA, machine or right" : "are ignored";
+      warn(`the shared records on ${namesText(faulty.map(({ member }) => member))} ${result}: ${fault}`);
     }
   }
 
@@ -140,6 +159,8 @@ export function openSharedRecords(sources: SharedSources): SharedRecords {
     };
   }
 
+  const forHosts = (content: SharedContent): SharedContent => withCarried(content, beyond(carried(), content));
+
   /** @returns undefined when this machine may store nothing; no key where the records are not signed */
   async function signing(): Promise<{ readonly key?: OperatorKey } | undefined> {
     if (hasLostCa() || (await ledger.formed()) === undefined) return undefined;
@@ -150,7 +171,9 @@ export function openSharedRecords(sources: SharedSources): SharedRecords {
 
   function hostsBehind(content: SharedContent, key: OperatorKey | undefined): string[] {
     const isCurrent = (file: SharedFile | undefined): boolean =>
-      file !== undefined && hasAllOf(file.content, content) && !isToSignAgain(file, key, now());
+      file !== undefined &&
+      hasAllOf(withCarried(file.content, carriedIn(file)), content) &&
+      !isToSignAgain(file, key, now());
     return copies
       .filter(({ file }) => file !== "newer")
       .filter((copy) => !isCurrent(isSigned ? copy.accepted : fileIn(copy)))
@@ -165,18 +188,19 @@ export function openSharedRecords(sources: SharedSources): SharedRecords {
     answering: () => copies.map(({ member }) => member),
     claims: (name) =>
       copies
-        .flatMap((copy) => fileIn(copy)?.content ?? [])
-        .filter(({ cluster }) => cluster === spec.name)
-        .flatMap((content) => content.values[name] ?? [])
+        .flatMap((copy) => fileIn(copy) ?? [])
+        .filter(({ content }) => content.cluster === spec.name)
+        .flatMap((file) => [file.content.values[name], carriedIn(file).values[name]].filter((one) => one !== undefined))
         .map(({ value }) => value),
     async behind() {
       const signer = await signing();
-      return signer && hostsBehind((await draft()).content, signer.key);
+      return signer && hostsBehind(forHosts((await draft()).content), signer.key);
     },
     async outgoing() {
       const signer = await signing();
       if (signer === undefined) return { members: [], text: "" };
-      const { content, own } = await draft();
+      const { content: vouched, own } = await draft();
+      const content = forHosts(vouched);
       await updateCache(spec, own);
       const line = contentLine(content);
       const members = hostsBehind(content, signer.key);
@@ -187,7 +211,7 @@ export function openSharedRecords(sources: SharedSources): SharedRecords {
       return () => note(now());
     },
     successors,
-    rootCertificates: () => readCache(spec).operators,
+    rootCertificates: () => [...new Set([...readCache(spec).operators, ...carried().operators])],
     newReplacements: () => newReplacements,
     missedCaChange: () => caChange && { ...caChange, person: ownPerson(spec) },
     forBackup: async () => contentLine({ ...(await draft()).content, values: {} }),

@@ -47,8 +47,9 @@ export interface SharedRecords {
   /** The members whose copies were taken last. */
   answering(): readonly string[];
   /**
-   * The value of that name in each copy last taken that is of this cluster, whether or not the copy counts. Root on a
-   * host may have written it, so it can be the reason for a refusal, but never supplies a value.
+   * The value of that name in each copy last taken that is of this cluster, whether or not the copy counts, and the
+   * one that the copy carries on for an expired signer. Root on a host may have written it, so it can be the reason for
+   * a refusal, but never supplies a value.
    */
   claims(name: string): readonly unknown[];
   /** The members whose hosts lack something, by the copies last taken; undefined when this machine may store nothing. */
