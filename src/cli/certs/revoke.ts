@@ -2,8 +2,6 @@
 import type { Person } from "../../adapters/pki/authority.js";
 import { quorateText } from "../../base/errors/instructions.js";
 import type { Spec } from "../../cluster-file/spec.js";
-import { startsMember } from "../../engine/plan/hazards/stop-effects.js";
-import { hasEnded } from "../../jobs/run/result.js";
 import type { JobEvent } from "../../jobs/events.js";
 import { revokeCertificate, type RevokeOptions } from "../../jobs/certs/revoke.js";
 import { problemLines } from "../../render/error-text.js";
@@ -36,10 +34,15 @@ export async function run(
   const unrevoked = result.problems.filter(({ code }) => code === "E_REVOKE_NEEDED" || code === "E_STILL_CONNECTED");
   session.warn(...unrevoked.flatMap((problem) => ["", ...problemLines(problem, session.layout)]));
   if (result.outcome === "done" && unrevoked.length === 0)
-    session.print("", "The revocation is in force: every member has the CRL that lists it.");
-  const restarts = result.plan.stages.some(({ steps }) => steps.some(startsMember));
-  if (reason !== "key-compromise" && hasEnded(result) && !restarts)
-    session.note("Open connections stay. To end them, add `--reason key-compromise`.");
+    session.print(
+      "",
+      ...(reason === "superseded"
+        ? [
+            "Every member has the CRL that lists it, and refuses its new connections.",
+            "Open ones may stay. To end them, leave out `--reason superseded`.",
+          ]
+        : ["The revocation is in force: every member has the CRL that lists it.", "Its connections have ended."]),
+    );
   const spec = await context.readSpec();
   session.warn(
     ...fitted(

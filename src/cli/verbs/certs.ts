@@ -60,7 +60,8 @@ const revoke: Subcommand = {
       .option("-y, --yes", "do not ask");
     declareSecrets(command, { ca: "make" });
     examples(command, [
-      ["quorate certs revoke backup --reason key-compromise", "also ends its connections, by a rolling restart"],
+      ["quorate certs revoke backup", "also ends its connections, by a rolling restart"],
+      ["quorate certs revoke 5A3F09C1 --reason superseded", "leaves open connections as they are"],
     ]);
   },
   run: loading(() => import("../certs/revoke.js")),

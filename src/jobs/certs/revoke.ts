@@ -28,8 +28,8 @@ export interface RevokeOptions extends TrustOptions, Pick<Allowances, "acceptDow
 }
 
 /**
- * Revoke a certificate, and update every member's CRL. For a leaked key, a rolling restart also ends its connections.
- * Each part is confirmed.
+ * Revoke a certificate, and update every member's CRL. A rolling restart then ends its connections, unless the reason
+ * is "superseded". Each part is confirmed.
  */
 export async function revokeCertificate(given: Context, options: RevokeOptions): Promise<ChangeResult> {
   const context = await withAppliedFile(given, options);
@@ -53,8 +53,7 @@ export async function revokeCertificate(given: Context, options: RevokeOptions):
       result: await makeChange(context, { spec, world, planning, question: applyQuestion(spec) }, options),
     };
   });
-  const isLeak = reason === "key-compromise" && hasEnded(result);
-  const left = [...unrecorded, ...(isLeak ? await shutOut(context, names, result, options) : [])];
+  const left = [...unrecorded, ...(hasEnded(result) ? await shutOut(context, names, result, options) : [])];
   if (left.length === 0) return result;
   return {
     ...result,
