@@ -112,9 +112,9 @@ describe("on a disk that fills up", () => {
 
 describe("the folder of the operator's records", () => {
   test.each([
-    [".quorate/demo", ".quorate/.gitignore"],
-    ["records", "records/.gitignore"],
-  ])("is ignored by git: %s", async (state, ignore) => {
+    [".quorate/demo", ".quorate/.gitignore", /^\*\n$/],
+    ["records", "records/.gitignore", /^\/version\.json$[^]*^\/runs\/$/m],
+  ])("is ignored by git: %s", async (state, ignore, lines) => {
     const folder = await mkdtemp(join(tmpdir(), "quorate-saved-"));
     try {
       await mkdir(join(folder, ".git"));
@@ -122,7 +122,7 @@ describe("the folder of the operator's records", () => {
       expect(existsSync(join(folder, ignore))).toBe(false);
       await ledger.recordVersion("3.5.30");
       await ledger.append("run", ["{}"]);
-      expect(await readFile(join(folder, ignore), "utf8")).toBe("*\n");
+      expect(await readFile(join(folder, ignore), "utf8")).toMatch(lines);
     } finally {
       await rm(folder, { recursive: true });
     }

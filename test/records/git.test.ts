@@ -98,6 +98,45 @@ test.each(Object.entries(writers))("the operator's .gitignore keeps its lines af
   expect(readFileSync(join(tree, ".gitignore"), "utf8").startsWith(own)).toBe(true);
 });
 
+/** A cluster file whose records lie in `ops`, beside these files of the operator. */
+function withRecordsInOps(own: readonly string[]): string {
+  const tree = workTree();
+  put(join(tree, "cluster.yaml"), "name: etcd\nhosts: local\nstate: ops\nmembers: { a: {}, b: {}, c: {} }\n");
+  for (const path of own) put(join(tree, path), "*.log\n");
+  return tree;
+}
+
+test.each([
+  ["with", ["ops/.gitignore", "ops/README.md", "ops/bin/deploy.sh"]],
+  ["without", ["ops/README.md", "ops/bin/deploy.sh"]],
+])("git takes only the operator's files from a directory of records %s a .gitignore", async (_how, own) => {
+  const tree = withRecordsInOps(own);
+  await run(tree, "certs", "issue", "app");
+  const later = ["ops/hosts.json", "ops/members/list.txt"];
+  for (const path of later) put(join(tree, path));
+  expect(existsSync(join(tree, "ops/pki/ca-key.pem"))).toBe(true);
+  expect(taken(tree)).toEqual(["cluster.yaml", ...own, ...later].sort());
+});
+
+test("git takes nothing of .quorate, also if its .gitignore was left empty", async () => {
+  const tree = workTree();
+  put(join(tree, "cluster.yaml"), "name: etcd\nhosts: local\nmembers: { a: {}, b: {}, c: {} }\n");
+  put(join(tree, ".quorate/.gitignore"), "");
+  await run(tree, "certs", "issue", "app");
+  expect(taken(tree)).toEqual(["cluster.yaml"]);
+});
+
+test("git takes neither imported records nor those that they replace", async () => {
+  const [from, to] = [withRecordsInOps([]), withRecordsInOps(["ops/.gitignore", "ops/pki/ca-key.pem"])];
+  await run(from, "certs", "issue", "app");
+  const identity = await generateX25519Identity();
+  const [keyFile, stateFile] = [join(testFolder(), "key"), join(testFolder(), "state.age")];
+  writeFileSync(keyFile, identity, { mode: 0o600 });
+  await run(from, "state", "export", stateFile, "--recipient", await identityToRecipient(identity));
+  await run(to, "state", "import", stateFile, "--identity", keyFile, "--replace");
+  expect(taken(to)).toEqual(["cluster.yaml", expect.stringMatching(/^ops\.replaced-.*\/\.gitignore$/)]);
+});
+
 test("signing requests can be committed, and their keys cannot", async () => {
   const tree = workTree();
   await writeRequests(exampleSpec(testFolder()), exampleTls, tree, undefined);

@@ -3,8 +3,10 @@
  * is never wider than requested, not even for a moment.
  */
 import { randomBytes } from "node:crypto";
-import { constants, lstat, mkdir, open, readdir, rename, rm } from "node:fs/promises";
+import { constants, lstat, mkdir, open, readdir, readFile, rename, rm } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
+import { ignoreInGit } from "./git-ignore.js";
+import { recordPatterns } from "./records-in-git.js";
 
 /** A random name in the same folder. Nothing reads it, so an incomplete file of a killed process is never used. */
 export const temporaryName = (path: string): string =>
@@ -47,16 +49,24 @@ export async function swapFile(path: string, content: string | Uint8Array, mode 
 
 /**
  * Create the folder of a cluster's records. It holds private keys beside the cluster file, which belongs in version
- * control, so a `.gitignore` excludes all of `.quorate`, or only the folder itself if it is elsewhere. Old temporary
+ * control, so a `.gitignore` excludes all of `.quorate`, or elsewhere each entry that quorate writes. Old temporary
  * files of killed processes are removed.
+ * @param patterns of those entries
+ * @throws QuorateError E_USAGE when git would take them
  */
-export async function makeRecordsFolder(stateDir: string): Promise<void> {
+export async function makeRecordsFolder(stateDir: string, patterns: readonly string[] = recordPatterns): Promise<void> {
   await mkdir(stateDir, { recursive: true, mode: 0o700 });
-  const parent = dirname(stateDir);
-  const ignored = basename(parent) === ".quorate" ? parent : stateDir;
-  await writeNew(join(ignored, ".gitignore"), "*\n", 0o644).catch((error: NodeJS.ErrnoException) => {
-    if (error.code !== "EEXIST") throw error;
-  });
+  const own = [dirname(stateDir), stateDir].find((folder) => basename(folder) === ".quorate");
+  const ignored = own ?? stateDir;
+  const path = join(ignored, ".gitignore");
+  if (own !== undefined)
+    await writeNew(path, "*\n", 0o644).catch((error: NodeJS.ErrnoException) => {
+      if (error.code !== "EEXIST") throw error;
+    });
+  const wanted = own === undefined ? patterns : ["*"];
+  const text = await readFile(path, { encoding: "utf8", flag: constants.O_NOFOLLOW }).catch(() => "");
+  const lines = text.split(/\r?\n/);
+  if (text !== "*\n" && !wanted.every((line) => lines.includes(line))) await ignoreInGit(ignored, wanted);
   for (const folder of new Set([ignored, stateDir])) await sweep(folder);
 }
 

@@ -112,6 +112,7 @@ async function placeRecords(
     await writeAll(bundle, fresh);
     if (isThere) await carryOver(spec, fresh);
     const movedTo = isThere ? `${stateDir}.replaced-${new Date(now).toISOString().replace(/[:.]/g, "-")}` : undefined;
+    if (isThere) await makeRecordsFolder(stateDir);
     if (movedTo === undefined) await rm(stateDir, { recursive: true, force: true });
     else await rename(stateDir, movedTo);
     await rename(fresh, stateDir);
@@ -141,7 +142,9 @@ function certificateIn({ entries }: RecordsBundle): string | undefined {
 
 async function writeAll({ entries }: RecordsBundle, folder: string): Promise<void> {
   await mkdir(folder, { mode: 0o700 });
-  for (const entry of entries) {
+  await makeRecordsFolder(folder);
+  // That file is about the other machine's work tree.
+  for (const entry of entries.filter(({ path }) => path !== ".gitignore")) {
     const path = join(folder, entry.path);
     await mkdir(dirname(path), { recursive: true, mode: 0o700 });
     await refuseLinksAbove(folder, entry.path);

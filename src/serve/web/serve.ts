@@ -3,9 +3,10 @@ import { X509Certificate } from "node:crypto";
 import { mkdir } from "node:fs/promises";
 import * as http from "node:http";
 import * as https from "node:https";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { getRequestListener } from "@hono/node-server";
 import { makeRecordsFolder } from "../../base/files/durable-file.js";
+import { entryPattern } from "../../base/files/git-ignore.js";
 import type { Log, Monitor } from "../monitor/monitor.js";
 import { appOf } from "./app.js";
 import { openAudit } from "./audit.js";
@@ -39,7 +40,8 @@ export async function serve(
   startMonitor: () => Promise<Monitor>,
   { log, signal }: { readonly log: Log; readonly signal?: AbortSignal },
 ): Promise<Serving> {
-  await makeRecordsFolder(config.stateDir);
+  const entries = [basename(config.tokenDir), basename(config.listenerDir), "last-valid", "clusters"];
+  await makeRecordsFolder(config.stateDir, entries.map(entryPattern));
   await mkdir(config.listenerDir, { recursive: true, mode: 0o700 });
   const pair = await tlsOf(config);
   const secure = pair && https.createServer({ ...limits, ...pair });
