@@ -1,7 +1,7 @@
 /** Flags of `plan`, `up`, `upgrade` and `undo` that allow what a plan does not do by default. */
 import type { Command } from "commander";
 import type { Allowances } from "../jobs/run/options.js";
-import { declareSecrets, type SecretOptions } from "./secrets.js";
+import { declareLoggedInput, declareSecrets, type SecretOptions } from "./secrets.js";
 import { collect, declareRevert, underHeading } from "./verb.js";
 import { time } from "./moment-options.js";
 import type { RevertOptions } from "../jobs/run/applied/compare-file.js";
@@ -38,4 +38,5 @@ export function declarePlanning(command: Command, ca: "use" | "make" = "use"): v
     ),
   );
   declareSecrets(command, { ca });
+  declareLoggedInput(command);
 }

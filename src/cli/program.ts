@@ -24,7 +24,8 @@ export async function run(argv: readonly string[], terminal: Terminal): Promise<
     tree = await treeOf(plugin?.argv ?? argv, terminal, async (verb, command) => {
       const flags = accessFlagsOf(command);
       const access = plugin === undefined ? flags : withKube(flags, command, plugin.namespace);
-      const loud = sessionOf({ access, keyWords: keyWordsOf(command) });
+      const { acceptLoggedInput } = command.opts<CommonOptions>();
+      const loud = sessionOf({ access, keyWords: keyWordsOf(command), acceptLoggedInput });
       const quiet = tree?.program.opts<CommonOptions>().quiet === true ? quietSession(loud) : undefined;
       const session = quiet ?? loud;
       try {

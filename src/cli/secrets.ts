@@ -26,6 +26,13 @@ export function declareSecrets(command: Command, { ca }: { ca?: "use" | "make" }
   underHeading(command, headings.passwords, () => declarePasswords(command, ca));
 }
 
+/** For a verb that may send keys or data to the hosts. */
+export function declareLoggedInput(command: Command): void {
+  underHeading(command, headings.passwords, () =>
+    command.option("--accept-logged-input", "send keys and data also to hosts where sudo records its input"),
+  );
+}
+
 function declarePasswords(command: Command, ca: "use" | "make" | undefined): void {
   command.option(
     "--sudo-password-file <path>",

@@ -15,6 +15,7 @@ export interface CommonOptions {
   readonly color?: boolean;
   readonly access?: AccessFlags;
   readonly keyWords?: readonly string[];
+  readonly acceptLoggedInput?: boolean | undefined;
 }
 
 export interface Session {
@@ -31,6 +32,8 @@ export interface Session {
   readonly access: AccessFlags;
   /** As in `Invocation`. */
   readonly keyWords: readonly string[];
+  /** The flag of that name, which holds for every part of the command. */
+  readonly acceptLoggedInput?: boolean | undefined;
   /** Where nothing names a cluster, the members' files are looked for on this machine. */
   readonly isForRepair?: boolean | undefined;
   /** Print lines on standard output; nothing with --json. Control characters in them are made visible. */
@@ -94,6 +97,7 @@ export function openSession(terminal: Terminal, options: CommonOptions, argv: re
     ...file,
     access: options.access ?? {},
     keyWords: options.keyWords ?? [],
+    acceptLoggedInput: options.acceptLoggedInput,
     print: (...lines) => write(terminal.out, json ? [] : lines),
     note: (...lines) => write(terminal.err, json ? [] : lines),
     warn: (...lines) => write(terminal.err, lines),

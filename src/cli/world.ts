@@ -20,6 +20,7 @@ export function contextOf(session: Session, flags: SecretOptions & VaultOptions 
     cwd,
     env,
     command: session.command,
+    acceptLoggedInput: session.acceptLoggedInput,
     vaults: storeOptionsOf(session, flags),
     warn: (line) => session.warn(...hanging("! ", line, session.layout.width)),
     notice: interactive && !session.json ? (line) => session.warn(line) : undefined,

@@ -27,6 +27,8 @@ export interface Spec extends Connection {
   readonly file: string;
   /** Absolute folder for the operator's own records: pki/, runs/, and for local clusters members/. Mode 0700. */
   readonly stateDir: string;
+  /** Keys and data may be sent to hosts where sudo records its input. */
+  readonly acceptsLoggedInput?: true | undefined;
   readonly etcd: EtcdSpec;
   readonly members: readonly MemberSpec[];
   /**

@@ -6,6 +6,7 @@ const remarks: Readonly<Record<keyof Draft, string>> = {
   name: "",
   "allow-single": "",
   "allow-even": "",
+  "accept-logged-input": "",
   hosts: "Where the members live: Linux hosts reached by ssh, processes on this machine, or nodes of kubeadm.",
   members: "Every member's name, and the address that the others dial.",
   ssh: "SSH options for the hosts. Your own OpenSSH configuration decides everything that is not set here.",

@@ -11,13 +11,13 @@ import type { ListedClients, World } from "./world.js";
 export function openListedClients(
   spec: Spec,
   authority: Authority,
-  options: AuthorityOptions & Pick<PlaceOptions, "sudoPassword" | "connectSeconds">,
+  options: AuthorityOptions & Pick<PlaceOptions, "sudoPassword" | "connectSeconds" | "acceptsLoggedInput">,
 ): ListedClients & Pick<World, "close"> {
   const hosts = new Map<string, Host>();
   return {
     ...openClientIssuer(spec, authority, options),
     hostOf({ name, host }) {
-      const opened = hosts.get(name) ?? openBareHost(name, host, options.sudoPassword, options.connectSeconds);
+      const opened = hosts.get(name) ?? openBareHost(name, host, options.sudoPassword, options);
       hosts.set(name, opened);
       return opened;
     },

@@ -7,18 +7,23 @@ import type { Secret } from "../adapters/pki/secret.js";
 import { demandLinux, demandLinuxOrMac } from "../base/files/demand-linux.js";
 import type { HostSpec } from "../cluster-file/spec.js";
 
+export interface BareHostOptions {
+  readonly connectSeconds?: number | undefined;
+  readonly acceptsLoggedInput?: boolean | undefined;
+  /** The directory of its lock. */
+  readonly state?: string | undefined;
+}
+
 /**
  * Connects on first use.
  * @param name stands for the host in messages
- * @param state the directory of its lock
  * @throws QuorateError E_HOST_VALUE for a name that must not be passed to ssh
  */
 export function openBareHost(
   name: string,
   host: HostSpec,
   sudoPassword?: (name: string) => Promise<Secret>,
-  connectSeconds?: number,
-  state = "/var/lib/quorate",
+  { connectSeconds, acceptsLoggedInput, state = "/var/lib/quorate" }: BareHostOptions = {},
 ): Host {
   if (host.kind === "local") demandLinux("work on this machine as a host");
   else demandLinuxOrMac("work on hosts");
@@ -27,6 +32,7 @@ export function openBareHost(
   return openSshHost(name, host, {
     ...options,
     connectSeconds,
+    acceptsLoggedInput,
     sudoPassword: sudoPassword && (() => sudoPassword(name)),
   });
 }

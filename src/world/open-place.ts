@@ -14,11 +14,12 @@ export interface PlaceOptions {
   readonly containers?: Containers | undefined;
   readonly sudoPassword?: ((member: string) => Promise<Secret>) | undefined;
   readonly connectSeconds?: number | undefined;
+  readonly acceptsLoggedInput?: boolean | undefined;
 }
 
 /** Connects on first use. @throws QuorateError E_HOST_VALUE for a name that must not be passed to ssh */
 export function openPlace(place: Place, { name, paths }: MemberSpec, options: PlaceOptions): Host {
-  const { containers, sudoPassword, connectSeconds } = options;
+  const { containers, sudoPassword, connectSeconds, acceptsLoggedInput } = options;
   if (place.kind === "none") return noPlace(name);
   if (!("machine" in place)) {
     invariant(containers !== undefined, "the containers are open");
@@ -28,5 +29,5 @@ export function openPlace(place: Place, { name, paths }: MemberSpec, options: Pl
   const common = { state: paths.state, service, readIdentity: readWalIdentity };
   if (place.machine.kind === "local") return openLocalHost(name, common);
   const asked = sudoPassword !== undefined && { sudoPassword: () => sudoPassword(name) };
-  return openSshHost(name, place.machine, { ...common, ...asked, connectSeconds });
+  return openSshHost(name, place.machine, { ...common, ...asked, connectSeconds, acceptsLoggedInput });
 }

@@ -48,6 +48,8 @@ export interface OpenOptions {
   readonly connectSeconds?: number;
   /** Called at most once per connection to a host, when `ssh.become` is "sudo-password" and sudo asks. */
   readonly sudoPassword?: (member: string) => Promise<Secret>;
+  /** Send keys and data also to hosts where sudo records its input. */
+  readonly acceptLoggedInput?: boolean | undefined;
   /** Reach fenced members too, as a restore and a recovery must. */
   readonly behindFence?: boolean;
   /** Read the quota from the metrics of a member whose status lacks it, since the cluster file may not be applied. */
@@ -159,13 +161,14 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
   const hostClocks = openHostClocks(spec, async () =>
     (await ledger.formed()) === undefined ? [] : spec.members.map((member) => [member, world.host(member.name)]),
   );
-  const signing = { ...options, hostClocks };
+  const acceptsLoggedInput = options.acceptLoggedInput === true || spec.acceptsLoggedInput === true;
+  const partOptions = { ...options, hostClocks, acceptsLoggedInput };
   // Loaded here, so that `openClusterApi` does not wait for these modules.
   const [{ openPlace }, { openRelease }, { openPasswords }, api] = await Promise.all([
     import("./open-place.js"),
     import("../adapters/release/open-release.js"),
     import("../adapters/pki/user-passwords.js"),
-    clusterApi(spec, knownMembers, signing, options.observing === true ? "storedClient" : "client"),
+    clusterApi(spec, knownMembers, partOptions, options.observing === true ? "storedClient" : "client"),
   ]);
   // Without a client certificate, certificates will be issued soon: load the library while the hosts are observed.
   if (spec.tls !== undefined && (await api.authority.storedClient()) === undefined)
@@ -179,7 +182,8 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
   const ofMembers = wasFound(spec)
     ? (await import("./member-programs.js")).openMemberPrograms(spec, options.sudoPassword)
     : undefined;
-  const clients = spec.clients && (await import("./open-clients.js")).openListedClients(spec, api.authority, signing);
+  const clients =
+    spec.clients && (await import("./open-clients.js")).openListedClients(spec, api.authority, partOptions);
   const hosts = new Map<string, Host>();
   async function programsFor(version: string): Promise<string> {
     const { etcdForProof } = await import("../adapters/release/for-proof.js");
@@ -205,7 +209,7 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
       const member = members.find((candidate) => candidate.name === name);
       invariant(member !== undefined, `not a member: ${name}`);
       const opened =
-        hosts.get(name) ?? openPlace(placeOf(spec, member), member, { ...options, containers: api.containers });
+        hosts.get(name) ?? openPlace(placeOf(spec, member), member, { ...partOptions, containers: api.containers });
       hosts.set(name, opened);
       return opened;
     },
@@ -222,6 +226,7 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
     ledger,
     ...(shared && { shared }),
     hostClocks,
+    acceptsLoggedInput,
     passwords: openPasswords(spec, { ask: options.userPassword, anew: options.newPasswords }),
     async close() {
       await Promise.allSettled([...hosts.values(), vaults, ofMembers, clients].map(async (opened) => opened?.close()));

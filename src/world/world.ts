@@ -75,6 +75,8 @@ export interface World {
   shared?: SharedRecords;
   /** The clocks by which the authority judges what is due, and whether it may sign. */
   hostClocks?: HostClocks;
+  /** A flag or the cluster file allows secrets to go to hosts where sudo records its input. */
+  acceptsLoggedInput?: boolean;
   passwords: Passwords;
   /** The vaults and their keys. Opened on first use. */
   backups(): Promise<Store>;

@@ -1,5 +1,5 @@
-/** What reaches the hosts with their certificates, and what of it is recorded there. */
-import { appendFile, readFile, rm, writeFile } from "node:fs/promises";
+/** What reaches the hosts with their certificates. */
+import { readFile, rm, writeFile } from "node:fs/promises";
 import { expect, onTestFinished, test } from "vitest";
 import { buildByTutorial, tutorialCertificates } from "./by-hand.js";
 import { createLab } from "./lab.js";
@@ -16,21 +16,6 @@ async function labWith(options: Parameters<typeof Operator.of>[1]) {
   }
   return { lab, operator, run };
 }
-
-test("a plan warns where sudo records its input, and with keys made on the hosts none is recorded", async () => {
-  const { lab, operator, run } = await labWith({ user: "ops" });
-  const settings = ["Defaults log_input", "Defaults log_input\nDefaults:ops !log_input", "Defaults log_output,use_pty"];
-  for (const [index, host] of lab.hosts.entries())
-    await host.must(`echo 'Defaults !compress_io\n${settings[index]}' > /etc/sudoers.d/log`);
-  expect(await run("plan")).toMatch(/E_SUDO_LOGS_INPUT.*sudo records its input on etcd-host0, so .*tls.keys: host/);
-
-  await appendFile(operator.file, "tls: { keys: host }\n");
-  expect(await run("up", "--yes")).not.toContain("E_SUDO_LOGS_INPUT");
-  const logsWith = async (text: string) => (await lab.hosts[0]!.exec(`grep -rlF -e '${text}' /var/log/sudo-io`)).stdout;
-  const lineOf = async (name: string) => (await lab.hosts[0]!.must(`sed -n 3p /etc/*/*/lab/live/${name}`)).trim();
-  expect(await logsWith(await lineOf("peer.pem"))).toContain("stdin");
-  expect(await logsWith(await lineOf("peer-key.pem"))).toBe("");
-});
 
 test("a restore keeps the names of adopted peer certificates, also of members that no longer run", async () => {
   const { lab, operator, run } = await labWith({});

@@ -46,6 +46,7 @@ export type HostAction =
    */
   | (OwnedPath & {
       readonly do: "put-file";
+      readonly isSecret?: true;
       readonly sha256: string;
       readonly bytes: () => Promise<Uint8Array>;
       readonly file?: string;

@@ -38,6 +38,8 @@ export interface Host {
   unlock(): Promise<void>;
   /** Number of round trips to the host so far, for benchmarks and tests. */
   readonly roundTrips: number;
+  /** Whether sudo records what quorate sends (`log_input`). It costs a round trip unless the host was observed. */
+  logsInput?(): Promise<boolean>;
   /** Whether it has let quorate log in. Such a host may be slow, but it is not down. */
   hasAnswered?(): boolean;
   /** Nobody waits for its answers any more, so `close` does not wait either. */

@@ -7,8 +7,10 @@ import type { Command } from "./commands/command.js";
 import type { SupervisedMember } from "./commands/supervisor-commands.js";
 import type { Host, HostAction, HostObservation, HostQuestion, LockHolder, Reachable } from "./host.js";
 import { lockScript, unlockScript } from "./lock-script.js";
+import { loggedInputRefusal, sendsSecret } from "./logged-input.js";
 import { observeScript } from "./observe/observe-script.js";
 import { parseHolder, parseObservation, type ReadIdentity } from "./observe/observe-parse.js";
+import { shellScript } from "./shell-script.js";
 import type { Answer, Request, Shell } from "./shell.js";
 
 export interface ShellHostOptions {
@@ -20,6 +22,10 @@ export interface ShellHostOptions {
   readonly readIdentity: ReadIdentity;
   /** Whether the host has accepted a login, which may be long before its shell is ready. */
   readonly hasLogin?: () => boolean;
+  /** Its shell runs under sudo. */
+  readonly usesSudo?: boolean;
+  /** Secrets are sent also where sudo records its input. */
+  readonly acceptsLoggedInput?: boolean | undefined;
 }
 
 const lockFailures: Partial<Record<ErrorCode, Reachable["lockFailure"]>> = {
@@ -39,6 +45,8 @@ export class ShellHost implements Host {
   private hungUntil: number | undefined;
   private underWay = 0;
   private isAbandoned = false;
+  /** undefined until the host has been asked. */
+  private isInputLogged: boolean | undefined;
 
   /**
    * @param open starts a shell. It must return at once; if the start fails, the shell rejects all requests
@@ -58,6 +66,7 @@ export class ShellHost implements Host {
         const asked = Date.now();
         const answer = await this.run({ intent: "observe the host", script: observeScript(question, nonce) });
         const seen = parseObservation(answer.stdout, nonce, question, [asked, Date.now()], this.options.readIdentity);
+        if (question.only === undefined) this.isInputLogged = seen.logsInput === true;
         return this.lockFailure === undefined ? seen : { ...seen, lockFailure: this.lockFailure };
       } catch (error) {
         if (error instanceof QuorateError) return { reach: "unreachable", error };
@@ -99,6 +108,15 @@ export class ShellHost implements Host {
     });
   }
 
+  async logsInput(): Promise<boolean> {
+    if (this.options.usesSudo !== true) return false;
+    this.isInputLogged ??= await this.count(async () => {
+      const { stdout } = await this.connected().run({ script: shellScript("host/scripts/observe-input-log.sh") });
+      return stdout.includes("logs-input yes");
+    });
+    return this.isInputLogged;
+  }
+
   hasAnswered(): boolean {
     return this.shell?.pid !== undefined || this.options.hasLogin?.() === true;
   }
@@ -127,6 +145,15 @@ export class ShellHost implements Host {
 
   private async runAll(actions: readonly HostAction[], progress: Request["progress"]): Promise<void> {
     if (actions.length === 0) return;
+    const { usesSudo, acceptsLoggedInput } = this.options;
+    // A known answer is not awaited, since callers rely on the order in which they have sent their actions.
+    if (
+      usesSudo === true &&
+      acceptsLoggedInput !== true &&
+      actions.some(sendsSecret) &&
+      (this.isInputLogged ?? (await this.logsInput()))
+    )
+      throw loggedInputRefusal(this.name);
     const commands = commandsFor(actions, { ...this.options, isLocal: this.isLocal });
     this.mayChange();
     const answers = this.connected().chain(

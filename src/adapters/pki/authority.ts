@@ -90,6 +90,11 @@ export interface ClientIssuer {
   describe(pem: string): Promise<ClientLeaf | undefined>;
   /** The stored certificate and key of that program while they are fit, otherwise new ones. Both are PEM. */
   pairFor(client: ListedClient): Promise<{ readonly cert: string; readonly key: Secret }>;
+  /**
+   * A certificate like that of `pairFor`, for the key of the one that the client has.
+   * @param present in PEM @returns PEM @throws QuorateError E_CHANGED when that one is missing or revoked
+   */
+  certificateFor?(client: ListedClient, present: string): Promise<string>;
   /** In a forced renewal, issues each program's new certificate now, so that a host which misses the run gets it later. */
   renewKept?(): Promise<void>;
 }
@@ -256,6 +261,8 @@ export interface CertificateCheck {
   readonly forced?: true;
   /** Set when the cluster file supplies another certificate than the installed one: who issued the new one. */
   readonly superseded?: "same-ca" | "other-ca";
+  /** Set when the cluster file supplies another certificate for the key which the member has. */
+  readonly hasSuppliedKey?: true;
   /** The kind of the keys, such as "ECDSA P-256", when the cluster file names another algorithm. */
   readonly otherKeys?: string;
   /** One line for each reason; empty when ok. */

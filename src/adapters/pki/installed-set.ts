@@ -6,6 +6,7 @@ import { sha256Of } from "../../base/files/digest.js";
 import type { CertificateCheck, InstalledSet } from "./authority.js";
 import { chainTo } from "./chain.js";
 import { describeKey, hasAlgorithm } from "./keys.js";
+import { readableCertificates } from "./leaf-certificate.js";
 import { certificatesIn, fingerprintOf } from "./pem.js";
 import { certificatesOnly, countKeys, hasStrayContent, readBytes, readCertificateFile } from "./supplied-pem.js";
 
@@ -51,6 +52,19 @@ export function checkSuperseded(
     superseded: isSameCa ? "same-ca" : "other-ca",
     reasons: [...checked.reasons, `the certificate on the host is not the one in ${supplied.cert}`],
   };
+}
+
+/** Adds to a check that the supplied certificate is a new one for the key which the member has. */
+export function checkSuppliedKey(
+  checked: CertificateCheck,
+  installed: InstalledSet,
+  supplied: SuppliedPair,
+): CertificateCheck {
+  if (checked.state === "ok" || installed.keyDigests?.length !== 2) return checked;
+  const [next] = readableCertificates(unlessUnusable(() => readCertificateFile(supplied.cert)));
+  const present = [installed.server, installed.peer].map((pem) => readableCertificates(pem)[0]);
+  const isRenewal = present.every((one) => next && one?.publicKey.equals(next.publicKey) && !one.raw.equals(next.raw));
+  return isRenewal ? { ...checked, hasSuppliedKey: true } : checked;
 }
 
 /** Adds to a check that the set's keys are not of the algorithm that the cluster file names. */

@@ -6,6 +6,7 @@ import type { Spec } from "../../cluster-file/spec.js";
 import type { Authority, ClientIssuer, ClientLeaf } from "./authority.js";
 import { nowOf, readSkews, type AuthorityOptions } from "./ca.js";
 import { pkiFolder } from "./files.js";
+import { forPresentKey } from "./for-present-key.js";
 import { issueClient } from "./issue-client.js";
 import { keptClient } from "./kept-client.js";
 import { leafIn, readableCertificates } from "./leaf-certificate.js";
@@ -17,6 +18,9 @@ interface IssuedLeaf {
   readonly kind: ListedKind;
   readonly isCurrent: boolean;
   readonly serial: string | undefined;
+  readonly notBefore: number | undefined;
+  /** It came from another machine, or is for the key of one host. */
+  readonly isForeign: boolean;
   readonly user: string;
 }
 
@@ -30,9 +34,10 @@ export function openClientIssuer(spec: Spec, authority: Authority, options: Auth
   async function issuedLeaves(): Promise<IssuedLeaf[]> {
     const issued = await issuedClients(spec);
     return listedKinds.flatMap((kind) =>
-      issued.flatMap(({ name, cert, isCurrent }) => {
+      issued.flatMap(({ name, cert, isCurrent, isForeign = false }) => {
         const leaf = name === certificateNameOf(kind) ? leafIn(cert, [], nowOf(options)) : undefined;
-        return leaf === undefined ? [] : [{ kind, isCurrent, serial: leaf.serial, user: leaf.commonName }];
+        if (leaf === undefined) return [];
+        return { kind, isCurrent, isForeign, serial: leaf.serial, notBefore: leaf.notBefore, user: leaf.commonName };
       }),
     );
   }
@@ -41,7 +46,9 @@ export function openClientIssuer(spec: Spec, authority: Authority, options: Auth
   async function isSuperseded({ serial }: LeafCertificate): Promise<boolean> {
     const issued = await issuedLeaves();
     const own = issued.find((one) => one.serial === serial && !one.isCurrent);
-    return issued.some(({ kind, user, isCurrent }) => isCurrent && kind === own?.kind && user === own.user);
+    const kept = issued.find(({ kind, user, isCurrent }) => isCurrent && kind === own?.kind && user === own.user);
+    // One from `forPresentKey` is as new as its model.
+    return kept !== undefined && !(own?.isForeign === true && own.notBefore === kept.notBefore);
   }
 
   async function stateOf(leaf: LeafCertificate): Promise<ClientLeaf["state"]> {
@@ -85,6 +92,11 @@ export function openClientIssuer(spec: Spec, authority: Authority, options: Auth
       return described(pem);
     },
     pairFor,
+    async certificateFor(client, present) {
+      const pem = await forPresentKey(spec, client, { model: (await pairFor(client)).cert, present }, options);
+      for (const { serialNumber } of readableCertificates(pem)) delivered.add(serialNumber);
+      return pem;
+    },
     async renewKept() {
       for (const { kind, user, isCurrent } of isForced ? await issuedLeaves() : []) {
         const client = spec.clients?.find((one) => one.kind === kind);

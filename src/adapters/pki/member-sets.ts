@@ -7,7 +7,7 @@ import type { Authority, CertificateCheck, InstalledSet, MemberIssuer, MemberTru
 import { nowOf, type Ca } from "./ca.js";
 import type { TrustContext } from "./ca-succession.js";
 import { checkLeaf, memberNeeds } from "./check-given.js";
-import { checkAlgorithm, checkContent, checkSuperseded } from "./installed-set.js";
+import { checkAlgorithm, checkContent, checkSuperseded, checkSuppliedKey } from "./installed-set.js";
 import { recordIssued } from "./issued-members.js";
 import { verdictOn, type Requirement, missingNames } from "./judge.js";
 import { readableCertificates } from "./leaf-certificate.js";
@@ -125,7 +125,7 @@ export function memberSets(context: TrustContext): MemberPart & NextSets {
       return checkContent({ ...checked, renewable: cas.signing().canSign() }, pair, undefined);
     const state = checked.state === "outdated" ? "wrong" : checked.state;
     const whole = checkContent({ ...checked, renewable: false, state }, pair, supplied);
-    return checkSuperseded(whole, pair, supplied, trusted);
+    return checkSuppliedKey(checkSuperseded(whole, pair, supplied, trusted), pair, supplied);
   }
 
   return {

@@ -1,7 +1,7 @@
 /** `quorate certs`: list certificates, issue one for a client, renew the members', rotate the CA. */
 import { reasons } from "../../adapters/pki/revocation-record.js";
 import { declareHosts } from "../connection/flags.js";
-import { declareSecrets } from "../secrets.js";
+import { declareLoggedInput, declareSecrets } from "../secrets.js";
 import { collect, days, declareRevert, examples, loading, type Subcommand, type VerbGroup } from "../verb.js";
 
 const list: Subcommand = {
@@ -59,6 +59,7 @@ const revoke: Subcommand = {
       .option("--accept-downtime", "restart members although the cluster is unavailable meanwhile (one or two members)")
       .option("-y, --yes", "do not ask");
     declareSecrets(command, { ca: "make" });
+    declareLoggedInput(command);
     examples(command, [
       ["quorate certs revoke backup", "also ends its connections, by a rolling restart"],
       ["quorate certs revoke 5A3F09C1 --reason superseded", "leaves open connections as they are"],
@@ -79,6 +80,7 @@ const renew: Subcommand = {
       .option("-y, --yes", "do not ask");
     declareHosts(command);
     declareSecrets(command, { ca: "make" });
+    declareLoggedInput(command);
     examples(command, [
       ["quorate certs renew", "those that are due"],
       ["quorate certs renew etcd2 --force", "those of one member, due or not"],
@@ -97,6 +99,7 @@ const rotateCa: Subcommand = {
       .option("--drop-old-ca", "drop the old CA although clients are known to have certificates of it")
       .option("-y, --yes", "do not ask");
     declareSecrets(command, { ca: "make" });
+    declareLoggedInput(command);
     examples(command, [
       ["quorate certs rotate-ca", "also when the CA has expired"],
       ["quorate certs rotate-ca --replace-supplied", "as for an adopted cluster"],

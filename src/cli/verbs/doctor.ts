@@ -20,7 +20,7 @@ import type { FixFlags } from "../doctor/fix.js";
 import { isOnlyInputGiven, logInputs, namesCluster } from "../doctor/sources.js";
 import { millisecondsAgo, time } from "../moment-options.js";
 import { repeatFlag } from "../parser/hints.js";
-import { declareSecrets, secretsOf } from "../secrets.js";
+import { declareLoggedInput, declareSecrets, secretsOf } from "../secrets.js";
 import { exit, type Session } from "../session.js";
 import { declareVault } from "../vault-options.js";
 import {
@@ -127,6 +127,7 @@ export const verb: Verb = {
       ]),
     );
     declareSecrets(command);
+    declareLoggedInput(command);
     declareVault(command);
     declareConnection(command);
     rarely(command, "--unit", "--become", "--sample", "--accept-downtime", "--steal-lock", "--mask-keys");

@@ -11,7 +11,7 @@ import { forRepair } from "../connection/for-repair.js";
 import { declareHtml, DrillView, type DrillFiles } from "../drill-view.js";
 import { followChange } from "../follow-change.js";
 import { codeOf } from "../print-result.js";
-import { declareSecrets, type SecretOptions } from "../secrets.js";
+import { declareLoggedInput, declareSecrets, type SecretOptions } from "../secrets.js";
 import { exit, type Session } from "../session.js";
 import { declareName, demandName, type NameOptions } from "../typed-name.js";
 import { examples, notes, type Verb } from "../verb.js";
@@ -35,6 +35,7 @@ export const verb: Verb = {
       .option("--one-way", "isolate-*: only the member cannot dial its peers");
     declareHtml(command).option("--history <file>", "write every request and answer, one JSON line for each drill");
     declareSecrets(declareName(command));
+    declareLoggedInput(command);
     declareWorkload(command);
     examples(command, [
       ["quorate drill freeze-leader --html report.html", "asks for the cluster's name"],

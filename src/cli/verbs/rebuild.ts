@@ -12,6 +12,7 @@ import { printDiagnosis } from "../recovery-view.js";
 import { declareTrials, printRehearsal, type RehearseFlags } from "../rehearse.js";
 import { exit, type Session } from "../session.js";
 import { demandName, type NameOptions } from "../typed-name.js";
+import { declareLoggedInput } from "../secrets.js";
 import { declareUpkeep, type UpkeepOptions } from "../upkeep-verb.js";
 import { examples, notes, type Verb } from "../verb.js";
 import { contextOf } from "../world.js";
@@ -31,6 +32,7 @@ export const verb: Verb = {
         "confirm the cluster's name; --yes needs that if the member may have writes that the others lack",
       );
     declareUpkeep(declareRevert(command));
+    declareLoggedInput(command);
     declareTrials(command);
     declareWorkload(command);
     examples(command, [

@@ -11,7 +11,7 @@ import { followChange } from "../follow-change.js";
 import { codeOf, printResult } from "../print-result.js";
 import { printDiagnosis, printSurvivor } from "../recovery-view.js";
 import { declareTrials, printRehearsal, type RehearseFlags } from "../rehearse.js";
-import { declareSecrets, type SecretOptions } from "../secrets.js";
+import { declareLoggedInput, declareSecrets, type SecretOptions } from "../secrets.js";
 import type { Session } from "../session.js";
 import { demandName, type NameOptions } from "../typed-name.js";
 import { collect, declareChange, declareRevert, examples, revision, type ChangeOptions, type Verb } from "../verb.js";
@@ -38,6 +38,7 @@ export const verb: Verb = {
       .option("--start-over", "choose a survivor again instead of continuing a recovery")
       .option("--name <cluster>", "name of the cluster; --yes needs it to lose writes or a voter");
     declareSecrets(declareRevert(declareChange(command)));
+    declareLoggedInput(command);
     declareTrials(command);
     declareConnection(command);
     examples(command, [

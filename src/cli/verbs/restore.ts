@@ -7,7 +7,7 @@ import { declareJobs, type RestoreFlags } from "../restore/flags.js";
 import { jobOf } from "../restore/job.js";
 import { intoNamespace } from "../restore/namespace.js";
 import { undoRestore } from "../restore/undo.js";
-import { declareSecrets } from "../secrets.js";
+import { declareLoggedInput, declareSecrets } from "../secrets.js";
 import { declareVault } from "../vault-options.js";
 import { examples, notes, type Verb } from "../verb.js";
 
@@ -20,6 +20,7 @@ export const verb: Verb = {
     declareJobs(command);
     declareVault(command);
     declareSecrets(command, { ca: "make" });
+    declareLoggedInput(command);
     declareConnection(command);
     examples(command, [
       ["quorate restore --rehearse", "would it work? No member stops"],

@@ -67,6 +67,7 @@ export function resolveSpec(
     token: file.etcd?.token ?? file.name,
     file: context.file,
     stateDir,
+    ...(file["accept-logged-input"] === "true" && { acceptsLoggedInput: true }),
     etcd: {
       version: file.etcd?.version,
       settings: resolveSettings(file.etcd?.settings ?? {}),

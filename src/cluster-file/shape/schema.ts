@@ -89,6 +89,7 @@ export const clusterFileSchema = z
       "flag",
       "Accept an even number of members, which tolerates no more failures than one member fewer.",
     ),
+    "accept-logged-input": text("flag", "Send keys and data also to hosts where sudo records its input (`log_input`)."),
     "allow-single": text("flag", "Accept a single member, which tolerates no failure at all."),
   })
   .check(z.meta({ title: "quorate cluster file" }));

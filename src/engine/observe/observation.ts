@@ -21,6 +21,8 @@ export interface Observation {
   readonly peers?: Readonly<Record<string, readonly string[] | undefined>>;
   /** Voters that give their status, but have not applied a proposal just now; absent when the job does not ask. */
   readonly stalled?: readonly string[] | undefined;
+  /** As in `World`; absent unless it is true. */
+  readonly acceptsLoggedInput?: true;
   /** Check of the certificates that each host has; no entry when it has none. */
   readonly trust: Readonly<Record<string, CertificateCheck>>;
   /** Those certificates, for the rule of new connections; absent where quorate installs none. */

@@ -68,7 +68,8 @@ export async function completed(
     ),
   );
   const trust = await observeTrust(spec, world, hosts, answered.at);
-  const observation = await withPublished(spec, world, { ...answered, hosts, ...trust });
+  const accepted = world.acceptsLoggedInput === true && { acceptsLoggedInput: true as const };
+  const observation = await withPublished(spec, world, { ...answered, hosts, ...trust, ...accepted });
   const unlinked = Object.entries(observation.etcd).filter(([, endpoint]) => !("links" in endpoint));
   const etcd = { ...observation.etcd, ...(await linked(spec, world, Object.fromEntries(unlinked))) };
   return withAuth(spec, world, { ...observation, etcd: await withFollowing(everyone(spec), world.cluster, etcd) });

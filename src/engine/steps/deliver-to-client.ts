@@ -1,8 +1,9 @@
 /** Writes the files of an update on a client's host, after it has kept the old ones. */
 import type { ClientProcess, Host, HostAction, Route } from "../../adapters/host/host.js";
-import { QuorateError } from "../../base/errors/errors.js";
+import type { ClientIssuer } from "../../adapters/pki/authority.js";
+import { QuorateError, invariant } from "../../base/errors/errors.js";
 import { addressIn } from "../../cluster-file/any-address.js";
-import { clientNamed } from "../../cluster-file/clients/listed-client.js";
+import { clientNamed, type ListedClient } from "../../cluster-file/clients/listed-client.js";
 import { readApiServerManifest, withEtcdFlags } from "../observe/clients/api-server-manifest.js";
 import { etcdFlagsIn } from "../observe/clients/etcd-flags.js";
 import { listedClientsOf, readClientProcess } from "../observe/clients/observe-client.js";
@@ -34,15 +35,29 @@ export async function deliverToClient(
   // The settings come first, since they show that the other files are quorate's.
   const files: TextFile[] = settings === undefined ? [] : [{ ...ofRoot, path: paths.settings, text: settings.text }];
   if (step.writesCas) files.push({ ...ofRoot, path: paths.ca, text: (await world.authority.trusted()) ?? "" });
-  if (step.user !== undefined) {
+  const ofClient = { ...ofRoot, owner: process.unit?.user ?? ofRoot.owner };
+  if (step.user !== undefined && step.keepsKey === true) {
+    const text = await forKeyOn(host, { ...client, user: step.user }, listedClientsOf(world));
+    files.push({ ...ofClient, path: paths.cert, text });
+  } else if (step.user !== undefined) {
     const { cert, key } = await listedClientsOf(world).pairFor({ ...client, user: step.user });
-    const ofClient = { ...ofRoot, owner: process.unit?.user ?? ofRoot.owner };
-    files.push({ ...ofClient, path: paths.key, mode: "0600", text: key.reveal() });
+    files.push({ ...ofClient, path: paths.key, mode: "0600", text: key.reveal(), isSecret: true });
     files.push({ ...ofClient, path: paths.cert, text: cert });
   }
   if (step.editsManifest) files.push(editedManifest(step, process));
   const keep = { do: "keep-client-files", client, paths: pathsWrittenBy(step, process.pod?.manifest.path) } as const;
   await host.act([keep, ...files.map(putText), ...then]);
+}
+
+/** @returns a new certificate for the key on the client's host, in PEM */
+async function forKeyOn(host: Host, client: ListedClient, issuer: ClientIssuer): Promise<string> {
+  invariant(issuer.certificateFor !== undefined, "a client's key can be certified again");
+  const { cert } = client.paths;
+  let present = "";
+  await host.act([
+    { do: "observe-client-files", paths: [cert], answer: (found) => (present = found[cert]?.certificates ?? "") },
+  ]);
+  return issuer.certificateFor(client, present);
 }
 
 function editedManifest({ member, flags }: ClientUpdate, { pod }: ClientProcess): TextFile {

@@ -4,10 +4,11 @@
  */
 import { join } from "node:path";
 import { withMember } from "../observe/facts.js";
-import { liveSet } from "../observe/question.js";
+import { liveSet, questionFor } from "../observe/question.js";
 import { joinCas } from "../observe/trusted-cas.js";
 import type { HostAction, Owner } from "../../adapters/host/host.js";
-import type { MemberTrust } from "../../adapters/pki/authority.js";
+import type { MemberTrust, TrustFile } from "../../adapters/pki/authority.js";
+import { memberNamed } from "../../cluster-file/spec.js";
 import { putText } from "./put-text.js";
 import type { StepBase, StepContext, StepKind } from "./step.js";
 import { filesIn, trust } from "./needs.js";
@@ -51,18 +52,39 @@ export const installTrust: StepKind<InstallTrust, MemberTrust | undefined> = {
     issued === undefined ? makeKeysThere(step, context) : sendSet(step, context, issued),
 };
 
-async function sendSet(step: InstallTrust, { world }: StepContext, trust: MemberTrust): Promise<void> {
+const isKey = ({ name }: TrustFile): boolean => name.endsWith("-key.pem");
+
+/** A supplied certificate is renewed with its key, which then need not pass sudo's log. */
+async function filesToSend(
+  step: InstallTrust,
+  context: StepContext,
+  trust: MemberTrust,
+): Promise<readonly TrustFile[]> {
+  const { spec, world, hostOf } = context;
+  const observed = hostOf(step.member);
+  if (observed?.reach !== "reachable" || observed.logsInput !== true) return trust.files;
+  const pathOf = ({ name }: TrustFile): string => join(step.path, trust.generation, name);
+  const question = questionFor(spec, memberNamed(spec, step.member), []);
+  const seen = await world.host(step.member).observe({ ...question, digests: trust.files.filter(isKey).map(pathOf) });
+  if (seen.reach === "unreachable") throw seen.error;
+  return trust.files.filter((file) => seen.digests[pathOf(file)] !== file.sha256);
+}
+
+async function sendSet(step: InstallTrust, context: StepContext, trust: MemberTrust): Promise<void> {
+  const { world } = context;
+  const files = await filesToSend(step, context, trust);
   const own = { owner: step.owner, group: step.group };
   const folder = join(step.path, trust.generation);
   await world.host(step.member).act([
     { do: "make-directory", path: folder, mode: "0700", ...own },
-    ...trust.files.map((file): HostAction => ({
+    ...files.map((file): HostAction => ({
       do: "put-file",
       path: join(folder, file.name),
       mode: file.mode,
       ...own,
       sha256: file.sha256,
       bytes: file.bytes,
+      ...(isKey(file) && { isSecret: true }),
     })),
     { do: "link", path: liveSet(step.path), target: folder },
   ]);

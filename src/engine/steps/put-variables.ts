@@ -15,7 +15,7 @@ export function putVariables({ variableFiles = [], owner, group }: WithVariables
   return [
     ...[...folders].map((path): HostAction => ({ do: "make-directory", path, mode: "0700", owner, group })),
     ...variableFiles.map(({ name, path }) =>
-      putText({ path, mode: "0600", owner, group, text: assignmentOf(spec, name) }),
+      putText({ path, mode: "0600", owner, group, text: assignmentOf(spec, name), isSecret: true }),
     ),
   ];
 }

@@ -22,6 +22,8 @@ export interface UpdateClient extends ClientStepBase<"update-client"> {
   readonly writesCas: boolean;
   /** The client gets a certificate for this user, from the CA that signs by then. */
   readonly user?: string | undefined;
+  /** That certificate is for the key which the client has, since sudo would record a new one. */
+  readonly keepsKey?: true | undefined;
   /** The change for its next start. A manifest may have secrets, so the plan has only these flags of it. */
   readonly flags?: { readonly from: EtcdFlags | undefined; readonly to: EtcdFlags } | undefined;
   readonly editsManifest: boolean;

@@ -11,7 +11,7 @@ import type { Decide } from "../run/prepared.js";
 /** What all calls on one cluster share. */
 export interface ClusterOptions extends Pick<
   OpenOptions,
-  "sudoPassword" | "passphrase" | "userPassword" | "warn" | "notice"
+  "sudoPassword" | "acceptLoggedInput" | "passphrase" | "userPassword" | "warn" | "notice"
 > {
   /** Log in as this user of etcd. It wins over the name in a client certificate. */
   readonly userLogin?: UserLogin | undefined;

@@ -47,9 +47,18 @@ export function fileContext(file: string, options: ContextOptions): Context {
     async inWorld({ spec: other, check = false, isUnattended = false, ...needs }, work) {
       const spec = await (other === undefined ? readSpec({ warn: check }) : withLogin(other));
       if (check) await demandFitTrust(spec, options);
-      const { passphrase, userPassword, warn, notice } = options;
+      const { passphrase, userPassword, warn, notice, acceptLoggedInput } = options;
       const sudoPassword = isUnattended ? undefined : options.sudoPassword;
-      const world = await openWorld(spec, { sudoPassword, passphrase, userPassword, warn, notice, backup, ...needs });
+      const world = await openWorld(spec, {
+        sudoPassword,
+        passphrase,
+        userPassword,
+        warn,
+        notice,
+        acceptLoggedInput,
+        backup,
+        ...needs,
+      });
       return closeAfter(spec, world, () => work(spec, world));
     },
     async inApi(work) {

@@ -23,7 +23,7 @@ export function openSshHost(name: string, target: SshTarget, options: ShellHostO
   if (!isThisMachine(target)) sshDestination(target, options.environment);
   const open = (): Shell => shellWithoutSsh(name, target, options) ?? openSshShell(name, target, options);
   const hasLogin = (): boolean => !isThisMachine(target) && hasRecentLogin(target, options);
-  return new ShellHost(name, open, { ...options, hasLogin });
+  return new ShellHost(name, open, { ...options, hasLogin, usesSudo: target.become !== "none" });
 }
 
 /**

@@ -30,6 +30,8 @@ export interface UnseenClient {
 export interface SeenClient
   extends ClientDefinition, Pick<ClientProcess, "state" | "hasFailed" | "start" | "readiness"> {
   readonly kind: ListedKind;
+  /** Set when sudo records what quorate sends to its host. */
+  readonly logsInput?: true;
   readonly pid: number | undefined;
   /** It is started and has not failed, and its process is young or still to come. */
   readonly isStarting: boolean;

@@ -106,7 +106,11 @@ async function see(
   const { spec, world } = site;
   const host = listedClientsOf(world).hostOf(client);
   const { settings, ca, cert, key } = client.paths;
-  const [process, text] = await Promise.all([readClientProcess(client, site), readText(host, settings)]);
+  const [process, text, logsInput] = await Promise.all([
+    readClientProcess(client, site),
+    readText(host, settings),
+    host.logsInput?.(),
+  ]);
   const scripts = await scriptsOf(client, process, host);
   const flags = deliveredFlagsIn(client, text);
   const written = definitionOfClient({ client, process, scripts, delivered: flags, hasTls: spec.tls !== undefined });
@@ -126,6 +130,7 @@ async function see(
     ...definition,
     obstacle: definition.obstacle ?? (hasNotice(text) ? undefined : ownersFiles(client, files, delivered)),
     kind: client.kind,
+    ...(logsInput === true && { logsInput }),
     state: process.state,
     start: process.start,
     hasFailed: process.hasFailed,

@@ -12,7 +12,7 @@ import { pathsWrittenBy } from "../../steps/deliver-to-client.js";
 import type { RestartClient } from "../../steps/restart-client.js";
 import type { ClientUpdate, UpdateClient } from "../../steps/update-client.js";
 import { isServed, reachOf, servingPorts } from "./reach.js";
-import { clientsIn, type ClientScene, type ClientWithFacts } from "./scene.js";
+import { clientsIn, seenIn, type ClientScene, type ClientWithFacts } from "./scene.js";
 import { consumersFor } from "./flannel-prefix.js";
 
 export type UpdateStep = UpdateClient | RestartClient;
@@ -31,10 +31,12 @@ export function nextUpdate(
   const { name: member, paths } = client;
   const user = scope === "certificate" ? (own.files.certificate?.user ?? client.user) : client.user;
   const pair = needsPair(scene, { client: { ...client, user }, own }, now) ? user : undefined;
-  const update: ClientUpdate =
+  const changes: ClientUpdate =
     scope === "certificate"
       ? { member, paths, user: own.files.settings && pair, writesCas: false, editsManifest: false, probes: [] }
       : { member, paths, user: pair, ...settingsUpdate(scene, { client, own }, now, scope, pair !== undefined) };
+  const update: ClientUpdate =
+    changes.user !== undefined && keepsKey(scene, { client, own }) ? { ...changes, keepsKey: true } : changes;
   if (!needsRestart({ client, own }, update, scope))
     return pathsWrittenBy(update, "").length === 0 ? undefined : { kind: "update-client", ...update, probes: [] };
   const putsBack = isServed(reachOf(scene, client, now));
@@ -51,6 +53,14 @@ export function nextUpdate(
     ...(dependents.length > 0 && { dependents }),
     ...(interrupts.length > 0 && { interrupts }),
   };
+}
+
+/** A key that this cluster has certified and not revoked stays, where sudo would record a new one. */
+function keepsKey(scene: ClientScene, { client, own }: ClientWithFacts): boolean {
+  const { issuer = noCa, state } = own.files.certificate ?? {};
+  return (
+    seenIn(scene, client.name)?.logsInput === true && state !== "revoked" && (issuer !== noCa || state === "expired")
+  );
 }
 
 /** Those that are meant to run. One whose host does not answer is among them. */

@@ -52,7 +52,7 @@ async function surveyAll(options: SurveyOptions, opened: Map<string, Host>): Pro
   const machine = (name: string): HostSpec => machineAt(targetNamed(name), options);
   function host(name: string, state?: string): Host {
     const key = `${name} ${state}`;
-    const one = opened.get(key) ?? openBareHost(name, machine(name), options.sudoPassword, undefined, state);
+    const one = opened.get(key) ?? openBareHost(name, machine(name), options.sudoPassword, { state });
     opened.set(key, one);
     return one;
   }
