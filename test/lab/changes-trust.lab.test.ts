@@ -42,7 +42,7 @@ describe("quorate under client load", () => {
     expect(await pids()).toEqual(before);
   });
 
-  test("revokes certificates on every member, without a restart from the second revocation on", async () => {
+  test("revokes certificates on every member, and restarts each to end the connections", async () => {
     const guide = new Guide("certificates", "Revoke a certificate");
     for (const client of ["backup", "reports"]) {
       const issued = await operator.quorate(["certs", "issue", client, "--out", `./${client}-tls`]);
@@ -61,7 +61,7 @@ describe("quorate under client load", () => {
     });
     expect(guide.left).toEqual([]);
     expect(await access("reports-tls", "reports")).toEqual(refused);
-    expect(await pids()).toEqual(before);
+    expect((await pids()).filter((pid) => before.includes(pid))).toEqual([]);
   });
 
   test("rotates the CA while a CRL is in use", async () => {

@@ -22,12 +22,21 @@ const formedShape = z.pipe(
   z.transform(({ members: _members, recovery: _recovery, ...rest }) => rest),
 );
 
+/** Of the changes of users, only a removal grants nothing. */
+const removalsShape = z.pipe(
+  z.array(z.looseObject({ isRemoved: z.optional(z.boolean()) })),
+  z.transform((changes) =>
+    changes.filter(({ isRemoved }) => isRemoved === true).map(({ hash: _hash, ...rest }) => rest),
+  ),
+);
+
 /** By the name of a shared value. One that is not listed is never taken from such a copy. */
 const takeable: Readonly<Record<string, Takeable>> = {
   exports: { shape: z.array(z.looseObject({ client: z.string() })) },
   clients: { shape: z.array(z.looseObject({ name: z.string(), endpoints: z.array(z.string()) })) },
   formed: { shape: formedShape, needsMostHosts: true },
   version: { shape: z.string(), needsMostHosts: true },
+  users: { shape: removalsShape, needsMostHosts: true },
   pause: { shape: z.nullable(z.looseObject({})), needsMostHosts: true },
 };
 
