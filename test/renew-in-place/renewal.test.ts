@@ -220,6 +220,21 @@ test("the list advises kubeadm's own command on its nodes", async () => {
   expect(text).not.toContain("quorate certs renew");
 });
 
+test.each([
+  [-1, "E_CERT_NOT_YET_VALID"],
+  [400, "E_CLOCK_SKEW"],
+])("nothing is signed for a host whose clock is %i days ahead", async (days, code) => {
+  const { world } = foreignWorld(kubeadmPod({ ca: "", cert: "", key: "" }));
+  const [address] = addresses;
+  const found = await findMember(world.host(address), targetOf(address), undefined);
+  const survey = await surveyOf(directoryWithLeaf());
+  const withSkew = (clockSkew: number): HostSurvey[] => [
+    { ...survey, found: { ...found, member: { ...found.member, clockSkew } } },
+  ];
+  expect(decideRenewal(withSkew(0), {}, later).renewals).toHaveLength(1);
+  expect(() => decideRenewal(withSkew(days * dayMs), {}, later)).toThrow(expect.objectContaining({ code }));
+});
+
 describe("certificates that etcd has made itself", () => {
   /** A member with --auto-tls, whose certificate ends before `later`. */
   async function withAutoTls(): Promise<{ survey: HostSurvey; fixtures: string }> {

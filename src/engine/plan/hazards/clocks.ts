@@ -22,6 +22,8 @@ export function signingClockHazards(context: HazardContext, { stages }: Plan): P
 function signs(step: Step, context: HazardContext): boolean {
   const { outlook } = context;
   if (step.kind === "update-client" || step.kind === "restart-client") return step.user !== undefined;
+  // The login to such a cluster has been signed on this machine.
+  if (step.kind === "prepare-node") return true;
   if (step.kind === "prove-trust" || step.kind === "adopt-ca") return outlook?.canSign.desired === true;
   return outlook !== undefined && signerFor(step, { ...context, outlook }) !== undefined;
 }
