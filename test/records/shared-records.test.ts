@@ -17,6 +17,7 @@ import { probeProfile, rootProfile } from "../../src/adapters/pki/profile.js";
 import { readRevocations } from "../../src/adapters/pki/revocation-record.js";
 import { revoke } from "../../src/adapters/pki/revoke.js";
 import { publishSet } from "../../src/adapters/pki/sets.js";
+import { readUserRecords, writeUserRecords } from "../../src/adapters/pki/user-records.js";
 import { openLedger } from "../../src/adapters/records/folder-ledger.js";
 import { contentLine, fileText, parseSharedFile } from "../../src/adapters/records/shared/content.js";
 import { openSharedRecords } from "../../src/adapters/records/shared/open-shared-records.js";
@@ -373,4 +374,23 @@ test("an expired signer's copy that was changed afterwards gives nothing", async
     [{ client: "flannel" }],
     [expect.stringContaining("changed after they were signed")],
   ]);
+});
+
+test("an expired signer's copy removes a user, and neither creates one nor gives a hash", async () => {
+  const { laptop, colleague, clock, storeAsRunner, stored } = await afterExpiry();
+  const changes = new Map([
+    ["gone", { at: 2, isCreated: true, isRemoved: true }],
+    ["new", { at: 2, isCreated: true, hash: "aGFzaA==" }],
+  ]);
+  await writeUserRecords(colleague.spec.stateDir, { ...readUserRecords(colleague.spec), changes });
+  clock.days = 2;
+  await colleague.push();
+  storeAsRunner();
+  clock.days = laptop.spec.tls!.leafDays + 1;
+  const users = () => [...readUserRecords(laptop.spec).changes.keys()];
+  await laptop.push();
+  expect([users(), stored().line.includes("aGFzaA==")]).toEqual([["gone"], false]);
+  await colleague.push();
+  await laptop.pull();
+  expect(users()).toEqual(["gone", "new"]);
 });

@@ -40,7 +40,7 @@ export async function takeValues(
     // Its writer may have more of that generation than was left, and two such values would replace each other for ever.
     next.values[name] = origin === "lapsed" ? { ...latest, generation: latest.generation + 1 } : latest;
     // What only this machine has of a joined value must not count as shared.
-    next.agreed[name] = digestOf("isJoined" in shared ? latest.value : await shared.read());
+    next.agreed[name] = digestOf(shared.isJoined === true ? latest.value : await shared.read());
     if (ours !== undefined && (origin === "lapsed" || digestOf(ours) !== cache.agreed[name])) await shared.keep?.(ours);
     hasChanged ||= !isDeepStrictEqual(plain(ours), plain(await shared.read()));
   }
