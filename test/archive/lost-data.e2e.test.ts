@@ -68,6 +68,7 @@ function expectCode(ended: Ended, code: number, text: string | RegExp = ""): voi
 }
 
 const authOf = (...users: readonly string[]): string => `auth:
+  accept-weak-roles: true
   roles: { app: [readwrite /app/*] }
   users:
 ${users.map((user) => `    ${user}: { roles: [app], password: { env: APP_PASSWORD } }`).join("\n")}`;

@@ -13,6 +13,7 @@ import { hasLastingCause } from "./explain-failure.js";
 import { QuorumWatch, type Waiting } from "./quorum-watch.js";
 import { Connecting, stalledMsAfter } from "./wait-for-connections.js";
 import { changedSources } from "./changed-sources.js";
+import { wakeJoiner, wakePauseMs } from "./wake-joiner.js";
 import type { Watcher } from "./watcher.js";
 import { reachableHost } from "../observe/observation.js";
 import { clientFailure, isPastHope, unknownReadiness } from "./client-outcome.js";
@@ -106,6 +107,7 @@ export async function waitForEffect(
   const connecting = new Connecting(step.member, world, watcher, disturbance);
   let unprobedSince: number | undefined;
   let rejectingSince: number | undefined;
+  let wokenAt = started;
   for (;;) {
     const open = missing(step, watcher.facts()).filter((source) => sources.includes(source));
     if (open.length === 0) return unknownReadiness(step, watcher);
@@ -121,6 +123,10 @@ export async function waitForEffect(
     }
     if (now - started > (waiting.limitMs ?? timeoutMs)) throw await noEffect(step, watcher, now - started);
     const network = open.filter((source) => source !== "host");
+    if ((process === "starts" || process === "restarts") && network.length > 0 && now - wokenAt >= wakePauseMs) {
+      wokenAt = now;
+      await wakeJoiner(step.member, waiting);
+    }
     const around = network.includes("cluster");
     await Promise.all(
       network
