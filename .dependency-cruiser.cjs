@@ -109,7 +109,7 @@ const deciding = [
 /** Types and pure modules that rooms may share with each other. */
 const contracts = "^src/adapters/(host/(host|node)|etcd/cluster|pki/(authority|passwords)|release/release)\\.ts$";
 const pure =
-  "^src/adapters/(host/(stream-file|places/(supervisors?|systemd/((unit|environment)-file|unit-lines))|manifest|quote|set-off)|etcd/(wal/[a-z0-9-]+|identity|keys/(api|bytes|txn|error-names))|pki/names)\\.ts$";
+  "^src/adapters/(host/(stream-file|places/(supervisors?|systemd/((unit|environment)-file|unit-lines))|manifest|quote|set-off)|etcd/(wal/[a-z0-9-]+|identity|keys/(api|bytes|txn|error-names))|pki/(names|user-changes))\\.ts$";
 const shared = `${contracts}|${pure}`;
 
 module.exports = {
