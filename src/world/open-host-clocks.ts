@@ -1,6 +1,7 @@
 /** Reads the clocks of the members' hosts, unless an observation has just shown them. */
 import type { Host, HostQuestion } from "../adapters/host/host.js";
-import type { HostClocks, Skews } from "../adapters/pki/host-clocks.js";
+import type { Skews } from "../base/tls/clock-skew.js";
+import type { HostClocks } from "../adapters/pki/host-clocks.js";
 import { within } from "../base/time/within.js";
 import type { MemberSpec, Spec } from "../cluster-file/spec.js";
 import { clock } from "./real-clock.js";

@@ -2,7 +2,8 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { commonSkew, type HostClocks, type Skews } from "../../src/adapters/pki/host-clocks.js";
+import { commonSkew, type Skews } from "../../src/base/tls/clock-skew.js";
+import type { HostClocks } from "../../src/adapters/pki/host-clocks.js";
 import { issueClient } from "../../src/adapters/pki/issue-client.js";
 import { openAuthority } from "../../src/adapters/pki/open-authority.js";
 import { attempt } from "../fake/attempt.js";

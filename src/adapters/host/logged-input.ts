@@ -1,7 +1,6 @@
 /** With `log_input`, sudo records everything that quorate sends to a host. No secret is sent there unless accepted. */
-import { repeating } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
-import type { Remedy } from "../../base/errors/remedy.js";
+import { acceptingLoggedInput } from "../../base/errors/logged-input.js";
 import type { HostAction } from "./action.js";
 
 /** Whether the action carries a private key, a secret variable or etcd's data. */
@@ -10,10 +9,6 @@ export function sendsSecret(action: HostAction): boolean {
   if (action.do === "add-file") return action.mode.endsWith("00");
   return action.do === "receive-file" || action.do === "receive-changes" || action.do === "write-in-work-copy";
 }
-
-/** @param otherWay avoids sending the secret, as a clause that ends with "; or " */
-export const acceptingLoggedInput = (otherWay = ""): Remedy =>
-  repeating`${otherWay}add \`Defaults:USER !log_input\` for quorate's user to the sudoers; or, to send it anyway, run the same command with --accept-logged-input, or write \`accept-logged-input: true\` in the cluster file`;
 
 export const loggedInputRefusal = (host: string): QuorateError =>
   new QuorateError("E_SUDO_LOGS_INPUT", `sudo records its input on ${host}, so no key or data is sent there`, {

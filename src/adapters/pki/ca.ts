@@ -2,14 +2,8 @@ import type { KeyObject } from "node:crypto";
 import type { Clock } from "../../base/time/clock.js";
 import { mismatch } from "./certificate-problems.js";
 import type { Issuer } from "./certificate.js";
-import {
-  clockFault,
-  commonSkew,
-  demandNoClockFault,
-  hostClocksOf,
-  type HostClocks,
-  type Skews,
-} from "./host-clocks.js";
+import { clockFault, commonSkew, demandNoClockFault, type Skews } from "../../base/tls/clock-skew.js";
+import { hostClocksOf, type HostClocks } from "./host-clocks.js";
 import { signingKey } from "./keys.js";
 import { certificatesIn, validityOf } from "./pem.js";
 import type { AskPassphrase } from "./secret.js";

@@ -6,7 +6,7 @@ import { nowOf, readSkews } from "./ca.js";
 import type { TrustContext } from "./ca-succession.js";
 import type { SuppliedPair } from "../../cluster-file/spec.js";
 import { checkLeaf, clientNeeds } from "./check-given.js";
-import { clockFault } from "./host-clocks.js";
+import { clockFault } from "../../base/tls/clock-skew.js";
 import { verdictOn, type Requirement } from "./judge.js";
 import { issuePerson } from "./issue-person.js";
 import { issueSet } from "./leaf.js";

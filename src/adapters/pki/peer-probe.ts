@@ -3,7 +3,7 @@ import { join } from "node:path";
 import type { ClientIdentity } from "./authority.js";
 import { nowOf, readSkews, type Ca } from "./ca.js";
 import type { TrustContext } from "./ca-succession.js";
-import { clockFault } from "./host-clocks.js";
+import { clockFault } from "../../base/tls/clock-skew.js";
 import { dateFaults, verdictOn } from "./judge.js";
 import { issueSet } from "./leaf.js";
 import { certificatesIn } from "./pem.js";

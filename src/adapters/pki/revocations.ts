@@ -13,7 +13,7 @@ import type { Authority, CrlCheck } from "./authority.js";
 import { nowOf, readSkews, type Ca } from "./ca.js";
 import type { TrustContext } from "./ca-succession.js";
 import { makeFolder } from "./files.js";
-import { commonClockFault, demandNoClockFault } from "./host-clocks.js";
+import { commonClockFault, demandNoClockFault } from "../../base/tls/clock-skew.js";
 import { certificatesIn, fingerprintOf, rootsIn } from "./pem.js";
 import {
   readRevocations,

@@ -9,7 +9,7 @@ import { demandRightClock, nowOf, readSkews, type AuthorityOptions } from "./ca.
 import { issuedClients } from "./issued-clients.js";
 import { issuedMembers } from "./issued-members.js";
 import { pkiFolder } from "./files.js";
-import { commonClockFault, demandNoClockFault } from "./host-clocks.js";
+import { commonClockFault, demandNoClockFault } from "../../base/tls/clock-skew.js";
 import { successionOf } from "./open-authority.js";
 import { isOperatorCertificate } from "./operator-certificate.js";
 import { certificatesIn, validityOf } from "./pem.js";

@@ -1,4 +1,4 @@
-import type { Skews } from "../../adapters/pki/host-clocks.js";
+import type { Skews } from "../../base/tls/clock-skew.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { reachableHost, type Observation } from "./observation.js";
 

@@ -3,7 +3,7 @@ import { basename } from "node:path";
 import { EtcdError, ifEtcdFails, isProxyListing, type Member } from "../../adapters/etcd/cluster.js";
 import type { HostQuestion, Reachable } from "../../adapters/host/host.js";
 import type { CrlCheck, CertificateCheck, InstalledSet } from "../../adapters/pki/authority.js";
-import { commonSkew } from "../../adapters/pki/host-clocks.js";
+import { commonSkew } from "../../base/tls/clock-skew.js";
 import {
   needsRecordedClient,
   specBehind,

@@ -1,5 +1,5 @@
 /** A plan that signs something needs a clock that agrees with those of the hosts. */
-import { clockFault, commonClockFault, commonSkew, unsignedText } from "../../../adapters/pki/host-clocks.js";
+import { clockFault, commonClockFault, commonSkew, unsignedText } from "../../../base/tls/clock-skew.js";
 import { skewsIn } from "../../observe/host-skews.js";
 import { servingIn } from "../../observe/observation.js";
 import type { Step } from "../../steps/kinds.js";

@@ -1,5 +1,5 @@
 /** With `log_input`, sudo records everything that quorate sends to a host. */
-import { acceptingLoggedInput } from "../../../adapters/host/logged-input.js";
+import { acceptingLoggedInput } from "../../../base/errors/logged-input.js";
 import { adviceFor } from "../../../platforms/of-cluster.js";
 import { reachableHost } from "../../observe/observation.js";
 import { joinsOnSnapshot } from "../../steps/first-log.js";

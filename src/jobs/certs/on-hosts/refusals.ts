@@ -1,6 +1,6 @@
 /** What prevents a renewal in place as a whole. Pure. */
 import { posix } from "node:path";
-import { clockFault, demandNoClockFault, type Skews } from "../../../adapters/pki/host-clocks.js";
+import { clockFault, demandNoClockFault, type Skews } from "../../../base/tls/clock-skew.js";
 import { commonNameOf } from "../../../adapters/pki/pem.js";
 import { backDatedMilliseconds } from "../../../adapters/pki/validity.js";
 import { again, byHand, quorate, repeating } from "../../../base/errors/advice.js";

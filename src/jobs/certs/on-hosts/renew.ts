@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { resolve } from "node:path";
 import type { Host } from "../../../adapters/host/host.js";
-import { commonSkew } from "../../../adapters/pki/host-clocks.js";
+import { commonSkew } from "../../../base/tls/clock-skew.js";
 import { signAgain } from "../../../adapters/pki/sign-again.js";
 import { holderOf, takeLock } from "../../../engine/apply/lock.js";
 import { withBoundCallbacks } from "../../../world/access.js";
