@@ -1,5 +1,4 @@
 /** How the users and roles of two databases differ. It shows no hash. Pure. */
-import type { AuthData } from "../../adapters/etcd/database/auth-data.js";
 import type { Role, User } from "../../adapters/etcd/proto/auth.js";
 
 export interface UserDifference {
@@ -7,6 +6,11 @@ export interface UserDifference {
   readonly name: string;
   /** In the later state. rights: the roles of a user, or the permissions of a role. */
   readonly change: "added" | "removed" | "password" | "rights";
+}
+
+interface UsersAndRoles {
+  readonly users: ReadonlyMap<string, User>;
+  readonly roles: ReadonlyMap<string, Role>;
 }
 
 type Aspects = Partial<Record<UserDifference["change"], string>>;
@@ -23,7 +27,7 @@ function ofRole({ keyPermission }: Role): Aspects {
   return { rights: grants.sort().join() };
 }
 
-export const userDifferences = (earlier: AuthData, later: AuthData): UserDifference[] => [
+export const userDifferences = (earlier: UsersAndRoles, later: UsersAndRoles): UserDifference[] => [
   ...differencesOf("user", earlier.users, later.users, ofUser),
   ...differencesOf("role", earlier.roles, later.roles, ofRole),
 ];

@@ -1,13 +1,11 @@
 /** Tells another cluster's data from the cluster's own. In doubt it is its own, which lets no former user back in. */
 import { ifEtcdFails } from "../../adapters/etcd/cluster.js";
-import { openBoltFile, withBoltFile } from "../../adapters/etcd/database/bolt-file.js";
-import { storedMember } from "../../adapters/etcd/wal/member-changes.js";
 import { everyone } from "../../cluster-file/spec.js";
 import { identityInManifest } from "../../data/backup/succession.js";
-import { storedKeys } from "../../data/keys/stored-keys.js";
 import { evidenceOf } from "../../data/lineage/collect.js";
 import { compareRestored } from "../../data/lineage/compare.js";
 import type { DataIdentity } from "../../data/lineage/identity.js";
+import { peerUrlsIn, withKeysIn } from "../../data/salvage/snapshot-origin.js";
 import type { AuthData } from "../../data/salvage/stored-users.js";
 import { servingIn, servingUrl } from "../../engine/observe/observation.js";
 import { latestRestore } from "../../engine/observe/restore-record.js";
@@ -33,8 +31,7 @@ function isRecorded({ surveyed: { spec, observation, formed }, fetched }: AuthSe
 
 /** Data without a member list may have had any. */
 function hadPeerUrl({ surveyed: { spec }, fetched }: AuthSearch): boolean {
-  const stored = withBoltFile(fetched.file, (file) => [...file.entries("members")], { mayBeCut: true });
-  const urls = stored.flatMap(({ key, value }) => storedMember(key.toString(), value).peerUrls);
+  const urls = peerUrlsIn(fetched.file);
   return urls.length === 0 || everyone(spec).some(({ peer }) => urls.includes(peer.url));
 }
 
@@ -58,10 +55,5 @@ async function isContinued({ surveyed: { spec, observation }, world, fetched }: 
   );
 }
 
-async function identityOf({ manifest, file: path, title }: FetchedSnapshot): Promise<DataIdentity> {
-  if (manifest !== undefined) return identityInManifest(manifest);
-  const file = openBoltFile(path, { mayBeCut: true });
-  return identityOfKeys(storedKeys({ source: title, file, confirm: async () => undefined })).finally(() =>
-    file.close(),
-  );
-}
+const identityOf = async ({ manifest, file }: FetchedSnapshot): Promise<DataIdentity> =>
+  manifest === undefined ? withKeysIn(file, identityOfKeys) : identityInManifest(manifest);
