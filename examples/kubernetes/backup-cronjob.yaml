@@ -55,7 +55,7 @@ spec:
             seccompProfile: { type: RuntimeDefault }
           containers:
             - name: backup
-              image: registry.example/quorate:0.5.0
+              image: registry.example/quorate:0.6.0
               args: [backup, --if-due, --file, /config/connection.yaml, --signing-key, /secrets/signing-key.pem]
               securityContext:
                 allowPrivilegeEscalation: false

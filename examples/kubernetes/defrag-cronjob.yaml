@@ -26,7 +26,7 @@ spec:
             seccompProfile: { type: RuntimeDefault }
           containers:
             - name: defrag
-              image: registry.example/quorate:0.5.0
+              image: registry.example/quorate:0.6.0
               args:
                 - defrag
                 - --yes

@@ -16,6 +16,7 @@ export const releasedCommits = [
   "dccb3b4527232956e0a3a360bf712205e6f283c9",
   "f9c5b4565295557a3c6f945da678ac7d088faba4",
   "f310340c05031a8658ee6dbb380b9cc51fd2da1c",
+  "3c503d95fb83776b11c786805a030eeb1163f729",
 ] as const;
 
 export const checkout = fileURLToPath(new URL("../../", import.meta.url));

@@ -205,6 +205,9 @@ export const gateFiles: readonly string[] = [
   e2e("maintenance/rewritten-keys"),
   // Edits of the cluster file
   e2e("edits/edits"),
+  // An older cluster file
+  e2e("records/older-file"),
+  e2e("backup/later-policy"),
   // The last release
   e2e("releases/last-interface"),
   e2e("releases/last-examples"),
@@ -217,6 +220,7 @@ export const gateFiles: readonly string[] = [
   e2e("releases/last-catalogue"),
   e2e("releases/last-clients"),
   e2e("releases/last-stops"),
+  e2e("releases/last-team"),
   lab("last-release-here"),
   lab("last-release-docker"),
   // The package
