@@ -40,6 +40,7 @@ import { invariant } from "../base/errors/errors.js";
 import { milliseconds } from "../base/time/monotonic.js";
 import { mayRefuseProbe } from "../adapters/pki/names.js";
 import { peerDialler } from "../adapters/pki/peer-dialler.js";
+import type { SharedSources } from "../adapters/records/shared/open-shared-records.js";
 
 export interface OpenOptions {
   /** Connect with the stored client certificate, and never issue one: for a world that stays open beside other runs. */
@@ -174,7 +175,21 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
   if (spec.tls !== undefined && (await api.authority.storedClient()) === undefined)
     setTimeout(() => void x509(), requestsSentAfterMs).unref();
   let members = everyPlace(withPlaces(spec, knownMembers, places));
-  const shared = await sharedRecordsOf(spec, { ...api, ledger }, options, async () => {
+  async function isLogged(names: readonly string[]): Promise<boolean> {
+    if (world.acceptsLoggedInput === true) return false;
+    // A host that cannot tell may log.
+    return (
+      await Promise.all(
+        names.map(async (name) =>
+          world
+            .host(name)
+            .logsInput?.()
+            .catch(() => true),
+        ),
+      )
+    ).includes(true);
+  }
+  const shared = await sharedRecordsOf(spec, { ...api, ledger, isLogged }, options, async () => {
     const healed = withReplacements(spec, world.shared?.newReplacements() ?? []);
     members = [...everyPlace(withPlaces(healed, await ledger.knownMembers(), await ledger.places())), ...members];
   });
@@ -242,7 +257,7 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
 /** @param onChange called when the records may name other members */
 async function sharedRecordsOf(
   spec: Spec,
-  { ledger, authority }: Pick<World, "ledger" | "authority">,
+  { ledger, authority, isLogged }: Pick<World, "ledger" | "authority"> & Pick<SharedSources, "isLogged">,
   options: OpenOptions,
   onChange: () => Promise<void>,
 ): Promise<World["shared"]> {
@@ -256,6 +271,7 @@ async function sharedRecordsOf(
     storedClient: () => authority.storedClient(),
     now: () => clock.now(),
     warn: (line) => options.warn?.(line),
+    isLogged,
     onChange,
   });
 }

@@ -1,5 +1,6 @@
 /** What real sudo records of quorate's input, with `log_input`. */
-import { appendFile } from "node:fs/promises";
+import { appendFile, readFile } from "node:fs/promises";
+import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { openssl, opensslCa, opensslLeaf } from "../pki/openssl.js";
 import { createLab } from "./lab.js";
@@ -59,6 +60,20 @@ test("no key or data is recorded until that is accepted, and a listed client's r
   expect(await ends(1, "restore --yes")).toMatch(/E_SUDO_LOGS_INPUT.*--accept-logged-input/);
   expect(await host.must("systemctl show --value --property=MainPID etcd")).toBe(pid);
   await ends(0, "restore --yes --accept-logged-input");
+}, 600_000);
+
+test("the shared records reach such a host without the hashes of passwords", async () => {
+  const { operator, host, ends, isLogged } = await withLog();
+  const auth = "auth: { accept-weak-roles: true, users: { app: { roles: [root], password: generated } } }";
+  await appendFile(operator.file, `tls: { keys: host }\n${auth}\n`);
+  await ends(0, "up --yes");
+  const { changes } = JSON.parse(await readFile(join(operator.folder, ".quorate/lab/users.json"), "utf8"));
+  const { hash } = changes.find(({ user }: { user: string }) => user === "app");
+  const shared = () => host.must("cat /var/lib/quorate/lab/shared.json");
+  expect(await shared()).toContain('"user":"app"');
+  expect([(await shared()).includes(hash), await isLogged(hash)]).toEqual([false, false]);
+  await ends(0, "up --yes --accept-logged-input");
+  expect([(await shared()).includes(hash), await isLogged(hash)]).toEqual([true, true]);
 }, 600_000);
 
 test("a supplied key is sent only once that is accepted, and not again with its next certificate", async () => {

@@ -56,7 +56,7 @@ export const catalogue = define({
   E_SUDO_PASSWORD_NEEDED: { title: "sudo wants a password on a host", ...step(withFile(byHand`set \`ssh.become: sudo-password\` to be asked for it`), withoutFile(byHand`add \`--become sudo-password\` to be asked for it`), joined(", or ", byHand`allow the user sudo without one`)) },
   E_SUDO_PASSWORD_WRONG: { title: "sudo did not accept the password", ...step(repeating`run the same command again with the right password`) },
   E_SUDO_TTY: { title: "sudo wants a terminal on a host", next: "remove `requiretty` for this user from the host's sudoers" },
-  E_SUDO_LOGS_INPUT: { title: "sudo records what quorate sends to a host", next: "set `tls.keys: host`, or add `Defaults:USER !log_input` for quorate's user to the host's sudoers" },
+  E_SUDO_LOGS_INPUT: { title: "sudo records what quorate sends to a host", next: "set `tls.keys: host`, add `Defaults:USER !log_input` for quorate's user to the host's sudoers, or add --accept-logged-input" },
   E_SUDO_REFUSED: { title: "the user may not use sudo on a host", next: "allow the user to run /bin/sh as root in the host's sudoers, or log in as root" },
 
   // planning: what prevents a plan

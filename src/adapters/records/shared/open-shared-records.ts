@@ -33,6 +33,7 @@ import { isInForce, ownTrust, ownValues, takeCertificates, takeValues, yieldTo }
 import { watchIssuing } from "./note-issued.js";
 import type { AccessEntry, HostCopy, SharedRecords } from "./shared-records.js";
 import { plain, sharedValues, type SharedValue } from "./values.js";
+import { valuesWithoutHashes } from "./users-value.js";
 
 export interface SharedSources {
   readonly spec: Spec;
@@ -41,6 +42,8 @@ export interface SharedSources {
   readonly cas: (() => Succession) | undefined;
   storedClient(): Promise<ClientIdentity | undefined>;
   now(): number;
+  /** Whether sudo would record what is sent to one of these members' hosts, and nobody has accepted that. */
+  isLogged?(members: readonly string[]): Promise<boolean>;
   warn(line: string): void;
   /** Called after another machine's value was taken. */
   onChange(): Promise<void>;
@@ -62,7 +65,7 @@ export function openSharedRecords(sources: SharedSources): SharedRecords {
   const successors = (): X509Certificate[] => endorsements().flatMap(({ ca }) => readableCertificates(ca));
   /** The CAs whose signature counts. */
   const believed = (): X509Certificate[] => [...trusted(), ...successors()];
-  const values = (): Record<string, SharedValue> => sharedValues(spec, ledger, hasOwnCa ? cas() : undefined);
+  const values = (): Record<string, SharedValue> => sharedValues(spec, ledger, hasOwnCa ? cas() : undefined, isSigned);
   const warned = new Set<string>();
   let copies: readonly CheckedCopy[] = [];
   const newReplacements: Replacement[] = [];
@@ -159,7 +162,14 @@ export function openSharedRecords(sources: SharedSources): SharedRecords {
     };
   }
 
-  const forHosts = (content: SharedContent): SharedContent => withCarried(content, beyond(carried(), content));
+  async function forHosts(content: SharedContent): Promise<SharedContent> {
+    const more = beyond(carried(), content);
+    const hasUsers = isSigned && (content.values["users"] ?? more.values["users"]) !== undefined;
+    if (!hasUsers || (await sources.isLogged?.(copies.map(({ member }) => member))) !== true)
+      return withCarried(content, more);
+    const vouched = { ...content, values: valuesWithoutHashes(content.values) };
+    return withCarried(vouched, { ...more, values: valuesWithoutHashes(more.values) });
+  }
 
   /** @returns undefined when this machine may store nothing; no key where the records are not signed */
   async function signing(): Promise<{ readonly key?: OperatorKey } | undefined> {
@@ -194,13 +204,13 @@ export function openSharedRecords(sources: SharedSources): SharedRecords {
         .map(({ value }) => value),
     async behind() {
       const signer = await signing();
-      return signer && hostsBehind(forHosts((await draft()).content), signer.key);
+      return signer && hostsBehind(await forHosts((await draft()).content), signer.key);
     },
     async outgoing() {
       const signer = await signing();
       if (signer === undefined) return { members: [], text: "" };
       const { content: vouched, own } = await draft();
-      const content = forHosts(vouched);
+      const content = await forHosts(vouched);
       await updateCache(spec, own);
       const line = contentLine(content);
       const members = hostsBehind(content, signer.key);

@@ -23,7 +23,7 @@ export function usersValue(spec: Spec, isSigned: boolean): SharedValue<StoredCha
 }
 
 /** The same values for a way that must carry no hash. Whoever takes them reads the hashes from etcd at the next run. */
-export function valuesWithoutHashes(values: SharedContent["values"]): SharedContent["values"] {
+export function valuesWithoutHashes<Values extends SharedContent["values"]>(values: Values): Values {
   const { users } = values;
   return users === undefined ? values : { ...values, users: { ...users, value: withoutHashes(users.value) } };
 }

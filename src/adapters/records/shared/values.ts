@@ -5,7 +5,6 @@ import { sha256Of } from "../../../base/files/digest.js";
 import { homeOf, joinPlaces, onSameMachine } from "../../../cluster-file/former-members.js";
 import type { Replacement } from "../../../cluster-file/replacements.js";
 import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
-import { platformKeeps } from "../../../platforms/of-cluster.js";
 import type { TrustAnchors } from "../../pki/authority.js";
 import type { Succession } from "../../pki/ca-succession.js";
 import { readPause, readReplacements, writePause, writeReplacements, type Pause } from "../healing.js";
@@ -28,7 +27,12 @@ export interface SharedValue<T = unknown> {
  * @param ownCa only where the CA is quorate's own. Any other key that signs may lie on a host, so the hosts' records
  *   then name no machine that this one does not know already
  */
-export function sharedValues(spec: Spec, ledger: Ledger, ownCa: Succession | undefined): Record<string, SharedValue> {
+export function sharedValues(
+  spec: Spec,
+  ledger: Ledger,
+  ownCa: Succession | undefined,
+  isSigned: boolean,
+): Record<string, SharedValue> {
   const { stateDir } = spec;
   const namesMachines = ownCa !== undefined;
   return {
@@ -55,7 +59,7 @@ export function sharedValues(spec: Spec, ledger: Ledger, ownCa: Succession | und
       () => ledger.clients(),
       (clients) => ledger.recordClients(clients),
     ),
-    users: usersValue(spec, spec.tls?.suppliedClient === undefined && (namesMachines || hasSuppliedKey(spec))),
+    users: usersValue(spec, isSigned),
     file: fileValue(ledger),
     pause: value<Pause>({ read: async () => readPause(stateDir), adopt: (pause) => writePause(stateDir, pause) }),
     ...(ownCa && {
@@ -78,10 +82,6 @@ export function sharedValues(spec: Spec, ledger: Ledger, ownCa: Succession | und
     }),
   };
 }
-
-/** Operators then sign their copies with certificates of the supplied CA. */
-const hasSuppliedKey = (spec: Spec): boolean =>
-  !platformKeeps(spec, "certificates") && spec.tls?.ca.kind === "given" && spec.tls.ca.key !== undefined;
 
 const value = <T>(shared: SharedValue<T>): SharedValue<T> => shared;
 
