@@ -4,7 +4,7 @@ import type { AppliedFile } from "../../src/adapters/records/applied-file.js";
 import { parseSpec } from "../../src/cluster-file/load.js";
 import { fieldsOf } from "../../src/cluster-file/text/fields.js";
 import { withOwnFields } from "../../src/cluster-file/text/own-fields.js";
-import { afterApplying, latestOf, seenIn, takenBack } from "../../src/jobs/run/applied/history.js";
+import { afterApplying, latestOf, maySupply, seenIn, takenBack } from "../../src/jobs/run/applied/history.js";
 import { changesText } from "../../src/jobs/run/applied/older-file.js";
 
 const three = "members: { a: 10.0.0.1, b: 10.0.0.2, c: 10.0.0.3 }\n";
@@ -73,7 +73,7 @@ it("a variable counts by its value, unless that may be a secret", () => {
 
 it("a machine has seen only the change whose value its file had, and no later one with that value", () => {
   const [off, on] = ["heal: off", "heal: on"];
-  const seen = seenIn(fields(on), applied(off, on).changes, { changes: {} });
+  const seen = seenIn(fields(on), applied(off, on), { changes: {} });
   const olderThere = (...history: readonly string[]) =>
     takenBack(fields(off), applied(...history).changes, (name, { at }) => seen.changes[name] === at);
   expect(olderThere(off, on)).toEqual([]);
@@ -81,10 +81,32 @@ it("a machine has seen only the change whose value its file had, and no later on
 });
 
 it("the author of a change that another machine has applied takes it back by an edit", () => {
-  const planned = seenIn(fields("heal: on"), [], { changes: {} });
-  const { changes } = applied("", "heal: on");
-  expect(seenIn(fields(""), changes, planned).changes).toHaveProperty("heal");
-  expect(seenIn(fields(""), changes, seenIn(fields(""), [], planned)).changes).toEqual({});
+  const planned = seenIn(fields("heal: on"), applied(""), { changes: {} });
+  const record = applied("", "heal: on");
+  expect(seenIn(fields(""), record, planned).changes).toHaveProperty("heal");
+  expect(seenIn(fields(""), record, seenIn(fields(""), applied(""), planned)).changes).toEqual({});
+});
+
+it.each([
+  ["etcd: { version: 3.6.16 }", ["own CA", "supplied CA", "majority"]],
+  ["members: { a: 10.0.0.1, b: 10.0.0.2 }", ["own CA", "supplied CA", "majority"]],
+  ["auth: { users: { x: { roles: [root] } } }", ["own CA", "supplied CA"]],
+  [three.replace("10.0.0.3", "10.0.0.66"), ["own CA"]],
+  ["backup: { to: [s3://other] }", ["own CA"]],
+  ["clients: { flannel: { hosts: [other] } }", ["own CA"]],
+])("an applied file with %j is supplied only by a copy of: %j", (text, kinds) => {
+  const copies = {
+    "own CA": { isSigned: true, namesMachines: true },
+    "supplied CA": { isSigned: true, namesMachines: false },
+    majority: { isSigned: false, namesMachines: false },
+  };
+  const supplying = Object.entries(copies).filter(([, trust]) => maySupply(fields(text), fields(""), trust));
+  expect(supplying.map(([kind]) => kind)).toEqual(kinds);
+});
+
+it("a file from between a change and its revert is older, although the machine has had the first value", () => {
+  const first = seenIn(fields(""), applied(""), { changes: {} });
+  expect(seenIn(fields("heal: on"), applied("", "heal: on", ""), first).changes).toEqual({});
 });
 
 it("records that have missed each other's changes refuse for both", () => {

@@ -33,8 +33,8 @@ export type Origin = Omit<FileChange, "fields">;
 export interface SeenChanges {
   /** By the name of a field: the time of its latest change, if the file has had that value. */
   readonly changes: Readonly<Record<string, string>>;
-  /** The file as it was last read. Another machine may apply it later. */
-  readonly fields?: AppliedFile["fields"];
+  /** Where the file differed from the applied one when it was last read. Another machine may apply that later. */
+  readonly edits?: Readonly<Record<string, string | null>>;
 }
 
 /** @returns undefined when the value is no such record */

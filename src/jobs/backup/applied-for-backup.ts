@@ -32,7 +32,7 @@ export async function appliedForBackup(context: Context, { spec, world }: HostSi
   const counting = await world.ledger.appliedFile();
   const ofMembers = older.filter(({ name }) => name.startsWith("members."));
   const members =
-    ofMembers.length > 0 && counting ? appliedSpec(counting, written, spec, context)?.spec.members : undefined;
+    ofMembers.length > 0 && counting ? appliedSpec(counting, written, site, context)?.spec.members : undefined;
   if (members !== undefined) context.options.warn?.(`${olderText(ofMembers)}. The backup uses the applied members`);
   const ofEncryption = older.filter(({ name }) => name.startsWith("backup.encrypt."));
   if (ofEncryption[0] === undefined) return { members };

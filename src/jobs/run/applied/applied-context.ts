@@ -12,8 +12,8 @@ import { withOwnFields } from "../../../cluster-file/text/own-fields.js";
 import { pullRecordsBriefly } from "../../../engine/apply/exchange-records.js";
 import { connectedWorld } from "../../../world/connected.js";
 import type { Context } from "../../connect/context.js";
-import { noteSeen, takenBackBy, type RevertOptions } from "./compare-file.js";
-import type { TakenBack } from "./history.js";
+import { fieldsIn, noteSeen, takenBackBy, type FileSite, type RevertOptions } from "./compare-file.js";
+import { maySupply, type TakenBack } from "./history.js";
 import { olderText } from "./older-file.js";
 
 /** The job's own survey waits for a host that is slow. */
@@ -59,25 +59,29 @@ export async function appliedContext(
     await noteSeen(written, applied, site);
     const takenBack = await takenBackBy(written, applied, site);
     if (takenBack.length === 0) return undefined;
-    const later = appliedSpec(applied, written, spec, given);
+    const later = appliedSpec(applied, written, site, given);
     return later && { context: contextOf(given, later.spec, later.text), takenBack };
   });
 }
 
 /**
- * The applied file with the paths and logins of this machine's, whose text is `written` and whose spec is `own`.
- * @returns undefined when it names a file or a variable that this machine lacks
+ * The applied file with the paths and logins of this machine's, whose text is `written` and whose spec is in `site`.
+ * @returns undefined when it names a file or a variable that this machine lacks, or more than its copy may
  */
 export function appliedSpec(
   applied: AppliedFile,
   written: string,
-  own: Spec,
+  site: FileSite,
   { cwd, options }: Context,
 ): { readonly spec: Spec; readonly text: string } | undefined {
+  const { spec: own, world } = site;
   const { file, login, timeouts, everyMember, words, keyWords, sudo } = own;
   const ofCaller = { login, timeouts, everyMember, words, keyWords, sudo };
   try {
     const text = withOwnFields(applied.text, written);
+    const isSigned = world.shared?.isSigned ?? true;
+    const trust = { isSigned, namesMachines: world.shared === undefined || (isSigned && own.tls?.ca.kind === "own") };
+    if (!maySupply(fieldsIn(text, site), fieldsIn(written, site), trust)) return undefined;
     const spec = withReplacements(parseSpec(text, { file, cwd, env: options.env }), readReplacements(own.stateDir));
     return { spec: { ...spec, ...ofCaller }, text };
   } catch (error) {

@@ -58,7 +58,7 @@ export async function noteSeen(
 ): Promise<void> {
   const { ledger } = site.world;
   const before = await ledger.seenChanges();
-  const seen = seenIn(fieldsIn(text, site), applied.changes, before);
+  const seen = seenIn(fieldsIn(text, site), applied, before);
   if (!isDeepStrictEqual(seen, before)) await ledger.recordSeenChanges(seen);
 }
 

@@ -34,14 +34,23 @@ function byField(changes: readonly FileChange[]): Map<string, FieldHistory> {
   return histories;
 }
 
+const differingNames = (one: Fields, other: Fields): string[] =>
+  Object.keys({ ...one, ...other }).filter((name) => valueIn(one, name) !== valueIn(other, name));
+
 /** `seen`, after this machine's file was read with these fields. */
-export function seenIn(fields: Fields, changes: readonly FileChange[], seen: SeenChanges): SeenChanges {
-  const files = seen.fields === undefined ? [fields] : [fields, seen.fields];
-  const had = [...byField(changes)].filter(
+export function seenIn(
+  fields: Fields,
+  record: Pick<AppliedFile, "fields" | "changes">,
+  seen: SeenChanges,
+): SeenChanges {
+  const had = [...byField(record.changes)].filter(
     ([name, { latest, applied }]) =>
-      seen.changes[name] === latest.at || files.some((file) => valueIn(file, name) === applied),
+      seen.changes[name] === latest.at || valueIn(fields, name) === applied || seen.edits?.[name] === applied,
   );
-  return { changes: Object.fromEntries(had.map(([name, { latest }]) => [name, latest.at])), fields };
+  return {
+    changes: Object.fromEntries(had.map(([name, { latest }]) => [name, latest.at])),
+    edits: Object.fromEntries(differingNames(fields, record.fields).map((name) => [name, valueIn(fields, name)])),
+  };
 }
 
 /**
@@ -72,9 +81,11 @@ export function afterApplying(
 ): AppliedFile {
   const origin = { serial: (before?.serial ?? 0) + 1, ...by };
   if (before === undefined) return { ...origin, ...file, changes: [] };
-  const fields = [...new Set([...Object.keys(before.fields), ...Object.keys(file.fields)])]
-    .map((name) => ({ name, from: valueIn(before.fields, name), to: valueIn(file.fields, name) }))
-    .filter(({ from, to }) => from !== to);
+  const fields = differingNames(before.fields, file.fields).map((name) => ({
+    name,
+    from: valueIn(before.fields, name),
+    to: valueIn(file.fields, name),
+  }));
   if (fields.length === 0) return before;
   return { ...origin, ...file, changes: joinChanges(before.changes, [{ ...origin, fields }]) };
 }
@@ -83,4 +94,21 @@ export function afterApplying(
 export function latestOf(records: readonly AppliedFile[]): AppliedFile | undefined {
   const [latest] = records.toSorted((a, b) => b.serial - a.serial);
   return latest && { ...latest, changes: joinChanges(...records.map(({ changes }) => changes)) };
+}
+
+const ofMachines = /^(members|heal\.spares)\.|^clients\.[^.]+\.hosts|^backup\.to/;
+const ofAccess = /^(auth|tls|backup\.encrypt)\b/;
+
+/**
+ * Whether a copy that counts may give these fields in place of this machine's. Only a signature gives access, and only
+ * one of quorate's own CA leads to another machine, since any other key may lie on a host.
+ */
+export function maySupply(
+  applied: Fields,
+  own: Fields,
+  { isSigned, namesMachines }: Readonly<Record<"isSigned" | "namesMachines", boolean>>,
+): boolean {
+  const differing = differingNames(applied, own);
+  const namesOther = differing.some((name) => ofMachines.test(name) && valueIn(applied, name) !== null);
+  return (namesMachines || !namesOther) && (isSigned || !differing.some((name) => ofAccess.test(name)));
 }
