@@ -21,7 +21,18 @@ describe("the draws of a team's lives", () => {
     const acts = turns.flatMap(actsOf);
     expect(new Set(acts.map(({ actor }) => actor))).toEqual(new Set(actors));
     expect(new Set(acts.map(({ operation }) => operation.kind))).toEqual(
-      new Set(["edit", "renew", "issue", "revoke", "replace", "restore", "backup", "rotate-ca"]),
+      new Set([
+        "edit",
+        "renew",
+        "issue",
+        "revoke",
+        "replace",
+        "remove-user",
+        "outdated",
+        "restore",
+        "backup",
+        "rotate-ca",
+      ]),
     );
     expect(new Set(turns.map(({ fault }) => fault?.kind))).toEqual(new Set([undefined, "off", "older-disk"]));
     expect(new Set(turns.map(({ beside }) => beside?.begins))).toEqual(new Set([undefined, "together", "during"]));

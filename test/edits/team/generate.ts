@@ -12,6 +12,8 @@ const cards: readonly ((dice: Dice) => Operation)[] = [
   () => ({ kind: "revoke", whom: "client" }),
   (dice) => ({ kind: "revoke", whom: dice.pick(["laptop-2", "laptop-2", "ci", "backup"] as const) }),
   (dice) => ({ kind: "replace", seat: dice.pick(seats) }),
+  () => ({ kind: "remove-user" }),
+  () => ({ kind: "outdated" }),
   () => ({ kind: "restore" }),
   () => ({ kind: "backup" }),
   (dice) => ({ kind: "rotate-ca", clients: dice.pick(["awaited", "dropped"] as const) }),
@@ -22,7 +24,7 @@ function candidatesFor(operation: Operation, keyHolders: readonly Actor[]): Acto
   // A runner would throw the new CA's key away.
   if (operation.kind === "rotate-ca") return holders.filter((actor) => actor !== "ci");
   if (operation.kind === "backup") return ["backup", "backup", ...actors];
-  if (operation.kind === "edit" || operation.kind === "restore") return ["ci", "ci", ...actors];
+  if (["edit", "remove-user", "restore"].includes(operation.kind)) return ["ci", "ci", ...actors];
   const whom = operation.kind === "revoke" ? operation.whom : undefined;
   return [...holders, ...holders, ...actors].filter((actor) => actor !== whom);
 }
@@ -104,6 +106,20 @@ const fixedLives: Readonly<Record<string, Omit<TeamLife, "id">>> = {
     turns: [
       { actor: "laptop", operation: { kind: "rotate-ca", clients: "dropped" } },
       { actor: "laptop", operation: issue, fault: { kind: "older-disk", seat: 0, mender: "laptop" } },
+    ],
+  },
+  /**
+   * A user whom the runner has removed stays out of another machine's restore, an old file is refused,
+   * and a revocation ends a watch.
+   */
+  access: {
+    keyHolders: [],
+    hasCrl: true,
+    turns: [
+      { actor: "ci", operation: { kind: "remove-user" } },
+      { actor: "backup", operation: { kind: "outdated" } },
+      { actor: "laptop", operation: { kind: "restore" } },
+      { actor: "laptop", operation: revokeClient },
     ],
   },
   gate: {

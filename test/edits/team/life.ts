@@ -16,6 +16,10 @@ export type Operation =
   | { readonly kind: "revoke"; readonly whom: Actor | "client" }
   /** Those whom the change waits for get new certificates, or all but the application are dropped. */
   | { readonly kind: "rotate-ca"; readonly clients: "awaited" | "dropped" }
+  /** A user with a password, whom the latest backup has. Without authentication, it is a plain `up`. */
+  | { readonly kind: "remove-user" }
+  /** Another machine applies an edit, and this one runs `up` without having pulled. */
+  | { readonly kind: "outdated" }
   | { readonly kind: "renew" | "issue" | "restore" | "backup" };
 
 export interface Act {

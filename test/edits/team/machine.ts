@@ -39,6 +39,7 @@ export class Machine {
     private readonly transcript: Transcript,
     readonly actor: Actor,
     readonly hasCaKey: boolean,
+    private readonly remembersFile: boolean,
   ) {
     this.hostname = hostnames[actor];
     this.#directory = join(site.lab.folder, "machines", actor);
@@ -52,6 +53,11 @@ export class Machine {
   /** Pulls the cluster file, and runs the command. */
   run(words: readonly string[], onEvent?: (event: Document) => void): Promise<Answer> {
     return this.#runIn(this.#directory, words, onEvent);
+  }
+
+  /** Runs the command with this text, and not with the file that the others pull. */
+  runWithoutPull(text: string, words: readonly string[]): Promise<Answer> {
+    return this.#runIn(this.#directory, words, undefined, text);
   }
 
   /** Runs the command on a copy of the records, so that the judge's questions bring no cache up to date. */
@@ -81,16 +87,24 @@ export class Machine {
     if (answer.code !== 0) throw new Complaint(`${this.actor} cannot import its export: ${reasonOf(answer)}`);
   }
 
-  async #runIn(directory: string, words: readonly string[], onEvent?: (event: Document) => void): Promise<Answer> {
+  async #runIn(
+    directory: string,
+    words: readonly string[],
+    onEvent?: (event: Document) => void,
+    text?: string,
+  ): Promise<Answer> {
     const { site, transcript, actor } = this;
-    writeFileSync(join(directory, "cluster.yaml"), stringify(site.file));
+    writeFileSync(join(directory, "cluster.yaml"), text ?? stringify(site.file));
+    // A pulled file has every earlier change, as the newest commit of a pipeline has.
+    const isDated = text === undefined && this.remembersFile && ["up", "plan"].includes(words[0]!);
+    const dated = isDated ? ["--file-time", new Date().toISOString()] : [];
     const ownTranscript = {
       directory: transcript.directory,
       seconds: transcript.seconds,
       note: (text: string) => transcript.note(`${actor}${text}`),
     };
     ownTranscript.note(`$ quorate ${shown(words)}`);
-    const child = site.startIn(directory, [...words, "--json"], this.hostname);
+    const child = site.startIn(directory, [...words, ...dated, "--json"], this.hostname);
     const limit = setTimeout(() => child.kill("SIGKILL"), limitSeconds * 1000);
     const answer = await answerOf(child, [...words, `# on ${actor}`], ownTranscript, (event) =>
       onEvent?.(event),

@@ -13,6 +13,7 @@ import { Writer } from "../lives/writer.js";
 import { auditLog } from "./audit.js";
 import { backupJob, issueJob, planJob, upJob } from "./jobs.js";
 import { actsOf, describeLife, describeTurn, type TeamLife } from "./life.js";
+import { reader } from "./logins.js";
 import { Team } from "./team.js";
 import { Performance } from "./turn.js";
 import { Work } from "./work.js";
@@ -22,8 +23,8 @@ export function siteOf(life: TeamLife, build: string): Promise<Site> {
   return Site.withSpares(spares, { ...life, data: "root-disk" }, build);
 }
 
-async function hasPeople(site: Site): Promise<boolean> {
-  return /--for\b/.test(await text(site.startQuorate(["state", "export", "--help"], "operator").stdout!));
+async function hasFlag(site: Site, command: string, flag: string): Promise<boolean> {
+  return (await text(site.startQuorate([...command.split(" "), "--help"], "operator").stdout!)).includes(`${flag} `);
 }
 
 /** The first day: the laptop builds the cluster, takes a backup, and hands the runner and the backup host a secret. */
@@ -32,7 +33,9 @@ async function begin(team: Team, work: Work, { hasCrl }: TeamLife): Promise<void
   await Promise.all(seats.map(() => site.bootNext()));
   const backups = [join(site.lab.folder, "backups")];
   site.write(edited(site.file, { "backup.to": backups, "tls.revocation": hasCrl ? true : undefined }));
+  if (team.logins.areUsed) team.logins.name(reader);
   for (const job of [upJob(), issueJob(team, application), backupJob()]) await work.perform(machines.laptop, job);
+  if (team.logins.areUsed) team.logins.takePassword(reader);
   await work.admit(machines.ci);
   await work.admit(machines.backup);
 }
@@ -46,7 +49,8 @@ async function end(team: Team, work: Work): Promise<void> {
 
 export async function runLife(site: Site, life: TeamLife, transcript: Transcript): Promise<Verdict> {
   transcript.note(describeLife(life));
-  const team = new Team(site, transcript, life, await hasPeople(site));
+  const hasPeople = await hasFlag(site, "state export", "--for");
+  const team = new Team(site, transcript, life, hasPeople, await hasFlag(site, "up", "--file-time"));
   const work = new Work(team);
   const performance = new Performance(team, work);
   let writer: Writer | undefined;
@@ -70,7 +74,7 @@ export async function runLife(site: Site, life: TeamLife, transcript: Transcript
     isError = !(error instanceof Complaint);
     team.find([isError ? stack : message]);
   } finally {
-    await writer?.stop();
+    await Promise.all([writer?.stop(), team.logins.endWatches()]);
   }
   const outcome = isError ? "error" : team.findings.size > 0 ? "failed" : "passed";
   transcript.note(`${outcome}\nfile: ${JSON.stringify(site.file)}`);

@@ -8,6 +8,7 @@ import { Certificates } from "./certificates.js";
 import { Faults } from "./faults.js";
 import { actors, type Actor, type TeamLife } from "./life.js";
 import type { AccessEvent } from "./listing.js";
+import { Logins } from "./logins.js";
 import { Machine } from "./machine.js";
 
 interface CaChange {
@@ -25,6 +26,7 @@ export class Team {
   readonly ledger = new Ledger();
   readonly judge: Judge;
   readonly faults = new Faults(this);
+  readonly logins = new Logins(this);
   readonly machines: Readonly<Record<Actor, Machine>>;
   /** The commands with their exit codes. */
   readonly acts: string[] = [];
@@ -39,17 +41,19 @@ export class Team {
   /** The name of a member to which the cluster file gives a new host, until an `up` has succeeded. */
   unbuilt: string | undefined;
 
-  /** @param hasPeople the build has `state export --for` */
+  /** @param hasPeople the build has `state export --for` @param remembersFile it has `--file-time` */
   constructor(
     readonly site: Site,
     readonly transcript: Transcript,
     { keyHolders }: TeamLife,
     readonly hasPeople: boolean,
+    remembersFile: boolean,
   ) {
     this.clients = new Clients(site.lab.folder);
     this.certificates = new Certificates(site, this.clients);
     this.judge = new Judge(site, this.clients, this.ledger, transcript);
-    const machineOf = (actor: Actor) => new Machine(site, transcript, actor, ["laptop", ...keyHolders].includes(actor));
+    const machineOf = (actor: Actor) =>
+      new Machine(site, transcript, actor, ["laptop", ...keyHolders].includes(actor), remembersFile);
     this.machines = Object.fromEntries(actors.map((actor) => [actor, machineOf(actor)])) as Record<Actor, Machine>;
   }
 

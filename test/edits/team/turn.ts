@@ -1,4 +1,5 @@
 /** One turn of a life: its edits, its fault, its commands, and what must be true at its end. */
+import { stringify } from "yaml";
 import { edited, toggled } from "../lives/cluster-file.js";
 import { electionSeconds } from "../lives/commands.js";
 import { complain } from "../lives/verdicts.js";
@@ -13,6 +14,9 @@ export class Performance {
   #guests = 0;
   /** The clients that the present turn revokes. */
   #doomed: string[] = [];
+  #users = 0;
+  /** The users that the present turn removes. */
+  #leaving: string[] = [];
 
   constructor(
     private readonly team: Team,
@@ -23,15 +27,17 @@ export class Performance {
     const { team, work } = this;
     const acts = actsOf(turn);
     this.#doomed = [];
+    this.#leaving = [];
     const assignments: Assignment[] = [];
     for (const { actor, operation } of acts) {
       const machine = team.machines[actor];
       if (machine.certificate === undefined) await work.admit(machine);
-      assignments.push({ machine, job: await this.#jobOf(operation) });
+      assignments.push({ machine, job: await this.#jobOf(operation, machine) });
     }
     if (turn.fault !== undefined) await team.faults.strike(turn.fault);
     work.mender = turn.fault && team.machines[turn.fault.mender];
     for (const { operation } of acts) await this.#commit(operation);
+    for (const user of this.#leaving) team.logins.remove(user);
 
     const attempts = await work.attemptAll(assignments, turn.beside?.begins === "during");
     // Nobody can be given the new CA before its change has begun.
@@ -43,6 +49,7 @@ export class Performance {
     complain(team.judge.unmet(team.site.file.members));
     for (const { job } of assignments) await job.verify?.();
     await this.#verifyAccess();
+    complain([...(await team.logins.wrongLogins()), ...(await team.logins.leakingWatches())]);
     for (const { job } of assignments) if (job.revokes?.isRevoked) await this.#askRevoked(job.revokes);
   }
 
@@ -60,11 +67,17 @@ export class Performance {
     team.hasUnsignedEdit = true;
   }
 
-  async #jobOf(operation: Operation): Promise<Job> {
+  async #jobOf(operation: Operation, machine: Machine): Promise<Job> {
     const { team } = this;
     switch (operation.kind) {
       case "edit":
       case "replace":
+        return upJob();
+      case "remove-user":
+        if (team.logins.areUsed) await this.#addLeaver();
+        return upJob();
+      case "outdated":
+        await this.#tryOutdatedFile(machine);
         return upJob();
       case "renew":
         return await renewJob(team);
@@ -84,6 +97,36 @@ export class Performance {
     }
   }
 
+  /** Its `up` must be refused before any step, and name the field and the machine that has changed it. */
+  async #tryOutdatedFile(machine: Machine): Promise<void> {
+    const { team, work } = this;
+    const { site, machines } = team;
+    const other = machine === machines.ci ? machines.laptop : machines.ci;
+    if (team.isShutOut(machine)) await work.admit(machine);
+    const outdated = stringify(site.file);
+    site.write(toggled(site.file, "snapshot-count"));
+    await work.perform(other, upJob());
+    const answer = await machine.runWithoutPull(outdated, ["up", "--yes"]);
+    await machine.endJob();
+    const isNamed = ["E_LATER_CHANGE", "snapshot-count", other.hostname].every((word) =>
+      wordsOf(answer).includes(word),
+    );
+    const hasBegun = answer.documents.some(({ type }) => type === "step-started");
+    if (answer.code !== 1 || hasBegun || !isNamed)
+      complain([`\`up\` from an outdated file on ${machine.actor} exits with ${answer.code}: ${wordsOf(answer)}`]);
+  }
+
+  async #addLeaver(): Promise<void> {
+    const { logins, machines } = this.team;
+    this.#users += 1;
+    const user = `leaver-${this.#users}`;
+    logins.name(user);
+    await this.work.perform(machines.laptop, upJob());
+    await this.work.perform(machines.laptop, backupJob());
+    logins.takePassword(user);
+    this.#leaving.push(user);
+  }
+
   #newGuest(): string {
     this.#guests += 1;
     return `guest-${this.#guests}`;
@@ -91,7 +134,7 @@ export class Performance {
 
   /** @returns the newest client that has access; one is issued if there is none */
   async #guest(): Promise<string> {
-    const { certificates, keyHolder } = this.team;
+    const { certificates, keyHolder, logins } = this.team;
     const found = certificates.all.findLast(
       ({ holder, authority, revocation }) =>
         holder.startsWith("guest-") &&
@@ -102,6 +145,7 @@ export class Performance {
     const name = found?.holder ?? this.#newGuest();
     if (found === undefined) await this.work.perform(keyHolder, issueJob(this.team, name));
     this.#doomed.push(name);
+    if (logins.areUsed) await logins.openWatch(certificates.of(name).at(-1)!.files);
     return name;
   }
 
