@@ -17,7 +17,9 @@ test("a runner that starts empty removes the user that an earlier runner has add
   await first.ends(0, "up", "--yes");
   expect(await cluster.admits("guest", first.passwordOf("guest"))).toBe(true);
   cluster.write("app");
-  expect(await second.ends(0, "up", "--yes", "--accept-revert")).toContain("remove the user guest");
+  expect(await second.ends(0, "up", "--yes", "--file-time", new Date().toISOString())).toContain(
+    "remove the user guest",
+  );
   expect(await cluster.admits("guest", first.passwordOf("guest"))).toBe(false);
 });
 

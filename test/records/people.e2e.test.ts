@@ -184,7 +184,7 @@ test.each(["3.4.23", "3.7.3"])(
     const laptop = await start(version, "tls: { revocation: true }");
     const [ann, bob] = [await team.give("ann", { withCaKey: true }), await team.give("bob")];
     expect(await ann.ends(1, "certs", "revoke", "ann", "--yes")).toContain("E_REVOKE_NEEDED");
-    const revoked = await laptop.ends(0, "certs", "revoke", "ann", "--yes");
+    const revoked = await laptop.ends(0, "certs", "revoke", "ann", "--accept-downtime", "--yes");
     expect(revoked).toMatch(/ann has the CA's key.*`quorate certs rotate-ca`.*SSH.*signs backups/);
     expect(await Promise.all([ann, bob, laptop].map((one) => team.isServed(one)))).toEqual([false, true, true]);
     await bob.ends(0, "backup");
@@ -224,7 +224,9 @@ test("serve alerts that its certificate is refused, and not that the cluster is 
 test("the revocation of root warns of the copies that share it, and such a copy is told", async () => {
   const laptop = await start("3.5.30", "tls: { revocation: true }");
   const [copy, ann] = [await team.give("root"), await team.give("ann")];
-  expect(await laptop.ends(0, "certs", "revoke", "root", "--yes")).toContain("share this certificate");
+  expect(await laptop.ends(0, "certs", "revoke", "root", "--accept-downtime", "--yes")).toContain(
+    "share this certificate",
+  );
   expect(await Promise.all([copy, ann, laptop].map((one) => team.isServed(one)))).toEqual([false, true, true]);
   expect(await copy.ends(1, "backup")).toMatch(/E_CERT_REFUSED.*certificate \(root\).*revoked/);
 }, 600_000);

@@ -107,6 +107,7 @@ export const longUnitFiles: readonly string[] = [
   "scenarios/stream-logs",
   "scenarios/unlisted",
   "scenarios/unsettled-move",
+  "scenarios/weak-roles",
   "scenarios/write-limits",
   "settings/edits/generated",
   "settings/edits/try-edits",
@@ -208,6 +209,12 @@ export const gateFiles: readonly string[] = [
   // An older cluster file
   e2e("records/older-file"),
   e2e("backup/later-policy"),
+  // Access after a restore, a recovery and a revocation
+  e2e("auth/present-users"),
+  e2e("auth/shared-users"),
+  e2e("auth/recovered-users"),
+  e2e("auth/limited-keys"),
+  lab("held-between-rounds"),
   // The last release
   e2e("releases/last-interface"),
   e2e("releases/last-examples"),

@@ -21,7 +21,8 @@ const day = 86_400_000;
 async function site(tls: string) {
   const operator = new LocalOperator();
   onTestFinished(() => operator.leave());
-  await operator.init();
+  // With supplied certificates and no key of their CA, quorate has no certificate for the user root.
+  await (tls.includes("certificates:") ? operator.initWithoutAuth() : operator.init());
   const file = join(operator.folder, "cluster.yaml");
   appendFileSync(file, `tls: ${tls}\n`);
   const spec = async () => (await readSpecFile(file, { cwd: operator.folder, env: process.env })).spec;

@@ -14,7 +14,16 @@ import { declareTrials, printRehearsal, type RehearseFlags } from "../rehearse.j
 import { declareLoggedInput, declareSecrets, type SecretOptions } from "../secrets.js";
 import type { Session } from "../session.js";
 import { demandName, type NameOptions } from "../typed-name.js";
-import { collect, declareChange, declareRevert, examples, revision, type ChangeOptions, type Verb } from "../verb.js";
+import {
+  collect,
+  declareChange,
+  declareRevert,
+  examples,
+  underHeading,
+  revision,
+  type ChangeOptions,
+  type Verb,
+} from "../verb.js";
 import { contextOf } from "../world.js";
 
 interface Options extends RecoveryOptions, SecretOptions, ChangeOptions, NameOptions, RehearseFlags {
@@ -37,7 +46,8 @@ export const verb: Verb = {
       .option("--replace-data <member>", "give up the data of this member, which does not serve; repeatable", collect)
       .option("--start-over", "choose a survivor again instead of continuing a recovery")
       .option("--name <cluster>", "name of the cluster; --yes needs it to lose writes or a voter");
-    declareSecrets(declareRevert(declareChange(command)));
+    declareSecrets(declareChange(command));
+    underHeading(command, "When the cluster file is older than the applied one", declareRevert);
     declareLoggedInput(command);
     declareTrials(command);
     declareConnection(command);

@@ -9,7 +9,7 @@ import { followChange } from "../follow-change.js";
 import { declarePlanning, type PlanningFlags } from "../planning-flags.js";
 import { printProof } from "../prove.js";
 import type { Session } from "../session.js";
-import { collect, examples, notes, underHeading, type Verb } from "../verb.js";
+import { collect, examples, notes, rarely, underHeading, type Verb } from "../verb.js";
 import { contextOf } from "../world.js";
 
 interface UpgradeOptions extends PlanningFlags, CheckFlags {
@@ -42,6 +42,7 @@ export const verb: Verb = {
       .option("--to <version>", "exact version, or a minor version such as 3.6; --check takes the next by default")
       .option("-y, --yes", "do not ask");
     declarePlanning(command);
+    rarely(command, "--accept-revert", "--file-time");
     underHeading(command, "Check first", declareCheck);
     declareConnection(command);
     examples(command, [

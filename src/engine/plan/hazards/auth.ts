@@ -29,8 +29,8 @@ export const uncomparedPasswordHazards: HazardCheck = ({ spec, request, observat
     member: undefined,
     message:
       request.restoration?.record.unsetPasswords?.includes(user) === true
-        ? `${why}. The user is created, and cannot log in with a password yet`
-        : `${why}. The user keeps the password of the backup, which is not checked`,
+        ? `${why}. The user cannot log in with a password yet`
+        : `${why}. The user keeps the password that it has in the restored data, which is not checked`,
     ...adviceFor(
       spec,
       byHand`provide the password before you run ${quorate("up")}, which needs it; the restore does not`,
