@@ -118,5 +118,5 @@ test("status has a line for each file, also for one that is missing", async () =
 test("a history leaves out the backups of another history", async () => {
   await output("restore --yes");
   await site.ends(0, "does not continue backup 0001", "keys", "history", "/app/a");
-  expect((await historyOf("keys history /app/a")).at(-2)).toMatch(/^compacted \d{10}$/);
+  expect((await historyOf("keys history /app/a")).at(-2)).toMatch(/^compacted \d{13,}$/);
 });
