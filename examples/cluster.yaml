@@ -43,6 +43,9 @@ members:
 #allow-even: true
 #allow-single: true
 
+# Send keys and data also to hosts where sudo records its input.
+#accept-logged-input: true
+
 # ssh: Linux hosts with systemd. local: processes on this machine, on loopback, for trying things out.
 # kubeadm: the static pods of kubeadm's nodes; `quorate adopt` writes such a file.
 #hosts: ssh

@@ -48,11 +48,11 @@ export { openWorld, openClusterApi, type ClusterApi, type ConnectionApi, type Op
 export type { World } from "./world/world.js";
 export { connectionTo, type ConnectionRequest } from "./cluster-file/connection-to.js";
 export type { Connection, Login } from "./cluster-file/connection.js";
-export { survey, planOf as plan } from "./jobs/run/survey/survey.js";
+export { comparedSurvey as survey, comparedPlan as plan, applyAndRecord as apply } from "./jobs/run/applied/phases.js";
 export type { PlanOptions, Survey } from "./jobs/run/survey/survey-values.js";
 export type { Plan, Stage, Goal, Problem } from "./engine/plan/plan.js";
 export type { Step } from "./engine/steps/kinds.js";
-export { applyPlan as apply, type ApplyPlanOptions } from "./jobs/run/apply-plan.js";
+export type { ApplyPlanOptions } from "./jobs/run/apply-plan.js";
 export type { Report } from "./engine/apply/apply.js";
 export type { RunEvent, Outcome } from "./engine/apply/events.js";
 

@@ -75,6 +75,7 @@ import type { UndoOptions } from "./up/undo.js";
 import type { UpOptions } from "./up/up.js";
 import type { CheckUpgradeOptions } from "./upgrade/check.js";
 import type { UpgradeOptions } from "./upgrade/upgrade.js";
+import type { LastApplied } from "./state/file.js";
 
 /**
  * Each call reads the cluster file, and opens and closes its own connections. Calls throw QuorateError, or
@@ -121,6 +122,8 @@ export interface Cluster {
   followLog(options: FollowLogOptions): Promise<void>;
   /** The text of each run's journal, for `parseJournal`. */
   journals(options?: JournalsOptions): Promise<Journals>;
+  /** The cluster file that was applied last, by any operator. */
+  appliedFile(): Promise<LastApplied>;
   /** Who holds the cluster's lock, by host. */
   lockHolders(): Promise<readonly HeldLock[]>;
   /** Abort the run that holds the lock, and release the lock. @returns who held it */

@@ -70,6 +70,7 @@ import { rebuild } from "./recover/rebuild.js";
 import { recover } from "./recover/recover.js";
 import { recoverSpace } from "./defrag/recover-space.js";
 import { migrate } from "./migrate/migrate.js";
+import { appliedFile } from "./state/file.js";
 
 /**
  * Check a cluster file or a connection file, and return the calls for its cluster. Nothing is connected yet.
@@ -179,6 +180,7 @@ export function clusterOf(calls: Calls): Cluster {
     logs: bind("logs", logs),
     followLog: bind("followLog", followLog),
     journals: bind("journals", journals),
+    appliedFile: bind("appliedFile", appliedFile),
     lockHolders: bind("lockHolders", lockHolders),
     unlock: bind("unlock", unlock),
     backup: bind("backup", backup),

@@ -20,6 +20,7 @@ const serving = "`quorate serve` reads it, and no member does";
 export const notEdited: Readonly<Record<string, string>> = {
   "etcd.accept": "it lifts a refusal of an upgrade, and asks for nothing",
   "auth.accept-weak-roles": "it lifts a refusal of new users, and asks for nothing",
+  "accept-logged-input": "it lifts a refusal to send secrets, and asks for nothing",
   "allow-single": "it lifts a refusal of the file, and asks for nothing",
   ssh: reaching,
   "members.ssh": reaching,

@@ -52,6 +52,7 @@ const functions: Readonly<Record<string, readonly (keyof typeof library | `clust
   unlock: ["cluster.lockHolders", "cluster.unlock"],
   "state export": ["exportRecords"],
   "state import": ["importRecords"],
+  "state file": ["cluster.appliedFile"],
   "state rebuild": ["rebuildRecords"],
   "export prometheus": ["exportPrometheus"],
   "export grafana": ["exportGrafana"],

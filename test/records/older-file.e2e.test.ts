@@ -3,6 +3,7 @@ import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { loadSpec, openWorld, plan, survey } from "../../src/index.js";
 import { Colleagues, type Colleague } from "./colleagues.js";
 
 const version = "3.7.3";
@@ -39,6 +40,15 @@ describe("after a colleague has added two members and raised the quota", () => {
     expect(await alice.ends(1, "plan")).toContain("E_LATER_CHANGE");
     expect(await alice.ends(0, "status")).toContain("older than the applied one");
     expect([await members(), await quotas()]).toEqual([3, [3, 3, 3]]);
+  });
+
+  it("the library's phases refuse it too", async () => {
+    const spec = await loadSpec("cluster.yaml", { cwd: alice.folder });
+    const world = await openWorld(spec);
+    const surveyed = await survey(spec, world).finally(() => world.close());
+    const codes = (options = {}) => plan(surveyed, options).problems.map(({ code }) => code);
+    expect(codes()).toEqual(["E_LATER_CHANGE"]);
+    expect(codes({ acceptRevert: true })).not.toContain("E_LATER_CHANGE");
   });
 
   it("the advised command prints the applied file", async () => {

@@ -18,6 +18,7 @@ const examples: ReadonlyMap<string, string> = new Map([
   ["COUNT", anyValue],
   ["SECONDS", anyValue],
   ["COMMAND", "up"],
+  ['"$committed"', "2026-03-14T09:30:00Z"],
   ["[options]", ""],
 ]);
 

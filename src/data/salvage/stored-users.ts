@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import type { Member } from "../../adapters/etcd/cluster.js";
-import { authDataIn, userBuckets, type AuthData } from "../../adapters/etcd/database/auth-data.js";
+import { authDataIn, userBuckets, type AuthData, type AuthState } from "../../adapters/etcd/database/auth-data.js";
 import { withBoltFile } from "../../adapters/etcd/database/bolt-file.js";
 import { storeState, type StoreState } from "../../adapters/etcd/database/mvcc.js";
 import { pagesOf } from "../../adapters/etcd/database/pages.js";
@@ -12,7 +12,7 @@ import { inWorkFolder } from "../../base/files/work-folder.js";
 import { watchedSnapshot } from "../backup/watched-snapshot.js";
 import type { MemberFiles } from "./member-files.js";
 
-export type { AuthData };
+export type { AuthData, AuthState };
 
 /** @throws RangeError */
 export const usersInFile = (path: string): AuthData => withBoltFile(path, authDataIn, { mayBeCut: true });

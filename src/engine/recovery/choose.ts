@@ -5,7 +5,7 @@ import { judgeCopies, losesWrites } from "../copies/judge-copies.js";
 import { endOf, membersOf } from "../copies/rank.js";
 import { highest } from "../observe/observation.js";
 import { removedBy, type RecoveryRecord } from "../observe/recovery-record.js";
-import { positionAfter, positionAt, type DataPosition } from "../plan/index-jump.js";
+import { positionAfter, positionAt, type DataPosition } from "./index-jump.js";
 import { compareVersions } from "../../base/versions/versions.js";
 import { skippedTerms } from "../../data/lineage/compare.js";
 import type { Choice, Diagnosis } from "./diagnosis.js";

@@ -22,7 +22,7 @@ export interface RenewOptions extends ChangeOptions, Pick<ClientChoices, "client
  * E_CA_KEY_ABSENT for `force` without the CA's key
  */
 export async function renewCertificates(given: Context, options: RenewOptions = {}): Promise<ChangeResult> {
-  const context = await withAppliedFile(given, options);
+  const context = platformKeeps(await given.readSpec(), "certificates") ? given : await withAppliedFile(given, options);
   const spec = await context.readSpec();
   demandTls(spec, context.file);
   const { members = spec.members.map(({ name }) => name) } = options;

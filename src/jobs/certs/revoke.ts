@@ -32,8 +32,8 @@ export interface RevokeOptions extends TrustOptions, Pick<Allowances, "acceptDow
  * is "superseded". Each part is confirmed.
  */
 export async function revokeCertificate(given: Context, options: RevokeOptions): Promise<ChangeResult> {
+  demandNotKept(await given.readSpec(), "CA");
   const context = await withAppliedFile(given, options);
-  demandNotKept(await context.readSpec(), "CA");
   const { certificate, reason } = options;
   const { result, names, unrecorded } = await context.inWorld({ check: true }, async (spec, world) => {
     demandRealRun(options);

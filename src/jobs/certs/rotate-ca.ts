@@ -33,10 +33,10 @@ const command = "quorate certs rotate-ca";
  */
 export async function rotateCa(given: Context, options: RotateCaOptions = {}): Promise<ChangeResult> {
   demandRealRun(options);
+  demandNotKept(await given.readSpec(), "CA");
   // To replace a supplied CA, the job edits this machine's file.
   const context = options.replaceSupplied === true ? given : await withAppliedFile(given, options);
   const spec = await context.readSpec({ warn: true });
-  demandNotKept(spec, "CA");
   demandTls(spec, context.file);
   if (options.replaceSupplied !== true) demandOwnCa(spec);
   const anchors = await context.inApi((_spec, { authority }) => authority.trustAnchors());

@@ -1,6 +1,5 @@
 /** Checks on this machine that a snapshot gives a working cluster with the version that is to run it. */
 import { rm, stat } from "node:fs/promises";
-import type { AuthState } from "../../adapters/etcd/database/auth-data.js";
 import { asEtcdError, type Member } from "../../adapters/etcd/cluster.js";
 import { etcdErrorName } from "../../adapters/etcd/keys/error-names.js";
 import { awaitedLater } from "../../base/files/write-stream.js";
@@ -20,6 +19,7 @@ import type { World } from "../../world/world.js";
 import { makeMembers } from "./make-members.js";
 import type { RestoreChoices } from "./options.js";
 import type { FetchedSnapshot } from "./restore-source.js";
+import type { AuthState } from "../../data/salvage/stored-users.js";
 
 interface Fitting extends Pick<DatabaseState, "puts">, Pick<RestoreChoices, "defersTrial"> {
   readonly spec: Spec;

@@ -14,7 +14,7 @@ import { servedCopy } from "../../engine/copies/served-copy.js";
 import { factsOf, plannedClusterId } from "../../engine/observe/facts-of.js";
 import { servingIn } from "../../engine/observe/observation.js";
 import { latestRestore, pointOf, type RestoreRecord } from "../../engine/observe/restore-record.js";
-import { positionAfter, positionAt } from "../../engine/plan/index-jump.js";
+import { positionAfter, positionAt } from "../../engine/recovery/index-jump.js";
 import type { ChangedPeerUrl, PreparedRestore } from "../../engine/plan/restoration.js";
 import { revisionAfter, type KnownRevision } from "../../engine/plan/revision-bump.js";
 import { platformKeeps, platformOfCluster } from "../../platforms/of-cluster.js";

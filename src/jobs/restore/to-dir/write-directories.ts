@@ -11,7 +11,7 @@ import { newMembers } from "../../../data/salvage/new-members.js";
 import { writeRestoredFolders } from "../../../data/salvage/restored-folder.js";
 import { leftOutOf } from "../../../data/coordination/coordination.js";
 import { coordinationIn, v2KeysWithout } from "../../../data/coordination/old-data.js";
-import { positionAfter, positionAt } from "../../../engine/plan/index-jump.js";
+import { positionAfter, positionAt } from "../../../engine/recovery/index-jump.js";
 import { revisionAfter } from "../../../engine/plan/revision-bump.js";
 import type { RestoreChoices } from "../options.js";
 import type { FetchedSnapshot } from "../restore-source.js";
