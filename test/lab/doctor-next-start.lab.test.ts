@@ -1,9 +1,12 @@
 /** What a member's next start would meet: another program, another directory, or a peer URL that a restore has left. */
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { Diagnosis } from "../../src/engine/diagnosis/diagnosis.js";
 import { buildCluster } from "../repairs/build-cluster.js";
 import { labOfFile } from "../repairs/fixed-cases.js";
 import { plainTraits, withTraits } from "../repairs/generate.js";
+import { afterStep } from "../repairs/mistakes/edits.js";
 import { peerUrlOf } from "../repairs/settings.js";
 import { UnitsSite } from "../repairs/units/site.js";
 import { insist, keysOf, memberList, putKeys } from "../truth/catalogue/etcdctl.js";
@@ -32,6 +35,32 @@ test("doctor and adopt --look say that the next start upgrades, once a newer etc
     expect((await doctor(site)).findings).toMatchObject([{ id: "next-start-upgrades", what: `etcd-0 ${said}` }]);
     const look = await site.shell.quorate(["adopt", "--look", `root@${site.layout.addressOf("etcd-0")}`], {}, 120_000);
     expect(look.stdout + look.stderr).toContain(said);
+  });
+});
+
+test("followed from the top, the steps remove a flag that the newer etcd lacks before any restart", async () => {
+  const traits = "members=3,version=3.6.16";
+  const unitPath = "/etc/systemd/system/etcd.service";
+  await onSite(traits, async (site) => {
+    await buildCluster(site, caseWith(traits));
+    for (const member of site.members)
+      await site.layout.of(member)
+        .must(`sed -i 's|^ExecStart=.*|& --experimental-compaction-batch-limit=500|' ${unitPath}
+        systemctl daemon-reload; systemctl restart etcd; ln -sf /opt/etcd-3.7.3/etcd /usr/local/bin/etcd`);
+    const keys = await putKeys(site, "etcd-0", "early", 5);
+    for (const { members, steps } of (await doctor(site)).findings)
+      for (const { text } of steps.filter(({ otherwise }) => otherwise !== true)) {
+        const host = site.layout.of(members[0]!);
+        const edited = afterStep({ [unitPath]: await host.must(`cat ${unitPath}`) }, text)?.[unitPath];
+        if (edited !== undefined) await writeFile(join(host.root, unitPath), edited);
+        for (const command of text.match(/systemctl (daemon-reload|restart etcd)/g) ?? []) await host.must(command);
+      }
+    for (const member of site.members) {
+      expect(
+        await site.layout.of(member).must("/proc/$(systemctl show --value -p MainPID etcd)/exe --version"),
+      ).toContain("3.7.3");
+      expect(await keysOf(site, member)).toEqual(keys);
+    }
   });
 });
 
