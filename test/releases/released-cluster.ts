@@ -28,7 +28,7 @@ export class ReleasedCluster extends BrokenCluster {
     return join(this.folder, path);
   }
 
-  /** The release writes the cluster file. @param more lines to add */
+  /** The release writes the cluster file. @param more lines to add; their `auth` replaces the release's */
   async initByRelease(more = ""): Promise<void> {
     await this.releasedMust("init", "--hosts", "local", "--name", "trial", "--etcd", this.version);
     const ports = await freePorts(6);
@@ -36,7 +36,8 @@ export class ReleasedCluster extends BrokenCluster {
       (index) => `  etcd-${index}: { client: { port: ${ports[index]} }, peer: { port: ${ports[index + 3]} } }\n`,
     );
     const written = readFileSync(this.at("cluster.yaml"), "utf8");
-    const text = written.replace(/^members:\n(?: .*\n)+/m, `members:\n${members.join("")}`);
+    const ownAuth = /^auth:/m.test(more) ? written.replace(/^auth:\n(?: .*\n)+/m, "") : written;
+    const text = ownAuth.replace(/^members:\n(?: .*\n)+/m, `members:\n${members.join("")}`);
     const source = `release: { sources: [cache, given], from: ${etcdFolder(this.version)} }`;
     writeFileSync(this.at("cluster.yaml"), `${text}\n${source}\n${more}`);
   }

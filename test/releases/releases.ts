@@ -32,6 +32,10 @@ export const releases: readonly Release[] = releasedCommits.map((commit) => ({
   folder: releaseFolder(commit),
 }));
 
+/** Whether `release` is the one with this name, or a later one. */
+export const isFrom = (name: string, release: Release): boolean =>
+  releases.findIndex((one) => one.name === release.name) >= releases.findIndex((one) => one.name === name);
+
 /** Builds the releases that are not in the cache. @throws Error when the history lacks one */
 export async function buildReleases(commits: readonly string[] = releasedCommits): Promise<void> {
   for (const commit of commits) {

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import type { History } from "../../../src/jobs/drill/history.js";
 import { judge } from "../../../src/jobs/drill/oracle/judge.js";
 import { ReleasedCluster } from "../released-cluster.js";
-import { importBuilt, type Release } from "../releases.js";
+import { importBuilt, isFrom, type Release } from "../releases.js";
 
 export function historiesOf(release: Release): void {
   const cluster = new ReleasedCluster(release);
@@ -22,7 +22,10 @@ export function historiesOf(release: Release): void {
     await cluster.etcdctlAt("etcd-0", "snapshot", "save", cluster.at("saved.db"));
     await cluster.releasedMust("restore", "--snapshot", "saved.db", "--yes");
     await cluster.etcdctl("del", "--prefix", "/app/");
-    await cluster.releasedMust("restore", "--into-live", "--prefix", "/app/", "--before-deletion", "--dry-run");
+    const undelete = isFrom("3c503d9", release)
+      ? ["keys", "undelete"]
+      : ["restore", "--into-live", "--before-deletion"];
+    await cluster.releasedMust(...undelete, "--prefix", "/app/", "--dry-run");
     const written = JSON.parse(await cluster.etcdctl("put", "/other", "1", "-w", "json")) as {
       header: { revision: number };
     };
@@ -60,7 +63,11 @@ export function historiesOf(release: Release): void {
     expect(read("report.html")).toContain("transfer-leadership");
 
     const history = JSON.parse(read("released.jsonl")) as History;
-    const oracle = await importBuilt<{ judge: typeof judge }>(release.folder, "use-cases/drill/oracle/judge.js");
+    const oracle = await importBuilt<{ judge: typeof judge }>(
+      release.folder,
+      "use-cases/drill/oracle/judge.js",
+      "jobs/drill/oracle/judge.js",
+    );
     expect(history.writes.length).toBeGreaterThan(0);
     expect(judge(history)).toMatchObject(oracle.judge(history));
     const today = JSON.parse(read("today.jsonl")) as History;

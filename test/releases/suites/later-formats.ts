@@ -86,7 +86,12 @@ export function laterFormatsOf(release: Release): void {
   });
 
   it("a backup gives back its files of the control plane", async () => {
-    const released = await importBuilt<typeof library & { takeBackup: typeof takeBackup }>(release.folder, "index.js");
+    const released = await importBuilt<typeof library>(release.folder, "index.js");
+    const job = await importBuilt<{ takeBackup: typeof takeBackup }>(
+      release.folder,
+      "jobs/backup/take-backup.js",
+      "index.js",
+    );
     const spec = await released.loadSpec(cluster.at("cluster.yaml"));
     const withFiles = { ...spec, backup: { ...spec.backup!, controlPlane: true } };
     const world = await released.openWorld(withFiles);
@@ -95,7 +100,7 @@ export function laterFormatsOf(release: Release): void {
     const kubeadm = specOf();
     const members = spec.members.map((member) => ({ ...member, paths: kubeadm.members[0]!.paths }));
     const asKubeadm: library.Spec = { ...withFiles, service: kubeadm.service, members };
-    await released
+    await job
       .takeBackup(asKubeadm, { ...world, openNode: async () => node.host }, { verify: false })
       .finally(() => world.close());
     await cluster.must("backup", "control-plane", "--out", "saved");

@@ -9,7 +9,7 @@ import { until } from "../../support/until.js";
 import { harm } from "../../truth/catalogue/harms.js";
 import { ask, tokenIn } from "../../web/served.js";
 import { ReleasedCluster } from "../released-cluster.js";
-import type { Release } from "../releases.js";
+import { isFrom, type Release } from "../releases.js";
 
 /** The first release stores none of these. */
 export function storedBy(release: Release): void {
@@ -86,8 +86,10 @@ export function storedBy(release: Release): void {
   });
 
   it("a restore that was killed after it replaced data is finished, from the backup", async () => {
-    await cluster.releasedUntil("exchange-data", "restore", "--yes");
-    await cluster.must("restore", "--yes");
+    // From 0.5.0 on, a serving cluster with an archive is set back only to a named backup.
+    const named = isFrom("3c503d9", release) ? ["proven"] : [];
+    await cluster.releasedUntil("exchange-data", "restore", ...named, "--yes");
+    await cluster.must("restore", ...named, "--yes");
     expect(await cluster.content()).toEqual(backedUp);
     await cluster.must("plan");
   });
