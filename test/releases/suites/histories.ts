@@ -17,7 +17,7 @@ export function historiesOf(release: Release): void {
   });
 
   it("the history that it has saved undoes a deletion after a compaction", async () => {
-    await cluster.etcdctlAt("etcd-0", "put", "/app/a", "saved");
+    for (const key of ["/app/a", "/app/b"]) await cluster.etcdctlAt("etcd-0", "put", key, "saved");
     // After a restore from a file, neither a WAL nor a backup has the value.
     await cluster.etcdctlAt("etcd-0", "snapshot", "save", cluster.at("saved.db"));
     await cluster.releasedMust("restore", "--snapshot", "saved.db", "--yes");
@@ -35,7 +35,7 @@ export function historiesOf(release: Release): void {
       .trim()
       .split("\n")
       .map((line) => JSON.parse(line));
-    const sources = [expect.objectContaining({ kind: "history", keys: 1 })];
+    const sources = [expect.objectContaining({ kind: "history", keys: 2 })];
     expect(events).toContainEqual(expect.objectContaining({ deletions: [expect.objectContaining({ sources })] }));
     expect(await cluster.etcdctl("get", "/app/a", "--print-value-only")).toContain("saved");
   });

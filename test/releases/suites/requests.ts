@@ -28,7 +28,8 @@ export function requestsOf(release: Release): void {
         stdio: "pipe",
       });
     }
-    writeFileSync(cluster.at("cluster.yaml"), `${read("cluster.yaml").replace(/^tls:.*\n(?: .*\n)*/m, "")}${lines}`);
+    const rest = read("cluster.yaml").replace(/^(?:tls|auth):.*\n(?: .*\n)*/gm, "");
+    writeFileSync(cluster.at("cluster.yaml"), `${rest}${lines}`);
     // The upgrade step of 0.5.0 for a file that founds a cluster on a supplied CA.
     appendFileSync(cluster.at("cluster.yaml"), "auth: { enabled: false }\n");
     await cluster.must("up", "--yes");

@@ -23,7 +23,7 @@ const specOf = (text: string) => parseSpec(text, { file: "/srv/cluster.yaml" });
 
 export function unitsOf({ folder, name }: Release): void {
   async function releasedUnits(text: string, version: string, arch = "amd64") {
-    const library = await importBuilt<{ parseSpec: typeof parseSpec }>(folder, "index.js");
+    const library = await importBuilt<{ parseSpec: typeof parseSpec }>(folder, "cluster-file/load.js", "index.js");
     const planner = await importBuilt<{ desiredOf: typeof desiredOf }>(
       folder,
       "plan/desired.js",
