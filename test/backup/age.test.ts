@@ -96,7 +96,8 @@ test("a post-quantum identity opens a part, and its recipient is refused beside 
 
   const mixed = await storeWith({ encrypt: { recipients: [recipient, newIdentity().recipient] } });
   await expect(writePart(mixed.store, mixed.store.vaults, "a/x", [Buffer.from("text")])).rejects.toMatchObject({
-    code: "E_USAGE",
+    code: "E_BACKUP_KEY",
+    details: { path: "backup.encrypt.recipients" },
     message: expect.stringContaining("post-quantum"),
   });
 });

@@ -47,7 +47,8 @@ test("followed from the top, the steps remove a flag that the newer etcd lacks b
       await site.layout.of(member)
         .must(`sed -i 's|^ExecStart=.*|& --experimental-compaction-batch-limit=500|' ${unitPath}
         systemctl daemon-reload; systemctl restart etcd; ln -sf /opt/etcd-3.7.3/etcd /usr/local/bin/etcd`);
-    const keys = await putKeys(site, "etcd-0", "early", 5);
+    const keys = await keysOf(site, "etcd-0");
+    expect(keys).not.toEqual({});
     for (const { members, steps } of (await doctor(site)).findings)
       for (const { text } of steps.filter(({ otherwise }) => otherwise !== true)) {
         const host = site.layout.of(members[0]!);
@@ -95,6 +96,11 @@ test.each(["its own address", "localhost"])(
           `sed -i 's|${urlOf("etcd-0")}|http://localhost:2380|' /etc/etcd/etcd.env; systemctl restart --no-block etcd`,
         );
       await expect.poll(() => site.hasExited("etcd-1"), { timeout: 60_000 }).toBe(true);
+      // A leader keeps its office for up to two election timeouts after a voter was added that never answers.
+      const status = ["endpoint", "status", "--write-out=fields"];
+      await expect
+        .poll(async () => (await site.etcdctl("etcd-0", status)).stdout, { timeout: 60_000 })
+        .toContain('"Leader" : 0\n');
       const { findings } = await doctor(site);
       expect(findings).toMatchObject([{ id: "listed-at-loopback", members: ["etcd-0"] }]);
       const [, ...advised] = findings[0]?.commands[0] ?? [];

@@ -17,7 +17,7 @@ test("a removed user and a replaced password stay out, whether the member serves
   const shell = (script: string) => operator.host.must(`PATH=$PATH:${programs}; ${script}`);
   await shell(`echo '${unit}' >/etc/systemd/system/etcd.service; systemctl enable --now etcd; etcdctl put kept yes
 for user in root gone app; do etcdctl user add $user:first; etcdctl user grant-role $user root; done; etcdctl auth enable`);
-  await operator.must("backup --here --user root:first");
+  await operator.must("backup --here etcd.service --user root:first");
   await shell(`export ETCDCTL_USER=root:first; etcdctl del kept; etcdctl user delete gone
 echo second | etcdctl user passwd app --interactive=false`);
   const reads = (...logins: readonly string[]) =>
@@ -25,11 +25,13 @@ echo second | etcdctl user passwd app --interactive=false`);
       logins.map(async (login) => (await operator.etcdctl(`--user ${login} get kept`)).stdout.includes("yes")),
     );
 
-  await operator.must("restore --here --rehearse --user root:first");
-  expect(await operator.must("restore --here --yes --user root:first")).toMatch(/gone is only in the backup/);
+  await operator.must("restore --here etcd.service --rehearse --user root:first");
+  expect(await operator.must("restore --here etcd.service --yes --user root:first")).toMatch(
+    /gone is only in the backup/,
+  );
   expect(await reads("gone:first", "app:first", "app:second")).toEqual([false, false, true]);
 
   await shell("systemctl stop etcd");
-  await operator.must("restore latest --here --yes --anew --user root:first");
+  await operator.must("restore latest --here etcd.service --yes --anew --user root:first");
   expect(await reads("gone:first", "app:first", "app:second")).toEqual([false, false, true]);
 }, 600_000);
