@@ -5,18 +5,22 @@ import { beforeAll, expect, it, onTestFinished } from "vitest";
 import { openLedger } from "../../src/adapters/records/folder-ledger.js";
 import { quickMain } from "../releases/bundle-release.js";
 import { ofEarlierReleases, ofLastRelease } from "../releases/each-release.js";
-import { buildLastRelease, buildReleases, type Release } from "../releases/releases.js";
+import { buildLastRelease, buildReleases, isFrom, type Release } from "../releases/releases.js";
 import { createLab } from "./lab.js";
 import { expectExit, hostsNamed, urlsOf } from "./listed-clients.js";
 import { Operator, said } from "./operator.js";
 
-const more = "allow-single: true\nclients: { flannel: { hosts: [n1], unit: flanneld } }";
+const fileWith = (fields: string) =>
+  `allow-single: true\nclients: { flannel: { hosts: [n1], unit: flanneld${fields} } }`;
 const unit = "[Service]\nEnvironmentFile=/etc/flannel/etcd/flanneld.env\nExecStart=sleep infinity\n";
 
 beforeAll(() => buildReleases());
 beforeAll(() => buildLastRelease());
 
-function deliveredClientOf({ folder }: Release): void {
+function deliveredClientOf(release: Release): void {
+  const { folder } = release;
+  const knowsAccess = isFrom("3c503d9", release);
+  const more = fileWith(knowsAccess ? ", accept-full-access: true" : "");
   it("the client needs no change, and is judged by the release's record while its host is down", async () => {
     const lab = await createLab({ hosts: hostsNamed("a", "n1") });
     onTestFinished(() => lab.destroy());
@@ -32,9 +36,9 @@ function deliveredClientOf({ folder }: Release): void {
     await node.must("systemctl daemon-reload && systemctl start flanneld && sleep 3");
     // This run records what the running client uses.
     await upByRelease();
-    // Only the member's unit is newer today.
+    // Only the member's unit has changed, and not since 0.5.0.
     const planned: unknown = JSON.parse((await operator.quorate(["plan", "--json"])).stdout);
-    expect(planned).toMatchObject({ stages: [{ steps: [{ kind: "install-unit", member: "a" }] }] });
+    expect(planned).toMatchObject({ stages: knowsAccess ? [] : [{ steps: [{ kind: "install-unit", member: "a" }] }] });
 
     await node.powerLoss();
     const records = await openLedger(join(operator.folder, ".quorate/lab")).clients();

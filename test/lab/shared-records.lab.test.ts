@@ -102,15 +102,17 @@ describe("the records that a team shares through the hosts", () => {
     ]);
   });
 
-  test("a runner that starts empty is not warned of its own last merge, but a laptop with an older file is", async () => {
+  test("a runner that starts empty applies forward edits without a warning, and a laptop with an older file is refused", async () => {
     for (const count of [20_000, 30_000]) {
       const runner = await importing("ci");
       const text = readFileSync(runner.file, "utf8");
       writeFileSync(runner.file, text.replace("3.5.30 }", `3.5.30, settings: { snapshot-count: ${count} } }`));
-      expect((await expectExit(runner, 0, "up", "--yes")).includes("changed this cluster last")).toBe(count === 20_000);
+      expect(await expectExit(runner, 0, "up", "--yes")).not.toMatch(/E_LATER_CHANGE|older than the applied/);
     }
-    expect(await expectExit(laptop, 2, "plan")).toMatch(/ci on \S+ changed this cluster last/);
-    await expectExit(laptop, 0, "up", "--yes");
+    expect(await expectExit(laptop, 1, "plan")).toMatch(
+      /E_LATER_CHANGE.* ci on \S+ at .* etcd.settings.snapshot-count/,
+    );
+    await expectExit(laptop, 0, "up", "--yes", "--accept-revert");
   });
 
   test("a revocation is pending while a host is away, and a runner without the CA's key completes it", async () => {

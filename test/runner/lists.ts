@@ -214,6 +214,9 @@ export const gateFiles: readonly string[] = [
   e2e("auth/shared-users"),
   e2e("auth/recovered-users"),
   e2e("auth/limited-keys"),
+  e2e("auth/kept-tokens"),
+  e2e("trust/open-watch"),
+  lab("users-without-file"),
   lab("held-between-rounds"),
   // The last release
   e2e("releases/last-interface"),

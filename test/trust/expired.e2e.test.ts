@@ -22,9 +22,10 @@ async function site(tls: string) {
   const operator = new LocalOperator();
   onTestFinished(() => operator.leave());
   // With supplied certificates and no key of their CA, quorate has no certificate for the user root.
-  await (tls.includes("certificates:") ? operator.initWithoutAuth() : operator.init());
+  const isSupplied = tls.includes("certificates:");
+  await (isSupplied ? operator.initWithoutAuth() : operator.init());
   const file = join(operator.folder, "cluster.yaml");
-  appendFileSync(file, `tls: ${tls}\n`);
+  appendFileSync(file, `tls: ${tls}\n${isSupplied ? "auth: { enabled: false }\n" : ""}`);
   const spec = async () => (await readSpecFile(file, { cwd: operator.folder, env: process.env })).spec;
   async function run(code: number, ...args: string[]) {
     const ended = await operator.quorate(...args);
