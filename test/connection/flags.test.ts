@@ -164,6 +164,10 @@ describe("the password", () => {
     "health --password secret1 --password secret2",
     "health --user a:secret1 --user a:secret2",
     "explain --password=secret",
+    "backup --here --user root:secret",
+    "keys get --here --user root:secret",
+    "health --here --password=secret",
+    "health -- --user root:secret",
     "health --endpoints https://root:secret@a:1",
   ])("is not in the error for `%s`", async (line) => {
     const { code, err } = await quorate([...line.split(" "), "--verbose"]);

@@ -17,8 +17,9 @@ export function shownValue(flag: string | undefined, value: string): string {
   return flag === "--endpoints" ? value.replace(/[^/]*@/s, `${redacted}@`) : value;
 }
 
-/** For a message of the parser, which quotes whole words. */
+/** For a message of the parser, which quotes whole words or lists them. */
 export function messageWithoutPasswords(message: string, words: readonly string[]): string {
   const shown = withoutPasswords(words);
-  return words.reduce((text, word, index) => text.replaceAll(`'${word}'`, () => `'${shown[index]}'`), message);
+  const whole = (word: string): RegExp => new RegExp(`(?<=[' ])${RegExp.escape(word)}(?=[',.])`, "g");
+  return words.reduce((text, word, index) => text.replaceAll(whole(word), () => shown[index] ?? word), message);
 }

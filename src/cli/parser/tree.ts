@@ -6,6 +6,7 @@ import type { Terminal } from "../terminal.js";
 import { helpWidth, type Verb, type VerbGroup } from "../verb.js";
 import { verbNamed, verbs } from "../verbs.js";
 import { declareConnectTopic, fullHelp, shortHelp } from "./help.js";
+import { refuseMissingValue } from "./missing-value.js";
 import { commonOptions, overview } from "./overview.js";
 import { refuseRepeats } from "./repeats.js";
 import { asksForHelp, operandPositions, subcommandFirst } from "./words.js";
@@ -37,6 +38,7 @@ export async function treeFor(typed: readonly string[], terminal: Terminal, act:
   if ("run" in verb) {
     declareVerb(command, verb, act);
     refuseRepeats(command);
+    refuseMissingValue(command, words);
     return { program, command, words };
   }
   declareGroup(command, verb, act);
@@ -44,6 +46,7 @@ export async function treeFor(typed: readonly string[], terminal: Terminal, act:
   if (operandPositions(words, [program, ...command.commands]).length === 1)
     command.action(() => command.error(`\`${entry.name}\` needs one of: ${Object.keys(verb.subcommands).join(", ")}`));
   const arranged = subcommandFirst(command, words.slice(at + 1), verb.byDefault);
+  refuseMissingValue(arranged.command, arranged.words);
   return { program, command: arranged.command, words: [...words.slice(0, at + 1), ...arranged.words] };
 }
 
