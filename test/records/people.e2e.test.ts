@@ -238,7 +238,7 @@ test("a change of the CA waits for a person's next export, and one who is left b
   expect(waits).toContain("give ann and bob a new export from `quorate state export --for NAME`");
   await team.give("ann", { to: ann });
   expect(await laptop.ends(3, "up", "--yes")).toContain("`quorate state export --for bob`");
-  await laptop.ends(0, "up", "--yes", "--drop-old-ca", "--accept-downtime");
+  expect(await laptop.ends(0, "up", "--yes", "--drop-old-ca", "--accept-downtime")).not.toContain("are ignored");
   expect([await team.isServed(ann), await team.isServed(bob)]).toEqual([true, false]);
   await ann.ends(0, "backup");
   for (const command of ["backup", "status", "doctor"]) {

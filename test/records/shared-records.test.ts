@@ -122,6 +122,20 @@ test("a revoked person's signature does not count, also for a machine that learn
   expect(runner.warnings).toEqual([expect.stringMatching(/on m0 are ignored: .* is revoked/)]);
 });
 
+test("a run that drops the CA of the records' signer has taken them before, and does not call them ignored", async () => {
+  const { laptop, machine, hosts } = await team();
+  await laptop.push();
+  await makeNextCa(laptop.spec, {}, (word) => recordEndorsements(laptop.spec, [word]));
+  const changing = machine("laptop");
+  await changing.pull();
+  await changing.authority.adoptCa();
+  await changing.authority.forgetCas();
+  const cas = Buffer.from((await changing.authority.trusted())!);
+  for (const name of Object.keys(hosts)) hosts[name] = { ...hosts[name]!, cas };
+  expect(await changing.push()).toEqual(["m0", "m1", "m2"]);
+  expect(changing.warnings).toEqual([]);
+});
+
 test("an operator revokes nothing without a CRL of the CA, and neither does a CRL of another CA", async () => {
   const { laptop, machine, hosts } = await team();
   const { cert } = await issueClient(laptop.spec, "app");

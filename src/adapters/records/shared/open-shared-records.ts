@@ -67,6 +67,7 @@ export function openSharedRecords(sources: SharedSources): SharedRecords {
   const believed = (): X509Certificate[] => [...trusted(), ...successors()];
   const values = (): Record<string, SharedValue> => sharedValues(spec, ledger, hasOwnCa ? cas() : undefined, isSigned);
   const warned = new Set<string>();
+  const takenLines = new Set<string>();
   let copies: readonly CheckedCopy[] = [];
   const newReplacements: Replacement[] = [];
   let taking = Promise.resolve(false);
@@ -103,6 +104,7 @@ export function openSharedRecords(sources: SharedSources): SharedRecords {
     const hasNewCrl = cas !== undefined && (await joinCrls(folder, crls, believed()));
     copies = checkCopies(spec, read, isSigned ? await signers() : undefined);
     const contents = copies.flatMap(({ accepted }) => accepted?.content ?? []);
+    for (const { accepted } of copies) if (accepted !== undefined) takenLines.add(accepted.line);
     const parts = takeableParts();
     await recordAccess(
       spec,
@@ -138,9 +140,11 @@ export function openSharedRecords(sources: SharedSources): SharedRecords {
   const hasLostCa = (): boolean =>
     cas !== undefined && (haveOtherCa(copies, believed()) || haveDropped(copies, trusted()));
 
+  /** A run that drops a CA or revokes a signer has taken those records before, so nothing of them is ignored. */
   function warnOfFaults(): void {
-    for (const fault of new Set(copies.flatMap((copy) => copy.fault ?? []))) {
-      const faulty = copies.filter((copy) => copy.fault === fault);
+    const untaken = copies.filter((copy) => !takenLines.has(fileIn(copy)?.line ?? ""));
+    for (const fault of new Set(untaken.flatMap((copy) => copy.fault ?? []))) {
+      const faulty = untaken.filter((copy) => copy.fault === fault);
       const result = faulty.some(({ lapsed }) => lapsed) ? "add no CA, machine or right" : "are ignored";
       warn(`the shared records on ${namesText(faulty.map(({ member }) => member))} ${result}: ${fault}`);
     }
