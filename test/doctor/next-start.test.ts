@@ -109,3 +109,29 @@ it("from the log of a voter that cannot join, the member at localhost is named, 
   expect(findings).toMatchObject([{ id: "listed-at-loopback", members: ["a"] }]);
   expect(findings[0]?.next).not.toContain("localhost");
 });
+
+it.each([
+  ["learner", true, "member"],
+  ["voter", false, "down"],
+])("a member at localhost that still names itself as the leader, just after a %s was added", (_, isLearner, impact) => {
+  const entry = (id: string, name: string, host: string) => ({
+    id,
+    name,
+    peerUrls: [`http://${host}:2380`],
+    clientUrls: [],
+  });
+  const position = { revision: 9n, raftTerm: 2n, raftIndex: 9n, appliedIndex: 9n };
+  const { findings } = diagnose({
+    at: healthy.at,
+    access: healthy.access,
+    sources: [],
+    listed: [
+      { ...entry("1", "a", "localhost"), isLearner: false },
+      { ...entry("2", "", "10.0.0.2"), isLearner },
+    ],
+    members: [{ name: "a", id: "1", api: { state: "serving", url: "", leaderId: "1", isLearner: false, ...position } }],
+  });
+  const finding = findings.find(({ id }) => id === "listed-at-loopback");
+  expect(finding?.impact).toBe(impact);
+  expect(finding?.steps[0]?.text.includes("member update")).toBe(isLearner);
+});

@@ -3,13 +3,14 @@ import { onlyIf, otherwise } from "../../../../base/errors/advice.js";
 import type { Remedy } from "../../../../base/errors/remedy.js";
 import { isLoopback } from "../../../../cluster-file/address.js";
 import { initialMembers } from "../../../../cluster-file/flags/initial-cluster.js";
+import { quorumOf } from "../../../observe/quorum.js";
 import { hasRepairs } from "../../evidence/access.js";
 import type { ClusterEvidence } from "../../evidence/cluster-evidence.js";
 import type { Found, Judge } from "../../finding.js";
 import { lastingEnd } from "../ending/runs.js";
-import { hasLeader } from "../peers/member-state.js";
+import { hasLeader, runs } from "../peers/member-state.js";
 import { lackOfQuorum } from "../peers/outage.js";
-import { placeOf, rosterOf } from "../peers/roster.js";
+import { placeOf, rosterOf, type Peer } from "../peers/roster.js";
 
 interface Entry {
   readonly name: string;
@@ -44,10 +45,18 @@ function entriesIn(evidence: ClusterEvidence): Entry[] {
   return initialMembers(listed).map(({ name, peerUrls: [url] }) => ({ name, url }));
 }
 
+/** A leader stays in office for two election timeouts after it has lost its quorum, but commits nothing. */
+function lacksVoters(evidence: ClusterEvidence): boolean {
+  const voters = rosterOf(evidence).filter(({ isLearner }) => !isLearner);
+  const hasJoined = ({ id }: Peer): boolean => evidence.listed?.find((entry) => entry.id === id)?.name !== "";
+  const mayVote = voters.filter((voter) => hasJoined(voter) && runs(voter.seen) !== false);
+  return evidence.listed !== undefined && mayVote.length < quorumOf(voters.length);
+}
+
 function findingOf(evidence: ClusterEvidence, { name, url }: Entry, remote: Entry): Found {
   const own = evidence.members.find((member) => member.name === name);
   const peerUrls = own?.settings?.["initial-advertise-peer-urls"]?.split(",").filter(isRemote) ?? [];
-  const isLed = own && hasLeader(own);
+  const isLed = lacksVoters(evidence) ? false : own && hasLeader(own);
   const update: Remedy = { kind: "set-peer-urls", member: name, ...(peerUrls.length > 0 && { peerUrls }) };
   // quorate's recovery lists the member at the URL in its settings, and lets the others join.
   const anew: Remedy[] = hasRepairs(evidence.access)
