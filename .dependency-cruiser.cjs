@@ -107,7 +107,7 @@ const deciding = [
   .join("|");
 
 /** Types and pure modules that rooms may share with each other. */
-const contracts = "^src/adapters/(host/(host|node)|etcd/cluster|pki/(authority|passwords)|release/release)\\.ts$";
+const contracts = "^src/adapters/(host/(host|node)|etcd/cluster|pki/(authority|client-issuer|passwords)|release/release)\\.ts$";
 const pure =
   "^src/adapters/(host/(stream-file|places/(supervisors?|systemd/((unit|environment)-file|unit-lines))|manifest|quote|set-off)|etcd/(wal/[a-z0-9-]+|identity|keys/(api|bytes|txn|error-names))|pki/(names|user-changes))\\.ts$";
 const shared = `${contracts}|${pure}`;
@@ -163,7 +163,7 @@ module.exports = {
     between(
       "authorities-in-one-place",
       "only the composition root opens real authorities",
-      "^src/(?!adapters/pki/|world/open\\.ts$)",
+      "^src/(?!adapters/pki/|world/open(-cluster-api|-shared)?\\.ts$)",
       "^src/adapters/pki/open-authority\\.ts$",
     ),
     between(

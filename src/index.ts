@@ -44,7 +44,9 @@ export type { Journals } from "./jobs/run/journals.js";
 // The phases of a change.
 export { loadSpec } from "./cluster-file/load.js";
 export type { Spec, MemberSpec } from "./cluster-file/spec.js";
-export { openWorld, openClusterApi, type ClusterApi, type ConnectionApi, type OpenOptions } from "./world/open.js";
+export { openWorld, openClusterApi, type ConnectionApi } from "./world/open.js";
+export type { ClusterApi } from "./world/open-cluster-api.js";
+export type { OpenOptions } from "./world/open-options.js";
 export type { World } from "./world/world.js";
 export { connectionTo, type ConnectionRequest } from "./cluster-file/connection-to.js";
 export type { Connection, Login } from "./cluster-file/connection.js";

@@ -4,7 +4,7 @@ import type { Context } from "../jobs/connect/context.js";
 import { fileContext } from "../jobs/connect/file-context.js";
 import { warningLines } from "../render/error-text.js";
 import { hanging } from "../render/wrap.js";
-import type { ClusterApi } from "../world/open.js";
+import type { ClusterApi } from "../world/open-cluster-api.js";
 import { accessOf } from "./connection/access.js";
 import type { ConnectionFlags } from "./connection/flags.js";
 import { secretsOf, type SecretOptions } from "./secrets.js";

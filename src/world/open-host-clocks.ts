@@ -1,9 +1,10 @@
 /** Reads the clocks of the members' hosts, unless an observation has just shown them. */
-import type { Host, HostQuestion } from "../adapters/host/host.js";
+import type { Host } from "../adapters/host/host.js";
 import type { Skews } from "../base/tls/clock-skew.js";
 import type { HostClocks } from "../adapters/pki/host-clocks.js";
 import { within } from "../base/time/within.js";
 import type { MemberSpec, Spec } from "../cluster-file/spec.js";
+import { bareQuestion } from "./bare-question.js";
 import { clock } from "./real-clock.js";
 
 /** Shorter than any skew that matters, so a reading also ends when this machine's clock is set. */
@@ -22,7 +23,7 @@ export function openHostClocks(spec: Spec, hostsToAsk: () => Promise<readonly [M
   async function ask(): Promise<Skews> {
     const skews: Record<string, number> = {};
     const answers = (await hostsToAsk()).map(async ([member, host]) => {
-      const observed = await host.observe(leastQuestion(spec, member));
+      const observed = await host.observe(bareQuestion(member, spec.service));
       if (observed.reach === "unreachable") throw observed.error;
       if (observed.clockSkew !== undefined) skews[member.name] = observed.clockSkew;
     });
@@ -38,18 +39,3 @@ export function openHostClocks(spec: Spec, hostsToAsk: () => Promise<readonly [M
     note,
   };
 }
-
-const leastQuestion = ({ service }: Spec, { unit, paths }: MemberSpec): HostQuestion => ({
-  service: { kind: service.kind, unit, unitPath: paths.unit },
-  user: service.user,
-  group: service.group,
-  texts: [],
-  stats: [],
-  digests: [],
-  releases: [],
-  data: paths.data,
-  wal: paths.walDir,
-  folders: [],
-  state: paths.state,
-  ports: [],
-});

@@ -1,101 +1,34 @@
-/** The composition root: the only file that names real adapters. Modules that load slowly are loaded at first use. */
+/** The composition root: it and its parts name the real adapters. Modules that load slowly are loaded at first use. */
 import { openLedger } from "../adapters/records/folder-ledger.js";
 import { demandLinuxOrMac, demandProc } from "../base/files/demand-linux.js";
 import { clusterFolder } from "../base/files/user-state-folder.js";
-import { withOrWithoutTls } from "../adapters/etcd/with-or-without-tls.js";
-import { withReportedQuota } from "../adapters/etcd/reported-quota.js";
-import { openCluster } from "../adapters/etcd/grpc-cluster.js";
-import { fencedOrOpen } from "../adapters/etcd/fenced-or-open.js";
-import { checkFence, openFenceTunnels } from "../adapters/host/ssh/fence-tunnels.js";
-import { openTunnels } from "../adapters/host/ssh/tunnel.js";
+import { checkFence } from "../adapters/host/ssh/fence-tunnels.js";
 import { dialPort } from "../adapters/host/dial-port.js";
 import type { Host } from "../adapters/host/host.js";
-import type { AuthorityOptions } from "../adapters/pki/ca.js";
-import type { Authority } from "../adapters/pki/authority.js";
 import { x509 } from "../adapters/pki/library.js";
 import { thisArch } from "../adapters/release/arch.js";
-import { openAuthority, successionOf } from "../adapters/pki/open-authority.js";
-import type { AskPassphrase, Secret } from "../adapters/pki/secret.js";
-import { withFormer, withPlaces } from "../cluster-file/former-members.js";
-import { sharesRecords } from "../cluster-file/local-cluster.js";
+import { withPlaces } from "../cluster-file/former-members.js";
 import { withReplacements } from "../cluster-file/replacements.js";
-import { plainListeners } from "../cluster-file/plaintext.js";
 import { specBehind, type Connection } from "../cluster-file/connection.js";
-import { everyone, everyPlace, memberNamed, type MemberSpec, type Spec } from "../cluster-file/spec.js";
+import { everyPlace, memberNamed, type Spec } from "../cluster-file/spec.js";
 import { machinePlaceOf, placeOf, wasFound } from "../cluster-file/target.js";
-import type { StoreOptions } from "../data/backup/store.js";
 import { chosenRelease } from "../cluster-file/connection-backup.js";
-import { platformKeeps, platformOfCluster } from "../platforms/of-cluster.js";
+import { platformKeeps } from "../platforms/of-cluster.js";
 import { clusterIdOf } from "./cluster-id.js";
-import { readNodeLogins } from "./node-logins.js";
 import { backupsForRepair, openBackups, openBackupsOfEndpoints } from "./open-backups.js";
 import { sealerOf } from "./open-sealer.js";
 import { clock } from "./real-clock.js";
-import { openEndpoints, transportTimeouts } from "./open-endpoints.js";
+import { openEndpoints } from "./open-endpoints.js";
+import { clusterApi, type ClusterApi } from "./open-cluster-api.js";
+import type { OpenOptions } from "./open-options.js";
+import { isInputLogged, sharedRecordsOf } from "./open-shared.js";
 import { openHostClocks } from "./open-host-clocks.js";
-import { openPeerRoutes } from "./open-peer-routes.js";
 import { releaseForTrials, scratchEtcdFrom } from "./open-scratch-etcd.js";
 import type { ConnectedWorld, ConnectionWorld, World } from "./world.js";
 import { invariant } from "../base/errors/errors.js";
-import { milliseconds } from "../base/time/monotonic.js";
-import { mayRefuseProbe } from "../adapters/pki/names.js";
-import { peerDialler } from "../adapters/pki/peer-dialler.js";
-import type { SharedSources } from "../adapters/records/shared/open-shared-records.js";
-
-export interface OpenOptions {
-  /** Connect with the stored client certificate, and never issue one: for a world that stays open beside other runs. */
-  readonly observing?: boolean;
-  /** How long ssh tries to connect, and the first request waits for tunnels. Default: 10, and 8 for the latter. */
-  readonly connectSeconds?: number;
-  /** Called at most once per connection to a host, when `ssh.become` is "sudo-password" and sudo asks. */
-  readonly sudoPassword?: (member: string) => Promise<Secret>;
-  /** Send keys and data also to hosts where sudo records its input. */
-  readonly acceptLoggedInput?: boolean | undefined;
-  /** Reach fenced members too, as a restore and a recovery must. */
-  readonly behindFence?: boolean;
-  /** Read the quota from the metrics of a member whose status lacks it, since the cluster file may not be applied. */
-  readonly readsQuota?: boolean;
-  /** Called only when the CA key is encrypted or is to be encrypted. */
-  readonly passphrase?: AskPassphrase;
-  /** Called when the cluster file says that a user's password is to be prompted for. */
-  readonly userPassword?: (user: string) => Promise<Secret>;
-  /** Users whose password is prompted for again, although it was set before. */
-  readonly newPasswords?: readonly string[];
-  /** Renew certificates of these members that were issued before this time (milliseconds since the epoch). */
-  readonly renew?: { readonly members: readonly string[]; readonly before: number };
-  /** For a cluster of kubeadm: read the client certificate from the nodes, although the copy is not due. */
-  readonly rereadLogin?: boolean;
-  /** Called with one line for each deviation from the request, such as certificates that end early with their CA. */
-  readonly warn?: (line: string) => void;
-  /** Called with a line of progress when a release source is queried over the network. */
-  readonly notice?: (line: string) => void;
-  /** Other vaults or keys for backups than those of the cluster file. */
-  readonly backup?: StoreOptions;
-  /** Has the place of the user's state folder. Default: the variables of this process. */
-  readonly env?: NodeJS.ProcessEnv | undefined;
-}
 
 /** Milliseconds after which the requests to the hosts have been sent: loading the X.509 library would delay them. */
 const requestsSentAfterMs = 20;
-
-/** Milliseconds to wait for the SSH tunnels before the first request. The requests themselves have shorter timeouts. */
-const tunnelTimeoutMs = 8_000;
-
-/** The part of the world that is needed to send requests to the members. */
-export type ClusterApi = Pick<
-  World,
-  | "cluster"
-  | "authority"
-  | "foundLogin"
-  | "ledger"
-  | "through"
-  | "peerThrough"
-  | "tryTunnel"
-  | "clock"
-  | "openNode"
-  | "containers"
-  | "close"
->;
 
 /** What `ClusterApi` is for a connection without a cluster file. */
 export type ConnectionApi = ConnectionWorld & Pick<World, "close">;
@@ -175,20 +108,7 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
   if (spec.tls !== undefined && (await api.authority.storedClient()) === undefined)
     setTimeout(() => void x509(), requestsSentAfterMs).unref();
   let members = everyPlace(withPlaces(spec, knownMembers, places));
-  async function isLogged(names: readonly string[]): Promise<boolean> {
-    if (world.acceptsLoggedInput === true) return false;
-    // A host that cannot tell may log.
-    return (
-      await Promise.all(
-        names.map(async (name) =>
-          world
-            .host(name)
-            .logsInput?.()
-            .catch(() => true),
-        ),
-      )
-    ).includes(true);
-  }
+  const isLogged = (names: readonly string[]): Promise<boolean> => isInputLogged(world, names);
   const shared = await sharedRecordsOf(spec, { ...api, ledger, isLogged }, options, async () => {
     const healed = withReplacements(spec, world.shared?.newReplacements() ?? []);
     members = [...everyPlace(withPlaces(healed, await ledger.knownMembers(), await ledger.places())), ...members];
@@ -254,28 +174,6 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
   return world;
 }
 
-/** @param onChange called when the records may name other members */
-async function sharedRecordsOf(
-  spec: Spec,
-  { ledger, authority, isLogged }: Pick<World, "ledger" | "authority"> & Pick<SharedSources, "isLogged">,
-  options: OpenOptions,
-  onChange: () => Promise<void>,
-): Promise<World["shared"]> {
-  if (!sharesRecords(spec)) return undefined;
-  const { openSharedRecords } = await import("../adapters/records/shared/open-shared-records.js");
-  const tls = platformKeeps(spec, "certificates") ? undefined : spec.tls;
-  return openSharedRecords({
-    spec,
-    ledger,
-    cas: tls && (() => successionOf(spec, tls, {})),
-    storedClient: () => authority.storedClient(),
-    now: () => clock.now(),
-    warn: (line) => options.warn?.(line),
-    isLogged,
-    onChange,
-  });
-}
-
 /** The journals in a directory of records, which need not exist. */
 export const openJournals = (records: string): Pick<World["ledger"], "runs" | "read"> => openLedger(records);
 
@@ -284,71 +182,3 @@ const ledgerOf = (spec: Spec, options?: OpenOptions): World["ledger"] => ({
   ...openLedger(spec.stateDir, sealerOf(spec, options)),
   ...(wasFound(spec) && { knownMembers: async () => [], places: async () => [] }),
 });
-
-/** @param identity "client" issues or renews the client certificate when necessary; "storedClient" never does */
-async function clusterApi(
-  spec: Spec,
-  knownMembers: readonly MemberSpec[],
-  options: OpenOptions & Pick<AuthorityOptions, "hostClocks">,
-  identity: "client" | "storedClient",
-): Promise<Omit<ClusterApi, "ledger">> {
-  if (wasFound(spec)) {
-    const api = await openEndpoints(spec, clock);
-    const cluster = withReportedQuota(api.cluster, milliseconds);
-    return { ...api, cluster, authority: openAuthority(spec, options), foundLogin: api.authority };
-  }
-  const members = everyone(withFormer(spec, knownMembers));
-  const tunnels = openTunnels(members);
-  const peers = openPeerRoutes(
-    members.map(({ host, peer }) => ({ host, peer: { host: peer.address, port: peer.port } })),
-    tunnels?.through,
-  );
-  const through = { ...(tunnels && { through: tunnels.through }), ...(peers && { peerThrough: peers.through }) };
-  const authority =
-    platformOfCluster(spec).certificatesOf !== undefined
-      ? await openKubeadmAuthority(spec, options)
-      : openAuthority(spec, { ...options, ...through });
-  const asClient = { tls: () => authority[identity](), userLogin: spec.login?.user, timeouts: transportTimeouts(spec) };
-  const open = openCluster({
-    ...through,
-    ...asClient,
-    mayRefuseProbe: mayRefuseProbe(spec),
-    isBorrowed: async () => (await authority.storedClient())?.isBorrowed === true,
-    probe: async () => peerDialler(spec, await authority[identity](), authority),
-  });
-  const fence = options.behindFence === true ? openFenceTunnels(spec.members) : undefined;
-  const behind = fence && openCluster({ ...asClient, through: fence.through });
-  const reached = behind === undefined ? open : fencedOrOpen(open, behind);
-  const readsQuota = options.readsQuota === true || platformKeeps(spec, "settings");
-  const cluster = readsQuota ? withReportedQuota(reached, milliseconds) : reached;
-  await tunnels?.begin(options.connectSeconds === undefined ? tunnelTimeoutMs : options.connectSeconds * 1000);
-  return {
-    ...through,
-    ...(tunnels && { tryTunnel: tunnels.tryTunnel }),
-    cluster: withOrWithoutTls(cluster, plainListeners(spec, knownMembers)),
-    authority,
-    ...(platformOfCluster(spec).hasControlPlane === true && { openNode: nodeOpener(options) }),
-    clock,
-    async close() {
-      await cluster.close().catch(() => undefined);
-      await peers?.close();
-      tunnels?.close();
-      fence?.close();
-    },
-  };
-}
-
-async function openKubeadmAuthority(spec: Spec, options: OpenOptions): Promise<Authority> {
-  const [{ kubeadmAuthority }, { refreshNodeLogin }] = await Promise.all([
-    import("../adapters/pki/kubeadm-authority.js"),
-    import("../adapters/pki/node-login.js"),
-  ]);
-  const read = (): ReturnType<typeof readNodeLogins> => readNodeLogins(spec, nodeOpener(options));
-  if (options.rereadLogin === true) await refreshNodeLogin(spec, read, clock.now(), true);
-  return kubeadmAuthority(spec, read, () => clock.now());
-}
-
-const nodeOpener =
-  ({ sudoPassword }: OpenOptions) =>
-  async ({ name, host }: MemberSpec): Promise<Host> =>
-    (await import("./open-hosts.js")).openBareHost(name, host, sudoPassword);

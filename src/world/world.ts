@@ -5,7 +5,8 @@
 import type { ScratchEtcd, Store } from "../data/backup/store.js";
 import type { Cluster, Member, Through, V2Key } from "../adapters/etcd/cluster.js";
 import type { Container, Host, Route } from "../adapters/host/host.js";
-import type { Authority, ClientIdentity, ClientIssuer } from "../adapters/pki/authority.js";
+import type { Authority, ClientIdentity } from "../adapters/pki/authority.js";
+import type { ClientIssuer } from "../adapters/pki/client-issuer.js";
 import type { HostClocks } from "../adapters/pki/host-clocks.js";
 import type { OwnProgram, Release } from "../adapters/release/release.js";
 import type { Passwords } from "../adapters/pki/passwords.js";

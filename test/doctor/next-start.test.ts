@@ -120,7 +120,7 @@ it.each([
     peerUrls: [`http://${host}:2380`],
     clientUrls: [],
   });
-  const position = { revision: 9n, raftTerm: 2n, raftIndex: 9n, appliedIndex: 9n };
+  const position = { revision: 9, raftTerm: 2, raftIndex: 9, databaseBytes: 1 };
   const { findings } = diagnose({
     at: healthy.at,
     access: healthy.access,

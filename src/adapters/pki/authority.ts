@@ -1,7 +1,5 @@
 import type { LeafCertificate } from "../../base/tls/certificate.js";
 import type { OwnCertificate } from "../../base/tls/own-certificate.js";
-import type { ListedClient } from "../../cluster-file/clients/listed-client.js";
-import { Secret } from "./secret.js";
 
 /** Issues and checks the certificates of one cluster. The CA key is never copied to a host. */
 export interface Authority {
@@ -83,25 +81,6 @@ export interface Authority {
  * plan knows whether every client trusts the desired one.
  */
 export type MemberIssuer = "desired" | "former";
-
-/** The certificates of the clients that the cluster file lists. */
-export interface ClientIssuer {
-  /** @returns undefined when the PEM text has no certificate */
-  describe(pem: string): Promise<ClientLeaf | undefined>;
-  /** The stored certificate and key of that program while they are fit, otherwise new ones. Both are PEM. */
-  pairFor(client: ListedClient): Promise<{ readonly cert: string; readonly key: Secret }>;
-  /**
-   * A certificate like that of `pairFor`, for the key of the one that the client has.
-   * @param present in PEM @returns PEM @throws QuorateError E_CHANGED when that one is missing or revoked
-   */
-  certificateFor?(client: ListedClient, present: string): Promise<string>;
-  /** In a forced renewal, issues each program's new certificate now, so that a host which misses the run gets it later. */
-  renewKept?(): Promise<void>;
-}
-
-export interface ClientLeaf extends LeafCertificate {
-  readonly state: "fit" | "due" | "expired" | "revoked";
-}
 
 /** Keeps what the members' present certificates show, for the time after the operator has replaced them. */
 export interface TrustMemory {

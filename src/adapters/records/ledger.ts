@@ -3,7 +3,7 @@ import type { NotesByMember } from "../../cluster-file/start-script.js";
 import type { NeededUser } from "../../cluster-file/needed-user.js";
 import type { PasswordDigest } from "../pki/passwords.js";
 import type { DrillReport } from "./drill-report.js";
-import type { ClientLeaf } from "../pki/authority.js";
+import type { ClientLeaf } from "../pki/client-issuer.js";
 import type { AppliedFile, SeenChanges } from "./applied-file.js";
 
 /** The operator's durable records of one cluster: its ID, version and members, and the journal of every run. */

@@ -6,6 +6,7 @@ import { sharedPathsToObserve } from "../../cluster-file/shared-paths.js";
 import type { MemberSpec, ServiceSpec, Spec } from "../../cluster-file/spec.js";
 import { machinePlaceOf } from "../../cluster-file/target.js";
 import { platformKeeps, platformOfCluster } from "../../platforms/of-cluster.js";
+import { bareQuestion } from "../../world/bare-question.js";
 import { newNodeFile } from "./new-node.js";
 import { restoreRecordPath, stagedPath } from "./restore-record.js";
 import { recoveryPath } from "./recovery-record.js";
@@ -95,19 +96,10 @@ export function questionAbout(
   const { paths } = member;
   const metricsPorts = (member.metrics ?? []).map((url) => Number(new URL(url).port));
   return {
-    service: { kind: service.kind, unit: member.unit, unitPath: paths.unit, ...(place?.definition && { place }) },
-    user: service.user,
-    group: service.group,
-    texts: [],
-    stats: [],
-    digests: [],
-    releases: [],
-    data: paths.data,
+    ...bareQuestion(member, service, place),
     ...(paths.dataEntries && { dataEntries: paths.dataEntries }),
     ...(paths.noteDirectories && { noteDirectories: paths.noteDirectories }),
-    wal: paths.walDir,
     folders: dataFolders(member),
-    state: paths.state,
     ports: [...new Set([member.client.port, member.peer.port, ...metricsPorts])],
   };
 }

@@ -1,6 +1,6 @@
 /** Writes the files of an update on a client's host, after it has kept the old ones. */
 import type { ClientProcess, Host, HostAction, Route } from "../../adapters/host/host.js";
-import type { ClientIssuer } from "../../adapters/pki/authority.js";
+import type { ClientIssuer } from "../../adapters/pki/client-issuer.js";
 import { QuorateError, invariant } from "../../base/errors/errors.js";
 import { addressIn } from "../../cluster-file/any-address.js";
 import { clientNamed, type ListedClient } from "../../cluster-file/clients/listed-client.js";

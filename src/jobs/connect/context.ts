@@ -4,7 +4,8 @@ import type { UserLogin } from "../../cluster-file/login.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import type { StoreOptions } from "../../data/backup/store.js";
 import type { QuorateError } from "../../base/errors/errors.js";
-import type { ClusterApi, OpenOptions } from "../../world/open.js";
+import type { ClusterApi } from "../../world/open-cluster-api.js";
+import type { OpenOptions } from "../../world/open-options.js";
 import type { BackupWorld, ConnectedWorld, World } from "../../world/world.js";
 import type { Decide } from "../run/prepared.js";
 

@@ -1,6 +1,6 @@
 /** What was observed of the clients that the cluster file lists. Types only. */
 import type { ClientProcess, EndpointAnswer, HostAddresses, UnitRequirement } from "../../../adapters/host/host.js";
-import type { ClientLeaf } from "../../../adapters/pki/authority.js";
+import type { ClientLeaf } from "../../../adapters/pki/client-issuer.js";
 import type { ClientRecord } from "../../../adapters/records/ledger.js";
 import type { ClientDefinition } from "./client-settings.js";
 import type { EtcdFlags } from "./etcd-flags.js";

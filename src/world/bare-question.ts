@@ -1,0 +1,23 @@
+/** The least that a member's host can be asked. Pure. */
+import type { HostQuestion } from "../adapters/host/host.js";
+import type { MachinePlace } from "../cluster-file/place.js";
+import type { MemberSpec, ServiceSpec } from "../cluster-file/spec.js";
+
+export const bareQuestion = (
+  { unit, paths }: MemberSpec,
+  service: Pick<ServiceSpec, "kind" | "user" | "group">,
+  place?: MachinePlace,
+): HostQuestion => ({
+  service: { kind: service.kind, unit, unitPath: paths.unit, ...(place?.definition && { place }) },
+  user: service.user,
+  group: service.group,
+  texts: [],
+  stats: [],
+  digests: [],
+  releases: [],
+  data: paths.data,
+  wal: paths.walDir,
+  folders: [],
+  state: paths.state,
+  ports: [],
+});
