@@ -75,8 +75,8 @@ test("a file and its directories keep their revision, although the last change i
   await etcd.etcdctlAt("etcd-0", "get", "/pg/sync");
   await etcd.etcdctlAt("etcd-0", "snapshot", "save", file);
   expect(await header()).toMatchObject({ revision: 12 });
-  const unbumped = ["restore", "--bump-revision", "0", "--yes", "--snapshot"];
-  await etcd.must(...unbumped, file);
+  const unbumped = ["restore", "--bump-revision", "0", "--snapshot"];
+  await etcd.must(...unbumped, file, "--yes");
   expect(await etcd.keysBelow("/pg/")).toEqual(harmless);
   expect(await header()).toMatchObject({ revision: 12 });
   await etcd.must("backup");
@@ -92,7 +92,7 @@ test("a file and its directories keep their revision, although the last change i
     const folder = `with-${keys.length}`;
     const toDirectory = ["--to-dir", folder, "--initial-cluster", "a=http://127.0.0.1:1"];
     expect((await etcd.must(...unbumped, file, ...toDirectory, ...flags)).stdout).toContain("/pg/leader");
-    await etcd.must(...unbumped, join(folder, "a"), "--skip-hash-check", "--exact");
+    await etcd.must(...unbumped, join(folder, "a"), "--skip-hash-check", "--exact", "--yes");
     expect(await etcd.keysBelow("/pg/")).toEqual(keys);
   }
 });
