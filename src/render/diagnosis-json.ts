@@ -44,6 +44,7 @@ export function diagnosisJson(cluster: string, { diagnosis, survivors }: Diagnos
     setAside: diagnosis.setAside && setAsideJson(diagnosis.setAside),
     coordination: diagnosis.coordination,
     userDifferences: diagnosis.userDifferences,
+    enabledAuth: diagnosis.enabledAuth,
     hasUnlistedLeases: diagnosis.hasUnlistedLeases,
     choice: choice && {
       survivor: choice.survivor,

@@ -8,7 +8,7 @@ import { describeDamage } from "../engine/copies/copy.js";
 import { coordinationLines, unlistedLeases } from "./coordination-text.js";
 import { survivorJson } from "./diagnosis-json.js";
 import type { TextLayout } from "./error-text.js";
-import { missedChangeText } from "./restored-users-text.js";
+import { recoveredUsersTexts } from "./restored-users-text.js";
 import { entryLines, setAsideLines } from "./set-aside-text.js";
 import { table } from "./table.js";
 import { hanging, wrap } from "./wrap.js";
@@ -50,7 +50,7 @@ export function diagnosisLines(
           "",
           ...wrap(`Continuing from ${choice.survivor} means:`, width),
           ...costs(choice, invocation, record?.bumpTo).flatMap(item),
-          ...(diagnosis.userDifferences ?? []).map(missedChangeText).flatMap(item),
+          ...recoveredUsersTexts(diagnosis).flatMap(item),
         ]
       : []),
     ...leadersLines(diagnosis, width),

@@ -1,6 +1,7 @@
 /** How the users and roles of a repaired cluster differ from those of its old data. */
 import type { UserDifference } from "../data/salvage/user-differences.js";
 import type { RestoredUsers } from "../engine/plan/restoration.js";
+import type { Diagnosis } from "../engine/recovery/diagnosis.js";
 import { printable } from "./printable.js";
 
 type Texts = Readonly<Record<UserDifference["change"], string>>;
@@ -49,8 +50,27 @@ export function restoredUsersTexts(users: RestoredUsers): string[] {
   ];
 }
 
-/** A recovery only removes, and replaces passwords. */
-export const missedChangeText = ({ kind, name, change }: UserDifference): string =>
+const ifEnabled: Texts = {
+  added: "is added",
+  removed: "is only in the survivor's data, and stays out",
+  password: "gets the present password",
+  rights: "gets the present rights",
+};
+
+/** One paragraph each. */
+export function recoveredUsersTexts({ userDifferences = [], enabledAuth }: Diagnosis): string[] {
+  if (enabledAuth === undefined) return userDifferences.map(missedChangeText);
+  return [
+    `Authentication was enabled after the survivor's last entry, according to ${enabledAuth.witness}, and is on from the first start.`,
+    ...userDifferences.map(({ kind, name, change }) => `The ${kind} ${printable(name)} ${ifEnabled[change]}.`),
+    ...enabledAuth.unset.map(
+      (name) => `No password of ${printable(name)} is valid until one is set, since the present one is unknown here.`,
+    ),
+  ];
+}
+
+/** While authentication stays as it is, a recovery only removes, and replaces passwords. */
+const missedChangeText = ({ kind, name, change }: UserDifference): string =>
   change === "removed"
     ? `The ${kind} ${printable(name)} was removed after the survivor's last entry, and stays out.`
     : `The password of ${printable(name)} was replaced after the survivor's last entry, and the old one stays invalid.`;

@@ -53,6 +53,12 @@ export class FakePasswords implements Passwords {
 
   async settle(): Promise<void> {}
 
+  async lastSwitch(): Promise<undefined> {
+    return undefined;
+  }
+
+  async recordSwitch(): Promise<void> {}
+
   async unsettle(): Promise<void> {}
 
   async created() {

@@ -34,8 +34,15 @@ export const diagnosis = {
     "unclear",
   ]),
   userDifferences: z
-    .array(z.object({ kind: z.enum(["user", "role"]), name: text, change: z.enum(["removed", "password"]) }))
+    .array(
+      z.object({
+        kind: z.enum(["user", "role"]),
+        name: text,
+        change: z.enum(["added", "removed", "password", "rights"]),
+      }),
+    )
     .optional(),
+  enabledAuth: z.object({ witness: text, unset: texts }).optional(),
   hasUnlistedLeases: z.literal(true).optional(),
   survivors: z.array(
     z.strictObject({

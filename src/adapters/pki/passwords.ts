@@ -1,3 +1,4 @@
+import type { AuthSwitch, SeenSwitch } from "./auth-switch.js";
 import type { SeenUsers, UserChanges } from "./user-changes.js";
 
 /** A value that cannot be printed; see secret.ts. */
@@ -38,6 +39,9 @@ export interface Passwords {
   forget(user: string): Promise<void>;
   changes(): Promise<UserChanges>;
   settle(seen: SeenUsers): Promise<void>;
+  lastSwitch(): Promise<AuthSwitch | undefined>;
+  /** Records whether authentication is enabled, unless the records say so already. */
+  recordSwitch(seen: SeenSwitch): Promise<void>;
   /** After all users were replaced. @param revivesRemoved a removed user that etcd has again counts as created */
   unsettle(revivesRemoved: boolean): Promise<void>;
 }

@@ -64,7 +64,8 @@ function moreComplete(own: UserChange, other: UserChange): UserChange {
 }
 
 /** A time for the next change, even if the clock of the last one was ahead. */
-export const timeAfter = (last: UserChange | undefined, now: number): number => Math.max((last?.at ?? 0) + 1, now);
+export const timeAfter = (last: Pick<UserChange, "at"> | undefined, now: number): number =>
+  Math.max((last?.at ?? 0) + 1, now);
 
 export const needsReading = ({ isPending, isCreated, isRemoved, hash }: UserChange): boolean =>
   isPending === true || (isCreated === true && isRemoved !== true && hash === undefined);

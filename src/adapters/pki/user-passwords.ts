@@ -7,6 +7,7 @@ import { whyUnreadable } from "../../base/files/bounded-file.js";
 import { readSecretLine, type SecretLine } from "../../base/files/secret-file.js";
 import type { PasswordSource } from "../../cluster-file/auth-spec.js";
 import type { Spec } from "../../cluster-file/spec.js";
+import { isNewSwitch } from "./auth-switch.js";
 import type { Hidden, Passwords } from "./passwords.js";
 import { digestPassword, matchesDigest } from "./password-digest.js";
 import { discardPassword, generatePassword, storedPassword, storePassword } from "./generated-passwords.js";
@@ -142,9 +143,9 @@ export function openPasswords(
       }),
     async record(user, password) {
       const digest = password && (await digestPassword(password.reveal()));
-      const { users, changes } = recorded();
+      const { users, changes, authentication } = recorded();
       const record: Applied = digest === undefined ? "none" : { ...digest, passwordAt: changes.get(user)?.passwordAt };
-      await writeUserRecords(stateDir, { users: { ...users, [user]: record }, changes });
+      await writeUserRecords(stateDir, { users: { ...users, [user]: record }, changes, authentication });
       due.delete(user);
     },
     async recordRemoval(user) {
@@ -165,6 +166,13 @@ export function openPasswords(
     forget,
     changes: async () => recorded().changes,
     settle: (seen) => writeChanges(settledChanges(recorded().changes, seen, Date.now())),
+    lastSwitch: async () => recorded().authentication,
+    async recordSwitch(seen) {
+      const records = recorded();
+      if (!isNewSwitch(records.authentication, seen)) return;
+      const at = timeAfter(records.authentication, Date.now());
+      await writeUserRecords(stateDir, { ...records, authentication: { at, ...seen } });
+    },
     async unsettle(revivesRemoved) {
       for (const user of recorded().changes.keys())
         await begin(user, (last) => (revivesRemoved ? { ...last, isRemoved: undefined } : last));

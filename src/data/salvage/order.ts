@@ -3,6 +3,8 @@ import type { ListedMember } from "../../adapters/etcd/cluster.js";
 import type { ChangedBlocks } from "../../adapters/host/action.js";
 import type { Coordination, ExactChoice } from "../coordination/coordination.js";
 import type { UserChanges } from "../../adapters/pki/user-changes.js";
+import type { Amended } from "./amended-users.js";
+import type { AuthData } from "./stored-users.js";
 import type { UserDifference } from "./user-differences.js";
 import type { HostEtcd } from "../../adapters/host/work-copy/actions.js";
 
@@ -41,7 +43,20 @@ export interface SalvageOrder {
   readonly setsBack?: ExactChoice;
   /** The data gets those that it lacks. They have hashes, so the order in a plan is without them. */
   readonly userChanges?: UserChanges;
+  /** Data without authentication gets it. The order in a plan is without this too. */
+  readonly laterAuth?: LaterAuth | undefined;
 }
+
+/** Authentication was on after the survivor's last entry. */
+export interface LaterAuth {
+  /** What has shown that, such as "the records". */
+  readonly witness: string;
+  /** @param stored the survivor's users @returns those that replace them */
+  usersFor(stored: AuthData): Promise<Amended>;
+}
+
+/** A survivor's data has got the authentication that it lacked. */
+export type EnabledAuth = Pick<LaterAuth, "witness"> & Pick<Amended, "unset">;
 
 /** Where on its host a copy of a member's database is made, and which etcd runs on it there. */
 export interface Workplace {
@@ -81,6 +96,7 @@ export interface NewData {
   readonly hasUnlistedLeases?: true | undefined;
   /** How the records have amended a survivor's users. */
   readonly userDifferences?: readonly UserDifference[] | undefined;
+  readonly enabledAuth?: EnabledAuth | undefined;
   /** Start a copy of the files in a throw-away etcd, and check it. @throws QuorateError E_SCRATCH_ETCD */
   tryOut(): Promise<void>;
   remove(): Promise<void>;

@@ -1,28 +1,45 @@
-/** Gives a survivor's database the removals of users and the new passwords that it has missed. */
+/** Gives a survivor's database what it has missed of access: removals of users, new passwords, and authentication. */
 import { authBuckets, authRevisionIn } from "../../adapters/etcd/database/auth-data.js";
 import { withBoltFile } from "../../adapters/etcd/database/bolt-file.js";
 import { patchBoltFile } from "../../adapters/etcd/database/bolt-patch.js";
 import { storeState } from "../../adapters/etcd/database/mvcc.js";
 import type { UserChanges } from "../../adapters/pki/user-changes.js";
 import { changesAfter, withChanges } from "./later-users.js";
+import type { NewData, SalvageOrder } from "./order.js";
 import { usersInFile } from "./stored-users.js";
-import { userDifferences, type UserDifference } from "./user-differences.js";
+import { userDifferences } from "./user-differences.js";
 
-/** @param database an outline is enough @throws DamagedDatabase */
-export const missedChanges = (database: string, changes: UserChanges = new Map()): UserChanges =>
+type LaterAccess = Pick<SalvageOrder, "userChanges" | "laterAuth">;
+
+const hasAuth = (database: string): boolean => withBoltFile(database, storeState, { mayBeCut: true }).authEnabled;
+
+const missedChanges = (database: string, changes: UserChanges = new Map()): UserChanges =>
   changesAfter(changes, withBoltFile(database, authRevisionIn, { mayBeCut: true }), "stopped");
 
+/** @param database an outline is enough @throws DamagedDatabase */
+export const hasMissedAccess = (database: string, { userChanges, laterAuth }: LaterAccess): boolean =>
+  (laterAuth !== undefined && !hasAuth(database)) || missedChanges(database, userChanges).size > 0;
+
 /** @returns what has changed @throws DamagedDatabase */
-export function catchUpUsers(database: string, changes: UserChanges | undefined): UserDifference[] {
-  const missed = missedChanges(database, changes);
-  if (missed.size === 0) return [];
+export async function catchUpUsers(
+  database: string,
+  order: LaterAccess,
+): Promise<Pick<NewData, "userDifferences" | "enabledAuth">> {
+  if (!hasMissedAccess(database, order)) return {};
+  const { userChanges, laterAuth } = order;
   const stored = usersInFile(database);
+  const isEnabled = hasAuth(database);
+  if (laterAuth !== undefined && !isEnabled) {
+    const { data, unset } = await laterAuth.usersFor(stored);
+    patchBoltFile(database, { replaced: authBuckets({ ...data, isEnabled: true }) });
+    return { userDifferences: userDifferences(stored, data), enabledAuth: { witness: laterAuth.witness, unset } };
+  }
+  const missed = missedChanges(database, userChanges);
   const amended = withChanges(stored, missed, new Map());
   const revision = missed
     .values()
     .map((change) => BigInt(change.revision ?? 0))
     .reduce((most, one) => (one > most ? one : most), stored.revision);
-  const { authEnabled: isEnabled } = withBoltFile(database, storeState, { mayBeCut: true });
   patchBoltFile(database, { replaced: authBuckets({ ...amended, revision: revision + 1n, isEnabled }) });
-  return userDifferences(stored, amended);
+  return { userDifferences: userDifferences(stored, amended) };
 }

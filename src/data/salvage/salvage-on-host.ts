@@ -19,7 +19,7 @@ import { snapFolder } from "./folders.js";
 import { contentOf, gatherV2Store, programIn, unappliedEntries, type Gathering } from "./gather.js";
 import { MemberFiles } from "./member-files.js";
 import type { DatabaseCopies, Salvaged, SalvageOrder, Workplace } from "./order.js";
-import { missedChanges } from "./recovered-users.js";
+import { hasMissedAccess } from "./recovered-users.js";
 import { writeV3Replay } from "./replay.js";
 import { filesOf, makeAlone } from "./salvage.js";
 import { WorkCopy } from "./work-copy.js";
@@ -85,7 +85,7 @@ async function makeIn(
   }
   await copy.replay(await writeV3Replay(data, order, clusterVersion, entries));
   await copy.readOutline();
-  if (missedChanges(outline, order.userChanges).size > 0) return undefined;
+  if (hasMissedAccess(outline, order)) return undefined;
 
   const v2 = await gatherV2Store(gathering);
   const coordination = order.setsBack && coordinationOfV2(v2KeysIn(v2), order.setsBack);

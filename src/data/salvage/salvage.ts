@@ -56,7 +56,7 @@ export async function salvage(
     const coordination = order.setsBack && coordinationIn(databaseIn(data), v2KeysIn(v2), order.setsBack);
     if (coordination !== undefined)
       await leaveOut(databaseIn(data), leftOutOf(coordination, "v3"), BigInt(order.bumpTo));
-    const userDifferences = catchUpUsers(databaseIn(data), order.userChanges);
+    const access = await catchUpUsers(databaseIn(data), order);
     const revision = await makeAlone(data, member, order, coordination ? v2StoreWithout(v2, coordination) : v2);
     const [whole, changes] = await Promise.all([
       filesOf(data, member.host.kind !== "local"),
@@ -68,7 +68,7 @@ export async function salvage(
     return {
       files,
       coordination,
-      userDifferences,
+      ...access,
       isSound,
       tryOut: () => tryOut(gathering, data, revision),
       remove: () => folder.remove(),

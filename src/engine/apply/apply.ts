@@ -29,7 +29,7 @@ import { runStages, type StagesResult } from "./run-stages.js";
 import { Silence } from "./silence.js";
 import { Watcher } from "./watcher.js";
 import type { FailedRun } from "./way-back.js";
-import type { NewData } from "../../data/salvage/order.js";
+import type { LaterAuth, NewData } from "../../data/salvage/order.js";
 import type { ClientsObservation } from "../observe/clients/client-observation.js";
 import { lapsedClients } from "./lapsed-clients.js";
 
@@ -59,6 +59,8 @@ export interface ApplyOptions<C extends Connection = Spec, W extends RunWorld = 
   /** Has the last word on how the run ends, before the journal records that. */
   readonly conclude?: (ended: Ending & Pick<Report, "run" | "deviations">) => Promise<Ending>;
   readonly newData?: NewData | undefined;
+  /** For a recovery whose survivor may have missed the enabling of authentication. */
+  readonly laterAuth?: LaterAuth | undefined;
   /** The listed clients as the survey saw them. They are observed again under the lock. */
   readonly seenClients?: ClientsObservation | undefined;
   /** With this, a failed restore returns to the old data where that loses no write. A recovery always does. */
@@ -164,6 +166,7 @@ export async function apply(options: AnyRun): Promise<Report> {
           replaced: new Map(),
           shortfalls,
           newData: options.newData,
+          laterAuth: options.laterAuth,
           stopsMembers: goals[plan.goal].stopsMembers,
           keepsQuorum: goals[plan.goal].fences !== true && keepsQuorum(plan),
         },

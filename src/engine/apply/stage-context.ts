@@ -8,7 +8,7 @@ import type { Journal } from "./journal.js";
 import type { Waiting } from "./quorum-watch.js";
 import type { Replaced } from "./replaced-certificates.js";
 
-export interface StageContext extends Waiting, Pick<RequestContext, "newData"> {
+export interface StageContext extends Waiting, Pick<RequestContext, "newData" | "laterAuth"> {
   readonly spec: Connection;
   readonly journal: Journal;
   readonly emit: Emit;

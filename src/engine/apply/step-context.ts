@@ -26,6 +26,7 @@ export function doingOf({ id, step }: Pick<Begun, "id" | "step">, stageContext: 
     isGone: (member) => watcher.isGone(member),
     isReadyClient: (name) => watcher.facts().clients?.[name]?.isReady === true,
     newData: stageContext.newData,
+    laterAuth: stageContext.laterAuth,
     stopsMembers: stageContext.stopsMembers,
     urlOf: (member) => urlOf(member, stageContext),
     progress: (done, total, what) => emit({ type: "step-progress", step: id, member: step.member, done, total, what }),

@@ -5,6 +5,7 @@ import type { Instructions } from "../../base/errors/remedy.js";
 import type { Coordination } from "../../data/coordination/coordination.js";
 import type { Mending } from "../../data/salvage/mending.js";
 import type { SalvageOrder } from "../../data/salvage/order.js";
+import type { EnabledAuth } from "../../data/salvage/order.js";
 import type { UserDifference } from "../../data/salvage/user-differences.js";
 import type { Continuation } from "../copies/continuation.js";
 import { losesWrites } from "../copies/judge-copies.js";
@@ -56,6 +57,8 @@ export interface Diagnosis {
   readonly hasUnlistedLeases?: true | undefined;
   /** The changes of users that the survivor has missed, and gets from the records. */
   readonly userDifferences?: readonly UserDifference[] | undefined;
+  /** The survivor has missed the enabling of authentication. `userDifferences` then has every change of its users. */
+  readonly enabledAuth?: EnabledAuth | undefined;
   /** The record that is begun or continued. */
   readonly record?: RecoveryRecord;
   /** In place of `record`: the one that ends a recovery which is no longer needed. */

@@ -3,6 +3,7 @@ import { asEtcdError, type AuthChange } from "../../adapters/etcd/cluster.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { nobody } from "../observe/auth.js";
 import type { AuthFacts, Facts } from "../observe/facts.js";
+import { noteAuthSwitch } from "../observe/note-auth-switch.js";
 import { runningQuorum } from "../observe/quorum.js";
 import type { Hidden } from "../../adapters/pki/passwords.js";
 import { callDeadline } from "./ask-cluster.js";
@@ -30,7 +31,8 @@ export function needsQuorum(now: Facts): Refusal | undefined {
 
 /** Users and roles at the step's member. Calls reject with QuorateError E_AUTH and etcd's error message. */
 export function authAt({ member }: StepBase, { world, urlOf }: StepContext) {
-  const { auth } = world.cluster.member(urlOf(member));
+  const api = world.cluster.member(urlOf(member));
+  const { auth } = api;
   const orRefused = (error: unknown): never => {
     const { message } = asEtcdError(error);
     throw new QuorateError("E_AUTH", `etcd refused: ${message}`, { where: member, found: message });
@@ -42,6 +44,11 @@ export function authAt({ member }: StepBase, { world, urlOf }: StepContext) {
     users: () => auth.users(callDeadline).catch(orRefused),
     rolesOf: (user: string) => auth.rolesOf(user, callDeadline).catch(orRefused),
     change: (change: AuthChange) => auth.change(change, callDeadline).catch(orRefused),
+    /** It is recorded at once, since the members may be lost before the run ends. */
+    async switchTo(what: "enable" | "disable"): Promise<void> {
+      await auth.change({ what }, callDeadline).catch(orRefused);
+      await noteAuthSwitch(api, world.passwords);
+    },
     /** Whether this is the user's password. */
     async accepts(user: string, password: Hidden): Promise<boolean> {
       try {

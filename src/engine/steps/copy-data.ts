@@ -6,6 +6,7 @@ import { desiredQuotaOf } from "../observe/database.js";
 import { withMember } from "../observe/facts.js";
 import type { DatabaseCopies, NewData, SalvageOrder } from "../../data/salvage/order.js";
 import { stage, type Staging } from "./new-data.js";
+import { forgetUnset } from "./restored-passwords.js";
 import type { StepBase, StepContext, StepKind } from "./step.js";
 import { filesIn, room } from "./needs.js";
 import { posix } from "node:path";
@@ -38,6 +39,7 @@ export const copyData: StepKind<CopyData> = {
       const isThere = planned !== undefined && (await isStillThere(planned, context.world.host(step.member)));
       const data = isThere ? planned : await survivorsData(step, context);
       await stageSurvivor(step, data, context).finally(() => data.remove());
+      await forgetUnset(context.spec, context.world, data.enabledAuth?.unset ?? []);
     } catch (error) {
       throw withAlternative(step.member, error);
     }
@@ -54,14 +56,14 @@ async function isStillThere({ workCopy }: NewData, host: Host): Promise<boolean>
 /** Makes the step's data on this machine. @throws as `World.salvage` */
 export async function survivorsData(
   { member, order }: CopyData,
-  { spec, world }: Pick<StepContext, "spec" | "world">,
+  { spec, world, laterAuth }: Pick<StepContext, "spec" | "world" | "laterAuth">,
   copyDatabase?: (to: string) => Promise<void>,
   copies?: DatabaseCopies,
 ): Promise<NewData> {
   invariant(world.salvage !== undefined, "this world cannot salvage data");
   const salvaged = await world.salvage(
     memberNamed(spec, member),
-    await withUserChanges(order, world),
+    await withUserChanges({ ...order, laterAuth }, world),
     copyDatabase,
     copies,
   );

@@ -13,6 +13,6 @@ export const disableAuth: StepKind<DisableAuth> = {
   effect: (_step, now) => withAuth(now, { enabled: "no" }),
   async run(step, context) {
     const auth = authAt(step, context);
-    if (await auth.isEnabled()) await auth.change({ what: "disable" });
+    if (await auth.isEnabled()) await auth.switchTo("disable");
   },
 };

@@ -31,6 +31,6 @@ export const enableAuth: StepKind<EnableAuth> = {
           where: step.member,
         });
     }
-    await auth.change({ what: "enable" });
+    await auth.switchTo("enable");
   },
 };

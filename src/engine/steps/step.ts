@@ -10,7 +10,7 @@ import type { RunWorld } from "../../world/upkeep-world.js";
 import type { World } from "../../world/world.js";
 import type { ErrorCode, QuorateError } from "../../base/errors/errors.js";
 import type { RestartWithUnit } from "./restart-member.js";
-import type { NewData } from "../../data/salvage/order.js";
+import type { LaterAuth, NewData } from "../../data/salvage/order.js";
 import type { StepNeed } from "./needs.js";
 
 export type Risk =
@@ -85,6 +85,8 @@ export interface StepContext<C extends Connection = Spec, W extends RunWorld = W
   readonly world: W;
   /** What a restore or a recovery has made for its plan. */
   readonly newData?: NewData | undefined;
+  /** For a recovery whose survivor may have missed the enabling of authentication. */
+  readonly laterAuth?: LaterAuth | undefined;
   /** The last observation of a member's host. */
   readonly hostOf: (member: string) => HostObservation | undefined;
   /** A member's ID in etcd's member list; undefined when no member returns the list, or it is not there. */

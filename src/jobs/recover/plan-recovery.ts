@@ -23,6 +23,7 @@ import { untilSettled, type Patience } from "../run/settled-plan.js";
 import { withNamesResolved } from "../run/survey/resolve-names.js";
 import { surveyDatabase } from "../run/survey/survey-database.js";
 import { survey, type PlanOptions, type Survey } from "../run/survey/survey.js";
+import { laterAuth } from "./later-auth.js";
 import { situationOf } from "./situation-of.js";
 import { supposeLoss } from "./suppose-loss.js";
 
@@ -56,7 +57,7 @@ export async function planRecovery(spec: Spec, world: World, options: PlanningOp
       world.clock,
       async () => planOnce(await survey(spec, world, "recovered"), world, options, leavesDatabase),
       patience,
-    );
+    ).then((planned) => withLaterAuth(planned, world));
   const brief = await settled(world.salvageOnHost !== undefined);
   if (refused(brief.plan)) return brief;
   const withHostsData = await withDataOnHost(brief, world, options);
@@ -168,14 +169,26 @@ export function withCauses(objection: Objection, all: readonly Cause[], first: s
   return { ...withAdvice(kept, adviceOf(advice)), message: `${message}. ${text}` };
 }
 
+/** @returns the step that makes the new data, if the plan is one to apply */
+function copyStepOf({ diagnosis, plan }: PlannedRecovery): CopyData | undefined {
+  if (refused(plan) || diagnosis.isSupposed === true) return undefined;
+  return plan.stages.flatMap(({ steps }) => steps).find((one) => one.kind === "copy-data");
+}
+
+async function withLaterAuth(planned: PlannedRecovery, world: World): Promise<PlannedRecovery> {
+  const { surveyed, survivors } = planned;
+  const step = copyStepOf(planned);
+  const later = step && (await laterAuth({ surveyed, world, copies: survivors, step }));
+  return later === undefined ? planned : { ...planned, surveyed: { ...surveyed, laterAuth: later } };
+}
+
 /** @returns the step whose data is to be made now, if there is one */
-function stepToPrepare(
-  { diagnosis, plan, survivors }: PlannedRecovery,
-  options: PlanningOptions,
-): CopyData | undefined {
-  const step = plan.stages.flatMap(({ steps }) => steps).find((one) => one.kind === "copy-data");
-  if (step === undefined || refused(plan) || diagnosis.isSupposed === true) return undefined;
-  const dependsOnData = step.order.setsBack !== undefined || survivors.some((one) => one.isUnchecked);
+function stepToPrepare(planned: PlannedRecovery, options: PlanningOptions): CopyData | undefined {
+  const { surveyed, survivors } = planned;
+  const step = copyStepOf(planned);
+  if (step === undefined) return undefined;
+  const dependsOnData =
+    (step.order.setsBack ?? surveyed.laterAuth) !== undefined || survivors.some((one) => one.isUnchecked);
   return dependsOnData || options.makesData === true ? step : undefined;
 }
 
@@ -195,7 +208,7 @@ async function withDataOnHost(
   if (step === undefined || (chosen?.store?.source !== "api" && chosen?.isUnchecked !== true)) return undefined;
   const member = memberNamed(surveyed.spec, step.member);
   const workplace = workplaceOf(surveyed, member, step.order.version);
-  const order = await withUserChanges(step.order, world);
+  const order = await withUserChanges({ ...step.order, laterAuth: surveyed.laterAuth }, world);
   const salvaged = workplace && (await world.salvageOnHost?.(member, order, workplace, options.copies));
   if (salvaged === undefined) return undefined;
   const checked = survivors.map((one) => (one === chosen ? { ...one, isUnchecked: undefined } : one));
@@ -215,16 +228,12 @@ async function withFetchedData(
 }
 
 function withData(planned: PlannedRecovery, { order }: CopyData, newData: NewData | undefined): PlannedRecovery {
-  const surveyed = { ...planned.surveyed, newData };
-  if (order.setsBack === undefined) return { ...planned, surveyed };
-  const coordination = newData?.coordination ?? "unread";
-  const hasUnlistedLeases = newData?.hasUnlistedLeases;
-  const { userDifferences = [] } = newData ?? {};
-  const diagnosis = {
+  const { coordination, hasUnlistedLeases, userDifferences = [], enabledAuth }: Partial<NewData> = newData ?? {};
+  const diagnosis: Diagnosis = {
     ...planned.diagnosis,
-    coordination,
-    ...(hasUnlistedLeases && { hasUnlistedLeases }),
+    ...(order.setsBack && { coordination: coordination ?? "unread", ...(hasUnlistedLeases && { hasUnlistedLeases }) }),
     ...(userDifferences.length > 0 && { userDifferences }),
-  } as const;
-  return { ...planned, surveyed, diagnosis };
+    ...(enabledAuth && { enabledAuth }),
+  };
+  return { ...planned, surveyed: { ...planned.surveyed, newData }, diagnosis };
 }

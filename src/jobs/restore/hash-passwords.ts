@@ -2,6 +2,7 @@
 import { join } from "node:path";
 import type { Hidden } from "../../adapters/pki/passwords.js";
 import { inWorkFolder } from "../../base/files/work-folder.js";
+import type { UserLogin } from "../../cluster-file/login.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { writeEmptyDatabase } from "../../data/salvage/data-folder.js";
 import { usersOfMember } from "../../data/salvage/stored-users.js";
@@ -13,18 +14,22 @@ interface Hashing {
   readonly spec: Spec;
   readonly world: World;
   readonly version: string;
+  /** For a user whose source gives no password. */
+  readonly login?: UserLogin | undefined;
 }
 
 const deadlineMs = 60_000;
 
 /** @returns by user; none where the present password cannot be read @throws QuorateError E_SCRATCH_ETCD */
 export async function hashesOf(users: readonly string[], hashing: Hashing): Promise<Map<string, Uint8Array>> {
-  const { spec, world } = hashing;
+  const { spec, world, login } = hashing;
   const passwords = new Map<string, Hidden>();
   for (const user of users) {
     // A dry run and doctor come here too, so nobody is asked.
-    if (spec.auth?.users[user]?.password?.kind === "prompt") continue;
-    const password = (await world.passwords.problem(user)) === undefined ? await world.passwords.of(user) : undefined;
+    const isReadable =
+      spec.auth?.users[user]?.password?.kind !== "prompt" && (await world.passwords.problem(user)) === undefined;
+    const ofSource = isReadable ? await world.passwords.of(user) : undefined;
+    const password = ofSource ?? (login?.name === user ? login.password : undefined);
     if (password !== undefined && !(await world.passwords.isReplaced(user, password))) passwords.set(user, password);
   }
   return passwords.size === 0 ? new Map() : hashPasswords(passwords, hashing);

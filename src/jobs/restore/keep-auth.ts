@@ -2,9 +2,7 @@
 import type { UserChanges } from "../../adapters/pki/user-changes.js";
 import { byHand, otherwise, quorate, repeating, withFile } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
-import type { AuthSpec } from "../../cluster-file/auth-spec.js";
-import { withFileUsers } from "../../data/salvage/file-users.js";
-import { changesAfter, isGone, lackingHashes, withChanges } from "../../data/salvage/later-users.js";
+import { amendedUsers, type Amended } from "../../data/salvage/amended-users.js";
 import type { AuthData } from "../../data/salvage/stored-users.js";
 import { userDifferences } from "../../data/salvage/user-differences.js";
 import { highest } from "../../engine/observe/observation.js";
@@ -37,11 +35,6 @@ export interface KeptAuth {
   readonly unset: readonly string[];
   /** The auth revision of the running cluster, if its users are kept. */
   readonly servedRevision: bigint | undefined;
-}
-
-interface Amended {
-  readonly data: AuthData;
-  readonly unset: readonly string[];
 }
 
 /** @throws QuorateError E_AUTH_OFF, E_SCRATCH_ETCD; RangeError for damaged data */
@@ -84,58 +77,27 @@ export async function keepAuth(keeping: AuthKeeping): Promise<KeptAuth> {
   };
 }
 
-/** Users that the data has without authentication were never in force, or may have been removed since. */
-const baseOf = ({ stored, wasEnabled }: AuthKeeping, isEnabled: boolean): AuthData =>
-  wasEnabled || !isEnabled ? stored : { revision: stored.revision, users: new Map(), roles: new Map() };
-
 /** Data without authentication has no users to give, so a cluster file names them. */
 const ofBackup = async (keeping: AuthKeeping, isEnabled: boolean): Promise<Amended> => {
   if (keeping.wasEnabled || keeping.surveyed.spec.auth?.enabled !== true) return { data: keeping.stored, unset: [] };
   return amended(keeping, undefined, new Map(), isEnabled);
 };
 
-/** The latest known users, with the later changes in the records. */
-async function amended(
-  keeping: AuthKeeping,
+function amended(
+  { surveyed: { spec }, world, fetched, version, stored, wasEnabled }: AuthKeeping,
   latest: PresentUsers | undefined,
   changes: UserChanges,
   isEnabled: boolean,
 ): Promise<Amended> {
-  const { surveyed, world, fetched, version } = keeping;
-  const { spec } = surveyed;
-  const base = latest?.data ?? baseOf(keeping, isEnabled && spec.auth !== undefined);
-  const age = latest === undefined ? { at: fetched.at } : latest.isServed ? "now" : "stopped";
-  // Without its users, the data's auth revision dates nothing.
-  const later = changesAfter(changes, base.users.size === 0 ? 0n : base.revision, age);
-  const file = spec.auth?.enabled === true ? partOfFile(spec.auth, later, latest) : undefined;
-  const added = Object.entries(file?.users ?? {}).flatMap(([name, { password }]) =>
-    password === undefined || base.users.has(name) ? [] : name,
-  );
-  const recorded = new Map(added.flatMap((name) => hashEntry(name, later.get(name)?.hash)));
-  const wanted = [...lackingHashes(base, later), ...added.filter((name) => !recorded.has(name))];
-  const made = await hashesOf(wanted, { spec, world, version });
-  const unset = wanted.filter((name) => !made.has(name));
-  const data = withChanges(base, later, made);
-  // No password fits an empty hash. A user without any password could never get one.
-  const hashes = new Map([...recorded, ...made, ...unset.map((name): [string, Uint8Array] => [name, Buffer.of()])]);
-  return { data: file === undefined ? data : withFileUsers(data, file, hashes), unset };
-}
-
-const hashEntry = (name: string, hash: string | undefined): [string, Uint8Array][] =>
-  hash === undefined || hash === "" ? [] : [[name, Buffer.from(hash, "base64")]];
-
-/** The file is later than a backup. Beside a member that has had authentication on, it only describes later users. */
-function partOfFile(file: AuthSpec, later: UserChanges, latest: PresentUsers | undefined): AuthSpec {
-  const isWhole = latest?.isEnabled !== true;
-  const users = Object.entries(file.users).filter(([name]) => {
-    const change = later.get(name);
-    return change === undefined ? isWhole : !isGone(change) && (isWhole || !latest.data.users.has(name));
+  return amendedUsers({
+    stored,
+    isSwitchedOn: isEnabled && !wasEnabled,
+    latest,
+    age: latest === undefined ? { at: fetched.at } : latest.isServed ? "now" : "stopped",
+    changes,
+    file: spec.auth,
+    hashesOf: (users) => hashesOf(users, { spec, world, version }),
   });
-  if (isWhole) return { ...file, users: Object.fromEntries(users) };
-  const isLacking = (role: string): boolean =>
-    !latest.data.roles.has(role) && users.some(([, { roles }]) => roles.includes(role));
-  const roles = Object.entries(file.roles).filter(([role]) => isLacking(role));
-  return { ...file, exclusive: false, users: Object.fromEntries(users), roles: Object.fromEntries(roles) };
 }
 
 function outcomeOf(

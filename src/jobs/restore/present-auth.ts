@@ -51,7 +51,7 @@ export interface AuthSearch {
   readonly folder: string;
 }
 
-interface Sighting extends Pick<PresentAuth, "isEnabled" | "witness"> {
+export interface Sighting extends Pick<PresentAuth, "isEnabled" | "witness"> {
   readonly clusterId: string;
   readonly revision: bigint;
   /** Among equal revisions, the higher one is the later state: a change of users makes no revision. */
@@ -156,7 +156,11 @@ async function sightingAt(member: MemberSpec, search: AuthSearch): Promise<Sight
   return { isEnabled, witness: member.name, clusterId, revision, index, api, read };
 }
 
-async function sightingOnDisk(member: MemberSpec, search: AuthSearch): Promise<Sighting | undefined> {
+/** @returns undefined unless the member has a readable database of one of the clusters `own` */
+export async function sightingOnDisk(
+  member: MemberSpec,
+  search: Pick<AuthSearch, "surveyed" | "world" | "own" | "folder">,
+): Promise<Sighting | undefined> {
   const { surveyed, world, own, folder } = search;
   const data = reachableHost(surveyed.observation, member.name)?.data;
   if (data?.kind !== "member" || !own.includes(data.clusterId)) return undefined;

@@ -10,7 +10,7 @@ import { expectationOf, planOf, type PlanOptions, type Survey } from "./survey/s
 export interface ApplyPlanOptions
   extends
     Omit<PlanOptions, "goal">,
-    Omit<ApplyOptions, "versions" | "expected" | "replan" | "newData" | "seenClients"> {
+    Omit<ApplyOptions, "versions" | "expected" | "replan" | "newData" | "laterAuth" | "seenClients"> {
   readonly survey: Survey;
 }
 
@@ -29,6 +29,7 @@ export async function applyPlan(options: ApplyPlanOptions): Promise<Report> {
     spec,
     versions: survey.versions,
     newData: survey.newData,
+    laterAuth: survey.laterAuth,
     seenClients: survey.observation.clients,
     expected: {
       ...expectationOf(survey, { goal: plan.goal, only: options.only, remove: options.remove }),

@@ -37,6 +37,7 @@ const takeable: Readonly<Record<string, Takeable>> = {
   formed: { shape: formedShape, needsMostHosts: true },
   version: { shape: z.string(), needsMostHosts: true },
   users: { shape: removalsShape, needsMostHosts: true },
+  authentication: { shape: z.looseObject({ isEnabled: z.literal(true) }), needsMostHosts: true },
   pause: { shape: z.nullable(z.looseObject({})), needsMostHosts: true },
 };
 

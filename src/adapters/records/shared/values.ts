@@ -9,6 +9,7 @@ import type { TrustAnchors } from "../../pki/authority.js";
 import type { Succession } from "../../pki/ca-succession.js";
 import { readPause, readReplacements, writePause, writeReplacements, type Pause } from "../healing.js";
 import type { ExportRecord, Formed, Ledger } from "../ledger.js";
+import { switchValue } from "./switch-value.js";
 import { usersValue } from "./users-value.js";
 import { appliedFileIn, joinChanges, type AppliedFile, type FileChange } from "../applied-file.js";
 
@@ -60,6 +61,7 @@ export function sharedValues(
       (clients) => ledger.recordClients(clients),
     ),
     users: usersValue(spec, isSigned),
+    authentication: switchValue(spec, isSigned),
     file: fileValue(ledger),
     pause: value<Pause>({ read: async () => readPause(stateDir), adopt: (pause) => writePause(stateDir, pause) }),
     ...(ownCa && {

@@ -4,7 +4,7 @@ import type { CaChange } from "../../../adapters/records/shared/shared-records.j
 import type { Connection } from "../../../cluster-file/connection.js";
 import type { Spec } from "../../../cluster-file/spec.js";
 import type { UserAddition } from "../../../cluster-file/user-addition.js";
-import type { NewData } from "../../../data/salvage/order.js";
+import type { LaterAuth, NewData } from "../../../data/salvage/order.js";
 import type { Diagnosis } from "../../../engine/recovery/diagnosis.js";
 import type { HashComparison } from "../../../engine/observe/hashes.js";
 import type { Observation } from "../../../engine/observe/observation.js";
@@ -62,6 +62,8 @@ export interface Survey<C extends Connection = Spec> {
   readonly diagnosis?: Diagnosis | undefined;
   /** What a restore or a recovery has made to replace the data. */
   readonly newData?: NewData | undefined;
+  /** For a recovery whose survivor may have missed the enabling of authentication. */
+  readonly laterAuth?: LaterAuth | undefined;
   /** Result of the database survey, for goals that maintain the database. */
   readonly upkeep?: Upkeep | undefined;
   /** For a rebuild: the hashes of the other members that serve. */
