@@ -1,7 +1,7 @@
 /** `quorate export kubeadm`, `kube-apiserver`, `flannel` and `patroni`. */
-import { basename, join, posix } from "node:path";
+import { basename, join, posix, relative } from "node:path";
 import { exportClient, forgetExport } from "../jobs/export/client.js";
-import { flannelNetwork, writeFlannelNetwork } from "../jobs/export/flannel-network.js";
+import { writeFlannelNetwork } from "../jobs/export/flannel-network.js";
 import type { Context } from "../jobs/connect/context.js";
 import { hanging } from "../render/wrap.js";
 import type { ClientName } from "../cluster-file/clients/client-kind.js";
@@ -28,7 +28,7 @@ const uses: Readonly<Record<ClientName, (file: string) => string>> = {
 
 export async function run(session: Session, client: ClientName, options: ClientOptions): Promise<number> {
   const context = contextOf(session, options);
-  const { out = client } = options;
+  const { out } = options;
   if (options.forget === true) {
     const forgotten = await forgetExport(context, { ...options, client });
     session.answer({ type: "export-forgotten", clients: forgotten });
@@ -36,10 +36,11 @@ export async function run(session: Session, client: ClientName, options: ClientO
     return exit.done;
   }
   const writes = client === "flannel" && (options.writeNetwork === true || options.replaceNetwork === true);
-  const exported = await exportClient(context, { ...options, client, out });
+  const exported = await exportClient(context, { ...options, client });
   if (writes) session.event({ type: "exported", ...exported });
   else session.answer(exported);
-  session.print(...exported.files.map((path) => join(out, basename(path))));
+  const shown = (path: string): string => (out === undefined ? relative(context.cwd, path) : join(out, basename(path)));
+  session.print(...exported.files.map(shown));
   printAdvice(session, client, exported);
   const code = exported.isUserPending === true ? exit.degraded : exit.done;
   if (writes) return (await writeNetwork(session, context, options)) || code;
@@ -61,9 +62,11 @@ function printAdvice(session: Session, client: ClientName, exported: ExportedCli
 }
 
 async function writeNetwork(session: Session, context: Context, options: ClientOptions): Promise<number> {
-  const { key, value } = flannelNetwork(await context.readSpec());
-  session.print("", key, `  ${value}`, "");
   const following = followChange(session, context, options);
-  const result = await writeFlannelNetwork(context, { ...following, replace: options.replaceNetwork });
+  const result = await writeFlannelNetwork(context, {
+    ...following,
+    replace: options.replaceNetwork,
+    onNetwork: ({ key, value }) => session.print("", key, `  ${value}`, ""),
+  });
   return printDone(session, result, `The network is written to ${result.plan.cluster}.`);
 }

@@ -6,7 +6,7 @@ import { defaultServeUrl, type ServeTarget } from "../jobs/export/formats/promet
 import { wrap } from "../render/wrap.js";
 import { secretsOf, type SecretOptions } from "./secrets.js";
 import { exit, type Session } from "./session.js";
-import { contextOf, inCluster } from "./world.js";
+import { contextOf } from "./world.js";
 
 export interface MonitoringOptions extends SecretOptions, ServeTarget {
   readonly out?: string;
@@ -30,8 +30,7 @@ export async function exportMonitoring(
   what: "prometheus" | "grafana",
   options: MonitoringOptions,
 ): Promise<number> {
-  const { exportGrafana, exportPrometheus } = await import("../jobs/export/monitoring.js");
-  const { withSharedRecords } = await import("../jobs/state/share.js");
+  const { exportGrafana, exportPrometheusOf } = await import("../jobs/export/monitoring.js");
   const { cwd } = session.terminal;
   const { out = "monitoring", serve, acceptFullAccess } = options;
   const folder = resolve(cwd, out);
@@ -41,9 +40,7 @@ export async function exportMonitoring(
   const request = { serve, serveTokenFile, serveCa, acceptFullAccess, warn, passphrase };
   const files = await (what === "grafana"
     ? exportGrafana(folder)
-    : withSharedRecords(contextOf(session), {}, () =>
-        inCluster(session, (spec, api) => exportPrometheus(spec, api, folder, request)),
-      ));
+    : exportPrometheusOf(contextOf(session), folder, request));
   session.answer({ files });
   session.print(...files.map((path) => join(out, relative(folder, path))));
   if (what === "grafana") session.note("", "In Grafana: Dashboards, New, Import.");

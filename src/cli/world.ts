@@ -4,7 +4,6 @@ import type { Context } from "../jobs/connect/context.js";
 import { fileContext } from "../jobs/connect/file-context.js";
 import { warningLines } from "../render/error-text.js";
 import { hanging } from "../render/wrap.js";
-import type { ClusterApi } from "../world/open-cluster-api.js";
 import { accessOf } from "./connection/access.js";
 import type { ConnectionFlags } from "./connection/flags.js";
 import { secretsOf, type SecretOptions } from "./secrets.js";
@@ -30,7 +29,3 @@ export function contextOf(session: Session, flags: SecretOptions & VaultOptions 
 
 /** @param warn print warnings about the file @throws QuorateError E_NO_FILE; QuorateErrors with every problem of it */
 export const specOf = (session: Session, { warn = false } = {}): Promise<Spec> => contextOf(session).readSpec({ warn });
-
-/** Open only the API of the cluster's members, call `work`, and close the API in any case. */
-export const inCluster = <T>(session: Session, work: (spec: Spec, api: ClusterApi) => Promise<T>): Promise<T> =>
-  contextOf(session).inApi(work);

@@ -94,11 +94,11 @@ describe("with TLS and authentication", { timeout: timeoutMs }, () => {
     writeFileSync(cluster.at("patroni-password"), `no: "#1" \\ ü's\n`, { mode: 0o600 });
     const user = "    own: { roles: [root], password: { file: patroni-password } }\n";
     writeFileSync(cluster.at("cluster.yaml"), read(cluster.at("cluster.yaml")).replace(/^ {2}users:\n/m, `$&${user}`));
-    const flags = ["--scope", "billing", "--etcd-user", "own", "--host-dir", cluster.at("patroni")];
+    const flags = ["--scope", "billing", "--etcd-user", "own", "--host-dir", cluster.at("patroni-billing")];
     const refused = await cluster.quorate("export", "patroni", ...flags);
     expect(refused.stderr).toMatch(/E_FULL_ACCESS[^]*then creates; or add --accept-full-access/);
     expect(said(await cluster.must("export", "patroni", ...flags, "--accept-full-access"))).not.toContain("#1");
-    await cluster.expectPatroniLeads();
+    await cluster.expectPatroniLeads("patroni-billing");
   });
 
   test("a user that exists gains nothing by an export, which prints the lines to write", async () => {

@@ -85,10 +85,10 @@ export class HandedCluster extends LocalOperator {
   }
 
   /** Patroni merges the files of a folder. */
-  async expectPatroniLeads(): Promise<void> {
-    writeFileSync(this.at("patroni", "node.yml"), "name: one\npostgresql: {}\n");
+  async expectPatroniLeads(directory = "patroni"): Promise<void> {
+    writeFileSync(this.at(directory, "node.yml"), "name: one\npostgresql: {}\n");
     const program = fileURLToPath(new URL("patroni-config.py", import.meta.url));
-    const ended = await run(clients.python, [program, this.at("patroni")]);
+    const ended = await run(clients.python, [program, this.at(directory)]);
     expect(ended.code, said(ended)).toBe(0);
     expect(JSON.parse(ended.stdout)).toEqual({ isLeader: true, leader: "one", config: { text: "written" } });
   }

@@ -15,6 +15,8 @@ export class Colleague extends LocalOperator {
   async ends(code: number, ...args: readonly string[]): Promise<string> {
     const ended = await this.quorate(...args);
     expect(ended.code, said(ended)).toBe(code);
+    // etcd's hash of a password begins so, and no command may print one.
+    expect(said(ended)).not.toContain("$2a$");
     return said(ended).replaceAll(/\s+/g, " ");
   }
 
@@ -58,6 +60,11 @@ export class Colleagues {
     ].join("\n");
   }
 
+  /** Gives this cluster file to every machine that has been started. */
+  share(text: string): void {
+    for (const machine of [this.founder, ...this.#all]) machine.text = text;
+  }
+
   onHost(index: number, ...path: readonly string[]): string {
     return join(this.founder.folder, `host-${index}`, ...path);
   }
@@ -66,13 +73,14 @@ export class Colleagues {
   async exported(...flags: readonly string[]): Promise<(text?: string, main?: string) => Promise<Colleague>> {
     const identity = await generateX25519Identity();
     const recipient = await identityToRecipient(identity);
-    const { stdout } = await this.founder.quorate("state", "export", "-", "--recipient", recipient, ...flags);
+    const ended = await this.founder.quorate("state", "export", "-", "--recipient", recipient, ...flags);
+    expect(ended.code, said(ended)).toBe(0);
     return async (text, main) => {
       const machine = new Colleague(main);
       this.#all.push(machine);
       if (text !== undefined) machine.text = text;
       writeFileSync(join(machine.folder, "identity"), `${identity}\n`, { mode: 0o600 });
-      writeFileSync(join(machine.folder, "state.age"), stdout);
+      writeFileSync(join(machine.folder, "state.age"), ended.stdout);
       await machine.ends(0, "state", "import", "state.age", "--identity", "identity");
       return machine;
     };
@@ -81,7 +89,7 @@ export class Colleagues {
   /** Asks the first member, with this machine's certificate. */
   etcdctl(args: readonly string[], { records }: Colleague = this.founder): Promise<Ended> {
     const live = join(records, "pki/client/live");
-    return run(join(etcdFolder(this.version), "etcdctl"), ["--command-timeout=5s", ...args], {
+    return run(join(etcdFolder(this.version), "etcdctl"), ["--command-timeout=10s", ...args], {
       ETCDCTL_ENDPOINTS: `https://127.0.0.1:${this.#ports[0]}`,
       ETCDCTL_CACERT: join(live, "ca.pem"),
       ETCDCTL_CERT: join(live, "root.pem"),

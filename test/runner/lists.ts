@@ -208,6 +208,7 @@ export const gateFiles: readonly string[] = [
   e2e("edits/edits"),
   // An older cluster file
   e2e("records/older-file"),
+  e2e("records/older-values"),
   e2e("backup/later-policy"),
   // Access after a restore, a recovery and a revocation
   e2e("auth/present-users"),

@@ -69,8 +69,9 @@ const keys: Subcommand = {
 };
 
 function declareClient(command: Command, client: ClientName): Command {
+  const usual = client === "patroni" ? "patroni, or patroni-SCOPE for a further scope" : client;
   command
-    .option("--out <path>", `the directory; default: ${client}`)
+    .option("--out <path>", `the directory; default: ${usual}`)
     .option("--host-dir <path>", "where that directory will be on the client's hosts")
     .option("--etcd-user <name>", "the client's user in etcd")
     .option("--forget", "write nothing, and stop reporting this client, which is gone");

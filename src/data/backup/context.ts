@@ -19,6 +19,8 @@ type CertificateReader = Pick<Authority, "trusted"> & Partial<Pick<Authority, "s
 
 export interface ContextRequest {
   readonly connection: Connection;
+  /** The text to store in place of this machine's cluster file. */
+  readonly clusterFile?: string | undefined;
   readonly authority: CertificateReader;
   readonly source: Source;
   /** The members whose versions are known. */
@@ -42,7 +44,7 @@ export async function collectContext(request: ContextRequest): Promise<BackupCon
     answering.find(({ status }) => status.memberId === id)?.status.version;
   const granted = ifKept(() => leasesIn(bucketsOf(pages)));
   return {
-    clusterFile: spec === undefined ? "" : withoutPingUrl(await readFile(spec.file, "utf8")),
+    clusterFile: spec === undefined ? "" : withoutPingUrl(request.clusterFile ?? (await readFile(spec.file, "utf8"))),
     members: source.listed.map((one) => ({ ...one, version: versionOf(one.id) })),
     auth: ifKept(() => authIn(bucketsOf(pages))),
     leases: await describeLeases(granted ?? new Map(), request),

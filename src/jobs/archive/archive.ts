@@ -27,7 +27,8 @@ import { highestFirst } from "../../data/backup/names.js";
 import { demandKnownCluster, demandSameCluster } from "../../data/backup/owner.js";
 import { backupState } from "../backup/backup-state.js";
 import { inBackupTurn } from "../backup/backup-turn.js";
-import { takeBackup } from "../backup/take-backup.js";
+import { sharedForBackup } from "../backup/shared-for-backup.js";
+import { takeBackup, type TakeOptions } from "../backup/take-backup.js";
 import { demandClient } from "../connect/ask-health.js";
 import { currentMember } from "../connect/cluster-keys.js";
 import type { Context } from "../connect/context.js";
@@ -46,6 +47,9 @@ export interface ArchiveOptions {
 
 type Needs = Parameters<typeof takeBackup>[1];
 
+/** The backups that the writer takes itself read the shared records, as any other does. */
+type WithRecords = Pick<TakeOptions, "readShared">;
+
 /** Intervals between two checks for a newer backup, and for vaults that are back. */
 const intervalsPerReview = 12;
 /** Milliseconds before another attempt. They are doubled each time, and a snapshot is repeated much less often. */
@@ -58,14 +62,20 @@ const mostSegmentsOnce = 1_000;
 
 /** Store every change of the cluster, until the signal is aborted or, with `once`, the archive has caught up. */
 export const archive = (context: Context, options: ArchiveOptions = {}): Promise<void> =>
-  context.inConnection((connection, world) => runArchive(connection, world, options));
+  context.inConnection((connection, world) =>
+    runArchive(connection, world, { ...options, readShared: () => sharedForBackup(context, connection) }),
+  );
 
 /**
  * Runs until the signal aborts. Failures of members and vaults are reported as events.
  * @throws QuorateError E_BACKUP_KEY at the start; without a cluster file E_CHANGED for another cluster, and E_USAGE
  * for etcd before 3.4; with `once` also E_NO_QUORUM, E_ARCHIVE_WATCH, E_VAULT, and like `takeBackup`
  */
-export async function runArchive(connection: Connection, world: Needs, options: ArchiveOptions = {}): Promise<void> {
+export async function runArchive(
+  connection: Connection,
+  world: Needs,
+  options: ArchiveOptions & WithRecords = {},
+): Promise<void> {
   const { signal, once = false, intervalMs = 5_000, onEvent: emit = () => undefined } = options;
   await demandClient(connection, world);
   const { clock } = world;
@@ -93,14 +103,14 @@ export async function runArchive(connection: Connection, world: Needs, options: 
   };
   const merger = new Merger(writer);
   try {
-    await keepFollowing(connection, world, { ...writer, merger, once, followPolicy });
+    await keepFollowing(connection, world, { ...writer, merger, once, followPolicy, readShared: options.readShared });
     if (once) await merger.finish();
   } finally {
     await merger.stop();
   }
 }
 
-interface RunningWriter extends Writer {
+interface RunningWriter extends Writer, WithRecords {
   readonly merger: Merger;
   readonly once: boolean;
   /** New segments are encrypted as the last backups are. @throws QuorateError E_BACKUP_POLICY */
@@ -108,7 +118,7 @@ interface RunningWriter extends Writer {
 }
 
 async function keepFollowing(connection: Connection, world: Needs, writer: RunningWriter): Promise<void> {
-  const { store, clock, signal, emit, warn, intervalMs, merger, once } = writer;
+  const { store, clock, signal, emit, warn, intervalMs, merger, once, readShared } = writer;
   const mostSegments = once ? mostSegmentsOnce : undefined;
   const lost = new Map<string, string>();
   let reviews = 0;
@@ -130,7 +140,8 @@ async function keepFollowing(connection: Connection, world: Needs, writer: Runni
     }
     emit({ type: "archive-snapshot", why });
     const scheduled = (await backupState(world, { recent: true })).due === "backup";
-    const { backup, failed, verified } = await takeBackup(connection, world, { signal, scheduled, acceptBreak: false });
+    const taking: TakeOptions = { signal, scheduled, acceptBreak: false, readShared };
+    const { backup, failed, verified } = await takeBackup(connection, world, taking);
     for (const problem of [...failed, ...(verified?.problems ?? [])]) warn(errorOf(problem));
     const { controlPlaneMissing } = backup.manifest;
     if (controlPlaneMissing !== undefined) warn(controlPlaneFailure(backup.name, controlPlaneMissing));

@@ -3,13 +3,15 @@ import type { Spec } from "../../cluster-file/spec.js";
 import { byPassphrase, type LaterPolicy } from "../../data/backup/policy.js";
 import type { HostSite } from "../../world/upkeep-world.js";
 import type { Context } from "../connect/context.js";
-import { appliedSpec } from "../run/applied/applied-context.js";
+import { appliedSpec, appliedText } from "../run/applied/applied-context.js";
 import { latestApplied, noteSeen, takenBackBy } from "../run/applied/compare-file.js";
 import { olderText, originText } from "../run/applied/older-file.js";
 
 export interface AppliedForBackup {
   /** The members to compare and to copy from. */
   readonly members?: Spec["members"] | undefined;
+  /** The text to store, since a restore on a new machine takes its cluster file from the backup. */
+  readonly clusterFile?: string | undefined;
   readonly policy?: LaterPolicy | undefined;
 }
 
@@ -33,9 +35,16 @@ export async function appliedForBackup(context: Context, { spec, world }: HostSi
   const ofMembers = older.filter(({ name }) => name.startsWith("members."));
   const members =
     ofMembers.length > 0 && counting ? appliedSpec(counting, written, site, context)?.spec.members : undefined;
-  if (members !== undefined) context.options.warn?.(`${olderText(ofMembers)}. The backup uses the applied members`);
+  const behind = counting ? await takenBackBy(written, counting, site) : [];
+  const clusterFile = counting && behind.length > 0 ? appliedText(counting, written, site) : undefined;
+  const uses = [
+    ...(members === undefined ? [] : ["uses the applied members"]),
+    ...(clusterFile === undefined ? [] : ["stores the applied file"]),
+  ];
+  if (uses.length > 0)
+    context.options.warn?.(`${olderText(older.length > 0 ? older : behind)}. The backup ${uses.join(", and ")}`);
   const ofEncryption = older.filter(({ name }) => name.startsWith("backup.encrypt."));
-  if (ofEncryption[0] === undefined) return { members };
+  if (ofEncryption[0] === undefined) return { members, clusterFile };
   const named = Object.entries(latest.fields).flatMap(([name, value]) => recipientIn(name, value));
   const policy: LaterPolicy = {
     source: `the file that was applied by ${originText(ofEncryption[0].by)}`,
@@ -48,5 +57,5 @@ export async function appliedForBackup(context: Context, { spec, world }: HostSi
       .flatMap(({ name, here }) => recipientIn(name, here))
       .filter((one) => named.length > 0 && !named.includes(one)),
   };
-  return { members, policy };
+  return { members, clusterFile, policy };
 }

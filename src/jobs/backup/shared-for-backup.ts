@@ -19,11 +19,9 @@ async function withRecordsOfHosts<T>(
 ): Promise<T | undefined> {
   const spec = specBehind(connection);
   if (spec === undefined || !sharesRecords(spec)) return undefined;
-  const { pullRecordsBriefly } = await import("../../engine/apply/exchange-records.js");
-  return context.inWorld({ observing: true, connectSeconds: 2, isUnattended: true }, async (_spec, world) => {
-    await pullRecordsBriefly({ spec, world });
-    const read = world.shared?.answering() ?? [];
-    for (const { name } of spec.members) if (!read.includes(name)) world.host(name).abandon?.();
+  const { briefly, pullOrAbandon } = await import("../run/applied/applied-context.js");
+  return context.inWorld(briefly, async (_spec, world) => {
+    await pullOrAbandon({ spec, world });
     return use({ spec, world });
   });
 }

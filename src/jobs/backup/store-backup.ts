@@ -37,6 +37,8 @@ export interface BackupJob {
   readonly destination: Destination;
   readonly caKeys: object | undefined;
   readonly shared?: string | undefined;
+  /** As in `ContextRequest`. */
+  readonly clusterFile?: string | undefined;
   readonly transfer: Transfer;
   readonly extra: boolean;
   /** As in `TakeOptions`. */
@@ -182,7 +184,7 @@ function takeNext(sources: readonly Source[], findings: Findings): Source | unde
 }
 
 async function copy(
-  { connection, world, destination, caKeys, shared, transfer, extra, makeRoom }: BackupJob,
+  { connection, world, destination, caKeys, shared, clusterFile, transfer, extra, makeRoom }: BackupJob,
   from: Pick<NewBackup, "source" | "early" | "confirm" | "stale" | "lineage">,
   answering: readonly Source[],
 ): Promise<Backup> {
@@ -211,6 +213,7 @@ async function copy(
       context: async (pages) => ({
         ...(await collectContext({
           connection,
+          clusterFile,
           authority: world.authority,
           source: from.source,
           answering,

@@ -85,7 +85,7 @@ export async function takeBackup(connection: Connection, world: Needs, options: 
   const caKeys = store.settings.caKey ? await collectCaKeys(connection) : undefined;
   const reading = options.readShared?.();
   const destination = await prepareDestination(store, { ...options, applied: reading?.then(({ policy }) => policy) });
-  const { line, members = connection.members } = (await reading) ?? {};
+  const { line, clusterFile, members = connection.members } = (await reading) ?? {};
   const everyone = await withEveryMember({ ...connection, members }, world);
   const { allowLone, acceptBreak, makeRoom } = options;
   const job = {
@@ -94,6 +94,7 @@ export async function takeBackup(connection: Connection, world: Needs, options: 
     destination,
     caKeys,
     shared: line,
+    clusterFile,
     transfer: options,
     extra: takesExtra(connection, options),
     allowLone,

@@ -8,7 +8,7 @@ import { QuorateError } from "../../base/errors/errors.js";
 import { demandNotKept } from "../../platforms/of-cluster.js";
 import { additionAskedFor, rightsOf, type ClientRights, type RightsRequest } from "./client-rights.js";
 import { demandTls } from "../run/check-options.js";
-import { withSharedRecords } from "../run/share-records.js";
+import { withCurrentFile } from "../run/applied/applied-values.js";
 import { applyUser, specWith, usersNow } from "../up/provide-user.js";
 import type { Context } from "../connect/context.js";
 import { quorateText } from "../../base/errors/instructions.js";
@@ -27,39 +27,46 @@ export interface IssuedCertificate extends IssuedClient {
 }
 
 /** Issue a client certificate. With `grants` or `roles`, its user gets them in the cluster file and in etcd. */
-export async function issueCertificate(context: Context, options: IssueOptions): Promise<IssuedCertificate> {
+export async function issueCertificate(given: Context, options: IssueOptions): Promise<IssuedCertificate> {
+  const own = await given.readSpec();
+  demandNotKept(own, "clients");
+  demandTls(own, given.file);
+  return withCurrentFile(given, { signs: true }, (context) => issueFor(given, context, options));
+}
+
+/** @param given has this machine's file @param context has the applied file, where that is later */
+async function issueFor(given: Context, context: Context, options: IssueOptions): Promise<IssuedCertificate> {
   const { name, grants, roles, ...request } = options;
   const ofFile = await context.readSpec();
-  demandNotKept(ofFile, "clients");
   demandTls(ofFile, context.file);
-  const { fileWithUsers, writeUsers } = await import("../run/users-in-file.js");
+  const { addedUser } = await import("../run/applied/added-user.js");
+  const { writeUsers } = await import("../run/users-in-file.js");
   const now = await usersNow(context);
   const user = request.withoutCommonName === true ? "" : (request.commonName ?? name);
   const addition = additionAskedFor(ofFile, user, { grants, roles }, now.live);
-  if (addition !== undefined && fileWithUsers(context, ofFile, [addition]) === undefined) throw notEditable(context);
+  const added = addition && (await addedUser(given, context, addition));
+  if (addition !== undefined && added === undefined) throw notEditable(context);
   const spec = specWith(ofFile, addition);
   const { passphrase, warn } = context.options;
   const out = request.out && resolve(context.cwd, request.out);
   const rights = rightsOf(spec, user, now.live);
   const isLimited = (rights.isAuthOn || spec.auth?.enabled === true) && !rights.roles.includes("root");
   const weak = isLimited ? now.weakRoles : undefined;
-  const issued = await withSharedRecords(context, { signs: true }, async () => {
-    const addsUser = addition !== undefined && !Object.hasOwn(ofFile.auth?.users ?? {}, user);
-    const isNewUser = addsUser && !Object.hasOwn(now.live?.users ?? {}, user);
-    if (weak !== undefined && !acceptsWeakRoles(spec) && (isNewUser || !(await wasIssued(spec, name, user))))
-      throw weakRolesRefused(spec, weak, now.isFormed, `the key for ${name}`);
-    return issueClient(spec, name, { ...request, out }, { passphrase, warn });
-  });
+  const addsUser = addition !== undefined && !Object.hasOwn(ofFile.auth?.users ?? {}, user);
+  const isNewUser = addsUser && !Object.hasOwn(now.live?.users ?? {}, user);
+  if (weak !== undefined && !acceptsWeakRoles(spec) && (isNewUser || !(await wasIssued(spec, name, user))))
+    throw weakRolesRefused(spec, weak, now.isFormed, `the key for ${name}`);
+  const issued = await issueClient(spec, name, { ...request, out }, { passphrase, warn });
   if (weak !== undefined) warn?.(weakRolesWarning(weak));
   if (issued.isOfOldCa === true)
     warn?.(
       `this certificate is of the old CA, since not every member trusts the new one yet; run ${quorateText(spec, "up")}, and then issue it again`,
     );
   const result = { ...issued, rights, ...(weak !== undefined && { weakRolesOn: weak.version }) };
-  if (addition === undefined) return result;
-  await writeUsers(context, spec, [addition]);
+  if (added === undefined) return result;
+  await writeUsers(given, spec, added.inOwnFile);
   const pending = await context.inWorld({ spec, observing: true }, (desired, world) =>
-    applyUser(context, { spec: desired, world }, user, now),
+    applyUser(added.context, { spec: desired, world }, user, now),
   );
   if (pending !== undefined) warn?.(pending);
   return pending !== undefined && now.isFormed ? { ...result, isUserPending: true } : result;

@@ -1,4 +1,3 @@
-import { resolve } from "node:path";
 import { quorateText } from "../../base/errors/instructions.js";
 import type { LiveUsers } from "../../cluster-file/auth-spec.js";
 import { allows, type NeededUser } from "../../cluster-file/needed-user.js";
@@ -7,10 +6,12 @@ import { additionForClient, type UserAddition } from "../../cluster-file/user-ad
 import { isAuthOn } from "../../engine/observe/full-access.js";
 import { demandNotKept } from "../../platforms/of-cluster.js";
 import { neededUserOf, type ClientExport, type ExportChoice, type ExportedClient } from "./clients/client-request.js";
+import { exportDirectory } from "./clients/export-directory.js";
 import { checkLimitedKey } from "./clients/limited-key.js";
 import { forgetExports } from "./clients/record-export.js";
 import type { World } from "../../world/world.js";
 import type { Context } from "../connect/context.js";
+import { withCurrentFile } from "../run/applied/applied-values.js";
 import { withSharedRecords, type AccessNote } from "../run/share-records.js";
 import { applyUser, specWith, usersNow } from "../up/provide-user.js";
 
@@ -18,23 +19,26 @@ import { applyUser, specWith, usersNow } from "../up/provide-user.js";
  * Write the settings of a program that uses the cluster, and a client certificate of its own. With authentication, a
  * user that the program lacks is added to the cluster file and to etcd.
  */
-export async function exportClient(context: Context, request: ClientExport): Promise<ExportedClient> {
-  const ofFile = await context.readSpec();
-  demandNotKept(ofFile, "clients");
+export async function exportClient(given: Context, request: ClientExport): Promise<ExportedClient> {
+  demandNotKept(await given.readSpec(), "clients");
   const notes = (): AccessNote[] => [{ action: "exported", name: request.client, detail: request.scope }];
-  return withSharedRecords(context, { signs: true, notes }, () => exportFor(context, ofFile, request));
+  return withCurrentFile(given, { signs: true, notes }, (context) => exportFor(given, context, request));
 }
 
-async function exportFor(context: Context, ofFile: Spec, request: ClientExport): Promise<ExportedClient> {
+/** @param given has this machine's file @param context has the applied file, where that is later */
+async function exportFor(given: Context, context: Context, request: ClientExport): Promise<ExportedClient> {
+  const ofFile = await context.readSpec();
   const needed = neededUserOf(ofFile, request);
   // Loaded here, since they load the library for YAML.
   const { exportClientFiles } = await import("./clients/export-client.js");
-  const { fileWithUsers, writeUsers } = await import("../run/users-in-file.js");
+  const { addedUser } = await import("../run/applied/added-user.js");
+  const { writeUsers } = await import("../run/users-in-file.js");
   const now = await usersNow(context);
   const { isFormed, live } = now;
   const wanted = additionIn(ofFile, needed, live);
   // For a file that quorate cannot edit, the export names the lines to write.
-  const addition = wanted && fileWithUsers(context, ofFile, [wanted]) !== undefined ? wanted : undefined;
+  const added = wanted && (await addedUser(given, context, wanted));
+  const addition = added && wanted;
   const isNew = !isFormed || (live === undefined ? addition !== undefined : !Object.hasOwn(live.users, needed.name));
   const situation = {
     user: { needed, isNamed: request.etcdUser !== undefined, isNew },
@@ -42,12 +46,15 @@ async function exportFor(context: Context, ofFile: Spec, request: ClientExport):
   };
   const { passphrase, warn } = context.options;
   return context.inWorld({ spec: specWith(ofFile, addition), observing: true }, async (spec, world) => {
-    const absolute = { ...request, out: resolve(context.cwd, request.out) };
+    const absolute = {
+      ...request,
+      out: await exportDirectory(spec, await world.ledger.exports(), context.cwd, request),
+    };
     const ofRoles = await checkLimitedKey(spec, world, request, needed, now);
     const exported = await exportClientFiles(spec, world, absolute, situation, { passphrase, warn });
-    if (addition !== undefined) await writeUsers(context, spec, [addition]);
+    if (added !== undefined) await writeUsers(given, spec, added.inOwnFile);
     const isDue = spec.auth?.enabled === true && (live === undefined ? addition !== undefined : !fits(live, needed));
-    const pending = isDue ? await applyUser(context, { spec, world }, needed.name, now) : undefined;
+    const pending = isDue ? await applyUser(added?.context ?? context, { spec, world }, needed.name, now) : undefined;
     const warning = pending ?? (await unappliedPassword(spec, world, needed, exported));
     return {
       ...exported,

@@ -2,19 +2,22 @@
 import { demandNotKept } from "../../platforms/of-cluster.js";
 import { demandClient } from "../connect/ask-health.js";
 import type { Context } from "../connect/context.js";
+import { withAppliedValues } from "../run/applied/applied-values.js";
 import { demandMembers } from "../run/check-options.js";
 import { etcdctlEnvironment } from "./formats/etcdctl-environment.js";
 import { tutorialEnvironment } from "./formats/tutorial-environment.js";
 
 /** @throws QuorateError E_NOT_SERVING when there is no client certificate yet */
-export const exportEtcdctl = (context: Context): Promise<string> =>
-  context.inApi(async (spec, api) => etcdctlEnvironment(spec, (await demandClient(spec, api))?.files));
+export async function exportEtcdctl(given: Context): Promise<string> {
+  const context = await withAppliedValues(given);
+  return context.inApi(async (spec, api) => etcdctlEnvironment(spec, (await demandClient(spec, api))?.files));
+}
 
 /** @throws QuorateError E_USAGE when there is no such member */
-export async function exportEnv(context: Context, { member }: { readonly member?: string }): Promise<string> {
-  const spec = await context.readSpec();
+export async function exportEnv(given: Context, { member }: { readonly member?: string }): Promise<string> {
   // Its networks would be the tutorial's, and not the cluster's.
-  demandNotKept(spec, "clients");
+  demandNotKept(await given.readSpec(), "clients");
+  const spec = await (await withAppliedValues(given)).readSpec();
   if (member !== undefined) demandMembers(spec, [member], "--member");
   return tutorialEnvironment(spec, member);
 }

@@ -10,6 +10,7 @@ import { demandNotKept } from "../../platforms/of-cluster.js";
 import type { Context } from "../connect/context.js";
 import { writeKeys } from "../keys/import.js";
 import { readKeys } from "../keys/read-keys.js";
+import { withAppliedValues } from "../run/applied/applied-values.js";
 import type { ChangeOptions } from "../run/options.js";
 import type { ChangeResult } from "../run/result.js";
 
@@ -18,16 +19,25 @@ export interface FlannelNetworkOptions extends ChangeOptions {
   readonly replace?: boolean | undefined;
 }
 
+interface WriteOptions extends FlannelNetworkOptions {
+  /** Called with what is to be written, before the plan. */
+  readonly onNetwork?: ((network: FlannelNetwork) => void) | undefined;
+}
+
 const mostShownBytes = 300;
 
 /**
  * Write flannel's network configuration, from `consumers` of the cluster file, into the running cluster.
  * @throws QuorateError E_NOT_CONFIRMED when etcd has a different one, unless `replace` is set; E_SPEC
  */
-export async function writeFlannelNetwork(context: Context, options: FlannelNetworkOptions): Promise<ChangeResult> {
-  const spec = await context.readSpec();
-  demandNotKept(spec, "clients");
-  const network = flannelNetwork(spec);
+export async function writeFlannelNetwork(
+  given: Context,
+  { onNetwork, ...options }: WriteOptions,
+): Promise<ChangeResult> {
+  demandNotKept(await given.readSpec(), "clients");
+  const context = await withAppliedValues(given);
+  const network = flannelNetwork(await context.readSpec());
+  onNetwork?.(network);
   const { key, value } = network;
   const present = await readKeys(context, { living: true, prefix: key }, (keys) => keys.get(key));
   const isSame = present !== undefined && isSameNetwork(Buffer.from(present.value).toString(), network);

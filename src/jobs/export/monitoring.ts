@@ -8,6 +8,8 @@ import { ruleFile } from "./formats/prometheus/rules.js";
 import { scrapeConfig, type ServeTarget } from "./formats/prometheus/scrape.js";
 import { replaceFile } from "../../base/files/durable-file.js";
 import { exportScraper, type ScraperOptions, type ScraperWorld } from "./export-scraper.js";
+import type { Context } from "../connect/context.js";
+import { withCurrentFile } from "../run/applied/applied-values.js";
 import { demandOwn, withExportErrors } from "../run/own-files.js";
 import { hasNotice, notice } from "../../base/files/notice.js";
 
@@ -34,6 +36,14 @@ export async function exportPrometheus(
   });
   return [...files, ...certificates];
 }
+
+/** `quorate export prometheus`: as `exportPrometheus`, on the current records and the applied file. */
+export const exportPrometheusOf = (
+  given: Context,
+  folder: string,
+  options: ServeTarget & ScraperOptions,
+): Promise<string[]> =>
+  withCurrentFile(given, {}, (context) => context.inApi((spec, api) => exportPrometheus(spec, api, folder, options)));
 
 /** Write `grafana.json`. @param folder absolute @returns absolute paths @throws QuorateError E_EXPORT */
 export const exportGrafana = (folder: string): Promise<string[]> =>

@@ -18,6 +18,7 @@ export async function writeUsers(
   spec: Spec,
   additions: readonly UserAddition[],
 ): Promise<string | undefined> {
+  if (additions.length === 0) return undefined;
   const { text: present, options } = readFileText(spec.file, { cwd: context.cwd, env: context.options.env });
   const text = textWithUsers(present, options, additions);
   if (text === undefined || text === present) return undefined;

@@ -18,7 +18,8 @@ import { encrypterFor, seal, type Lock } from "../../adapters/records/seal.js";
 import type { AuthorityOptions } from "../../adapters/pki/ca.js";
 import { actorOf } from "../../world/actor.js";
 import type { Context } from "../connect/context.js";
-import { withSharedRecords, type AccessNote } from "../run/share-records.js";
+import { withCurrentFile } from "../run/applied/applied-values.js";
+import type { AccessNote } from "../run/share-records.js";
 import { vaultsInRecords } from "./carry-over.js";
 import { demandPersonalCertificates, personalParts, type PersonalCertificate } from "./personal-export.js";
 
@@ -48,19 +49,22 @@ export interface Exported {
 }
 
 /** `quorate state export`: the records as the hosts have them now. The hosts' access log gets the export. */
-export async function exportState(context: Context, options: ExportOptions): Promise<Exported> {
-  const spec = await context.readSpec();
+export async function exportState(given: Context, options: ExportOptions): Promise<Exported> {
+  const spec = await given.readSpec();
   const notes = ({ hasCaKey }: Exported): AccessNote[] => [
     { action: "exported", name: options.for ?? "records", detail: `${hasCaKey ? "with" : "without"} the CA's key` },
   ];
-  return withSharedRecords(context, { signs: options.for !== undefined, notes }, () => exportRecords(spec, options));
+  return withCurrentFile(given, { signs: options.for !== undefined, notes }, async (context) =>
+    exportRecords(spec, options, context.isAppliedFile && (await context.readText())),
+  );
 }
 
 /**
+ * @param clusterFile the text to hand over in place of this machine's
  * @throws QuorateError E_STATE_ABSENT when there are no records of the cluster here, E_USAGE; with `for` also
  * E_CLIENT_NAME, E_CA_KEY_ABSENT and E_CA_PASSPHRASE
  */
-export async function exportRecords(spec: Spec, options: ExportOptions): Promise<Exported> {
+export async function exportRecords(spec: Spec, options: ExportOptions, clusterFile?: string): Promise<Exported> {
   const { lock, now, path } = options;
   checkExportOptions(spec, options);
   await removeStrayKeys(pkiFolder(spec));
@@ -78,7 +82,7 @@ export async function exportRecords(spec: Spec, options: ExportOptions): Promise
     cluster: spec.name,
     exportedAt: new Date(now).toISOString(),
     exportedBy: `${operator}@${machine}`,
-    clusterFile: await readFile(spec.file, "utf8"),
+    clusterFile: clusterFile ?? (await readFile(spec.file, "utf8")),
     ...{ hasCaKey, entries },
   };
   const text = await seal(bundleText(bundle), lock);

@@ -7,8 +7,11 @@ import type { Spec } from "../../../cluster-file/spec.js";
 
 export interface ClientExport {
   readonly client: ClientName;
-  /** The folder to write; created if it does not exist. */
-  readonly out: string;
+  /**
+   * The folder to write; created if it does not exist. Default: the client's name, or patroni-SCOPE where another scope
+   * has that folder.
+   */
+  readonly out?: string | undefined;
   /** Where that folder will be on the client's hosts; absolute. The settings name the certificates there. */
   readonly hostDir?: string | undefined;
   /** The client's user in etcd. Default: kube-apiserver-etcd-client, flannel, patroni or patroni-SCOPE. */

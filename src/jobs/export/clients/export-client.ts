@@ -1,5 +1,5 @@
 /** Writes the settings of a program that uses the cluster, and a client certificate of its own. */
-import { mkdir, readFile } from "node:fs/promises";
+import { mkdir } from "node:fs/promises";
 import { join, relative } from "node:path";
 import type { AuthorityOptions } from "../../../adapters/pki/ca.js";
 import { issuedClients } from "../../../adapters/pki/issued-clients.js";
@@ -10,7 +10,6 @@ import { QuorateError } from "../../../base/errors/errors.js";
 import { quorateText } from "../../../base/errors/instructions.js";
 import { replaceFile } from "../../../base/files/durable-file.js";
 import { entryPattern, ignoreInGit } from "../../../base/files/git-ignore.js";
-import { ifThere } from "../../../base/files/if-there.js";
 import { hasNotice } from "../../../base/files/notice.js";
 import type { ClientKind } from "../../../cluster-file/clients/client-kind.js";
 import {
@@ -44,7 +43,7 @@ export interface ExportSituation {
 export async function exportClientFiles(
   spec: Spec,
   world: ExportWorld,
-  request: ClientExport,
+  request: ClientExport & { readonly out: string },
   { user, isAuthOn }: ExportSituation,
   signing: Signing,
 ): Promise<ExportedClient> {
@@ -84,7 +83,6 @@ export async function exportClientFiles(
         { name: names.key, text: pair["client-key.pem"] ?? "", isSecret: true },
       );
     const lacksPair = spec.tls !== undefined && pair === undefined;
-    const replaced = await replacedScope(settings, scope);
     const written = await writeFolder(out, files);
     const password = login && (await digestPassword(login.password));
     const { trusted: cas } = await world.authority.trustAnchors();
@@ -108,22 +106,9 @@ export async function exportClientFiles(
       hostDir,
       certificate: pair && certificate,
       authLines,
-      warnings: [
-        ...replaced,
-        ...(lacksPair ? [pairToSupply(names, commonName)] : []),
-        ...warningsOf(spec, kind, isAuthOn),
-      ],
+      warnings: [...(lacksPair ? [pairToSupply(names, commonName)] : []), ...warningsOf(spec, kind, isAuthOn)],
     };
   });
-}
-
-/** @returns a warning if the settings are those of another Patroni cluster, whose hosts must not get the new ones */
-async function replacedScope(settings: string, scope: string | undefined): Promise<string[]> {
-  const earlier = /^scope: "(.*)"$/m.exec((await ifThere(readFile(settings, "utf8"))) ?? "")?.[1];
-  if (earlier === undefined || earlier === scope) return [];
-  return [
-    `this replaces the files for the scope ${earlier}, whose login stays valid; to keep both, give each its own --out`,
-  ];
 }
 
 /** A flannel that has had a key is always renewed. */

@@ -2,7 +2,6 @@
 import type { AppliedFile } from "../../../adapters/records/applied-file.js";
 import { readReplacements } from "../../../adapters/records/healing.js";
 import { QuorateErrors } from "../../../base/errors/errors.js";
-import { quorateText } from "../../../base/errors/instructions.js";
 import { hasClusterFile } from "../../../cluster-file/connection.js";
 import { parseSpec } from "../../../cluster-file/load.js";
 import { sharesRecords } from "../../../cluster-file/local-cluster.js";
@@ -11,13 +10,31 @@ import type { Spec } from "../../../cluster-file/spec.js";
 import { withOwnFields } from "../../../cluster-file/text/own-fields.js";
 import { pullRecordsBriefly } from "../../../engine/apply/exchange-records.js";
 import { connectedWorld } from "../../../world/connected.js";
-import type { Context } from "../../connect/context.js";
+import type { HostSite } from "../../../world/upkeep-world.js";
+import type { Context, WorldNeeds } from "../../connect/context.js";
 import { fieldsIn, noteSeen, takenBackBy, type FileSite, type RevertOptions } from "./compare-file.js";
 import { maySupply, type TakenBack } from "./history.js";
-import { olderText } from "./older-file.js";
+import { appliedInUseText } from "./older-file.js";
 
 /** The job's own survey waits for a host that is slow. */
 const connectSeconds = 5;
+
+/** For a command that works without the hosts, and so neither waits long for them nor asks for sudo's password. */
+export const briefly: WorldNeeds = { observing: true, connectSeconds: 2, isUnattended: true };
+
+/** Reads the shared records, and gives up the hosts that have not answered, so that closing does not wait for them. */
+export async function pullOrAbandon({ spec, world }: HostSite): Promise<void> {
+  await pullRecordsBriefly({ spec, world });
+  const read = world.shared?.answering() ?? [];
+  for (const { name } of spec.members) if (!read.includes(name)) world.host(name).abandon?.();
+}
+
+export interface Reading {
+  /** Read the hosts' records first. */
+  readonly pulls?: boolean | undefined;
+  /** The command needs no host otherwise. */
+  readonly isBrief?: boolean | undefined;
+}
 
 export interface AppliedContext {
   readonly context: Context;
@@ -36,27 +53,25 @@ export async function withAppliedFile(given: Context, options: RevertOptions): P
   if (spec === undefined || !hasClusterFile(spec) || !sharesRecords(spec)) return given;
   const found = await appliedContext(given, { pulls: true });
   if (found === undefined) return given;
-  const printing = quorateText(spec, "state", "file");
-  given.options.warn?.(
-    `${olderText(found.takenBack)}. This run uses the applied file, which ${printing} prints; with --accept-revert it would use yours`,
-  );
+  given.options.warn?.(`${appliedInUseText(spec, found.takenBack)}; with --accept-revert it would use yours`);
   return found.context;
 }
 
 /** @returns undefined when the file is not older than a record that counts, or this machine cannot use that record */
 export async function appliedContext(
   given: Context,
-  { pulls = false }: { readonly pulls?: boolean } = {},
+  { pulls = false, isBrief = false }: Reading = {},
 ): Promise<AppliedContext | undefined> {
   const { env } = given.options;
   const written = await given.readText();
   if (written === undefined || given.hasOneWorld === true) return undefined;
-  return given.inWorld({ observing: true, connectSeconds }, async (spec, world) => {
-    if (pulls) await pullRecordsBriefly({ spec, world });
+  return given.inWorld(isBrief ? briefly : { observing: true, connectSeconds }, async (spec, world) => {
+    if (pulls) await (isBrief ? pullOrAbandon : pullRecordsBriefly)({ spec, world });
     const applied = await world.ledger.appliedFile();
     if (applied === undefined) return undefined;
     const site = { spec, world, env };
-    await noteSeen(written, applied, site);
+    // An export also works with records that it cannot write.
+    await noteSeen(written, applied, site).catch(() => undefined);
     const takenBack = await takenBackBy(written, applied, site);
     if (takenBack.length === 0) return undefined;
     const later = appliedSpec(applied, written, site, given);
@@ -66,6 +81,25 @@ export async function appliedContext(
 
 /**
  * The applied file with the paths and logins of this machine's, whose text is `written` and whose spec is in `site`.
+ * @returns undefined when it names more than its copy may, or this machine cannot tell that
+ */
+export function appliedText(applied: AppliedFile, written: string, site: FileSite): string | undefined {
+  const { spec, world } = site;
+  const isSigned = world.shared?.isSigned ?? true;
+  const namesMachines = world.shared === undefined || (isSigned && spec.tls?.ca.kind === "own");
+  try {
+    const text = withOwnFields(applied.text, written);
+    // Such a copy may supply everything, so its variables need no values here.
+    if (isSigned && namesMachines) return text;
+    return maySupply(fieldsIn(text, site), fieldsIn(written, site), { isSigned, namesMachines }) ? text : undefined;
+  } catch (error) {
+    if (error instanceof QuorateErrors) return undefined;
+    throw error;
+  }
+}
+
+/**
+ * As `appliedText`, with its spec.
  * @returns undefined when it names a file or a variable that this machine lacks, or more than its copy may
  */
 export function appliedSpec(
@@ -74,14 +108,12 @@ export function appliedSpec(
   site: FileSite,
   { cwd, options }: Context,
 ): { readonly spec: Spec; readonly text: string } | undefined {
-  const { spec: own, world } = site;
+  const text = appliedText(applied, written, site);
+  if (text === undefined) return undefined;
+  const own = site.spec;
   const { file, login, timeouts, everyMember, words, keyWords, sudo } = own;
   const ofCaller = { login, timeouts, everyMember, words, keyWords, sudo };
   try {
-    const text = withOwnFields(applied.text, written);
-    const isSigned = world.shared?.isSigned ?? true;
-    const trust = { isSigned, namesMachines: world.shared === undefined || (isSigned && own.tls?.ca.kind === "own") };
-    if (!maySupply(fieldsIn(text, site), fieldsIn(written, site), trust)) return undefined;
     const spec = withReplacements(parseSpec(text, { file, cwd, env: options.env }), readReplacements(own.stateDir));
     return { spec: { ...spec, ...ofCaller }, text };
   } catch (error) {

@@ -58,7 +58,8 @@ export async function checkFile(
   const older = isJudged ? await takenBackBy(options.rewrite ?? written, applied, site, options) : [];
   async function record(text: string, base: string = text): Promise<void> {
     const after = await recordApplied(base, (await latestApplied(world)) ?? applied, site);
-    await noteSeen(text, after, site);
+    // Only this machine's own file shows which changes it has had.
+    if (isOwn) await noteSeen(text, after, site);
   }
   if (goal === "users-added") return ofUsers(site, applied, older, record);
   return { takenBack: older, record: isOwn && goals[goal].fulfilsFile === true ? record : unchecked.record };

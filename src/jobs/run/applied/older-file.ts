@@ -2,6 +2,8 @@
 import type { Origin } from "../../../adapters/records/applied-file.js";
 import { byHand, joined, namesText, quorate } from "../../../base/errors/advice.js";
 import { count } from "../../../base/errors/count.js";
+import { QuorateError } from "../../../base/errors/errors.js";
+import { quorateText } from "../../../base/errors/instructions.js";
 import type { Spec } from "../../../cluster-file/spec.js";
 import { isPartOf, present } from "../../../cluster-file/text/fields.js";
 import type { Problem } from "../../../engine/plan/plan.js";
@@ -33,6 +35,9 @@ export function changesText(fields: readonly TakenBack[]): string {
 export const olderText = (fields: readonly TakenBack[]): string =>
   `the cluster file is older than the applied one: ${changesText(fields)}`;
 
+export const appliedInUseText = (spec: Spec, fields: readonly TakenBack[]): string =>
+  `${olderText(fields)}. This run uses the applied file, which ${quorateText(spec, "state", "file")} prints`;
+
 const getFile = byHand`update the cluster file; ${quorate("state", "file")} prints the applied one`;
 
 export const olderFileRefusal = (spec: Spec, fields: readonly TakenBack[]): Problem => ({
@@ -42,6 +47,14 @@ export const olderFileRefusal = (spec: Spec, fields: readonly TakenBack[]): Prob
   message: olderText(fields),
   ...adviceFor(spec, getFile, joined("; ", byHand`to take these changes back, add --accept-revert`)),
 });
+
+/** For a command that would give this user rights. */
+export const olderUserError = (spec: Spec, name: string): QuorateError =>
+  new QuorateError(
+    "E_LATER_CHANGE",
+    `the cluster file is older than the applied one, and differs from it in the user ${name} or its role; nothing was written`,
+    adviceFor(spec, getFile),
+  );
 
 /** For a run that has done only what needs no file. */
 export const olderFileLeft = (spec: Spec, fields: readonly TakenBack[]): Problem => ({

@@ -9,6 +9,7 @@ import type { Spec } from "../../../cluster-file/spec.js";
 import type { KnownClient } from "../../../engine/plan/clients/client-problems.js";
 import type { World } from "../../../world/world.js";
 import { flannel } from "../../../cluster-file/clients/flannel.js";
+import { exportIn, scopeDirectory } from "../scope-directory.js";
 
 type RecordsWorld = Pick<World, "ledger" | "passwords">;
 
@@ -24,7 +25,7 @@ export async function knownClients(spec: Spec, world: RecordsWorld): Promise<Kno
       cas: record.given?.cas,
       issuer: record.given?.issuer,
       certificate: record.given?.certificate,
-      update: exportAgain(spec, record),
+      update: exportAgain(record, await directoryOf(spec, record, all)),
     })),
   );
 }
@@ -62,9 +63,26 @@ async function comparePassword(
   return password !== undefined && (await matchesDigest(password.reveal(), given.password)) ? "same" : "other";
 }
 
-function exportAgain({ stateDir }: Spec, { client, out, hostDir, etcdUser, scope, given }: ExportRecord): Remedy {
+/** The directory of the earlier export, or one beside it if another scope's files are there now. */
+async function directoryOf(
+  spec: Spec,
+  { client, out, scope }: ExportRecord,
+  all: readonly ExportRecord[],
+): Promise<string | undefined> {
+  if (out === undefined) return undefined;
+  const earlier = resolve(spec.stateDir, out);
+  if (client !== "patroni") return earlier;
+  const ofScopes = all.filter((one) => one.client === client && one.out === out && one.isForgotten !== true);
+  // Of several scopes that name one empty directory, only one can be sent there.
+  const holder = (await exportIn(earlier)) ?? ofScopes[0];
+  if (holder === undefined || holder.scope === scope) return earlier;
+  const others = all.filter((one) => one.scope !== scope || one.out !== out);
+  return scopeDirectory(spec, others, earlier, scope);
+}
+
+function exportAgain({ client, hostDir, etcdUser, scope, given }: ExportRecord, directory: string | undefined): Remedy {
   const options = {
-    "--out": out === undefined ? undefined : resolve(stateDir, out),
+    "--out": directory,
     "--host-dir": hostDir,
     "--etcd-user": etcdUser,
     "--scope": scope,
