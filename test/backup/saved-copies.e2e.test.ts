@@ -75,18 +75,23 @@ it.each([
   ["no identity", { recipients }],
   ["somebody else's identity", { recipients, identity: "other" }],
   ["a lost identity", { recipients, identity: "lost" }],
-])("with %s, the history is still saved, and is named as unencrypted", async (_key, encrypt) => {
+])("with %s, the history is still saved, and is in clear only until the run ends", async (_key, encrypt) => {
   const desk = await deskWith(encrypt);
   const said = await undelete(desk);
-  expect(said).toContain(`${historyOf(desk)} is not encrypted`);
+  expect(said).toContain(".unencrypted.db is not encrypted");
+  expect(said).toContain(`now encrypted, as ${historyOf(desk)}`);
   expect(said).toContain("/app/password");
-  expect((await adviceOf(desk)).get("unencrypted-copies")?.commands).toEqual([["rm", historyOf(desk)]]);
+  expect(readable(desk)).toEqual([]);
+  expect((await adviceOf(desk)).has("unencrypted-copies")).toBe(false);
 });
 
 it("an unencrypted copy is removed only after a day and a later tested backup; others never are", async () => {
   const desk = await deskWith({ recipients });
   await undelete(desk);
-  const file = historyOf(desk);
+  // As a run leaves it that was killed.
+  const file = join(dirname(historyOf(desk)), "history-1.1.unencrypted.db");
+  await etcd.etcdctl("snapshot", "save", file);
+  expect((await adviceOf(desk)).get("unencrypted-copies")?.commands).toEqual([["rm", file]]);
   const others = ["before-fix.1.db", "possible-values.0a1b2c3d.jsonl"].map((name) => join(dirname(file), name));
   for (const path of others) writeFileSync(path, readFileSync(file));
   for (const path of [file, ...others]) age(path, 25);

@@ -6,11 +6,24 @@ import { invariant, QuorateError } from "../../base/errors/errors.js";
 import { makeRecordsFolder, replaceFile } from "../../base/files/durable-file.js";
 import { roomIn } from "../../base/files/free-space.js";
 import { size } from "../../base/files/size-text.js";
+import { covers, spanInName } from "./history-span.js";
 import type { Sealer } from "./ledger.js";
-import { isEncrypted, isHistory, saveIn, savedIn, snapshotsFolder } from "./saved-snapshots.js";
+import {
+  isEncrypted,
+  isExposed,
+  isHistory,
+  saveIn,
+  savedIn,
+  sealedCopy,
+  sealExposed,
+  snapshotsFolder,
+} from "./saved-snapshots.js";
 
 /** They have every value of the cluster. */
 const keptMs = 24 * 3_600_000;
+
+/** Ends the label of a history that advice names. */
+const advised = "-advised";
 
 export interface SavedHistories {
   readonly newest: string;
@@ -19,7 +32,8 @@ export interface SavedHistories {
 }
 
 /**
- * Also removes those that are older than a day. With a sealer, an unencrypted one waits for a later backup instead.
+ * Also removes those that are older than a day. One that was saved without a key stays, since it may be the last copy
+ * of a value, and whoever has the key may come later.
  * @param bytes the size of the database
  * @throws QuorateError E_JOURNAL, E_SNAPSHOT; the errors of the stream
  */
@@ -33,7 +47,8 @@ export async function saveHistory(
   const label = `history-${clusterId}`;
   await makeRecordsFolder(records);
   const old = (await savedIn(folder)).filter((one) => isHistory(one.label) && now - one.at > keptMs);
-  for (const one of old) if (sealer === undefined || isEncrypted(one)) await forgetHistory(one.path);
+  for (const one of old)
+    if (spanInName(one.path) === undefined && (sealer === undefined || isEncrypted(one))) await forgetHistory(one.path);
   // The file stays for a day, in which a member on this disk may need room for a defragmentation.
   const needed = Number(bytes);
   const room = roomIn(records, needed);
@@ -52,16 +67,40 @@ export async function saveHistory(
 }
 
 /**
- * The next search may replace a saved history. Under a second name, this one stays until it is a day old.
- * @returns the second path
+ * Encrypts the histories that were saved without a key, and removes those of them that a newer one covers. Other
+ * snapshots stay as they are, since an unfinished repair may need them.
  */
-export async function keepHistory(path: string): Promise<string> {
-  const kept = join(dirname(path), basename(path).replace(".", "-advised."));
+export async function sealHistories(records: string, sealer: Sealer, now: number): Promise<void> {
+  const folder = snapshotsFolder(records);
+  await sealExposed(folder, sealer, isHistory);
+  const saved = await savedIn(folder);
+  for (const { label, path, at } of saved) {
+    if (label.endsWith(advised) && now - at <= keptMs) continue;
+    const newer = saved.filter((one) => one.at > at && [one.label, `${one.label}${advised}`].includes(label));
+    if (newer.some((one) => covers(spanInName(one.path), spanInName(path)))) await forgetHistory(path);
+  }
+}
+
+export interface KeptHistory {
+  readonly file: string;
+  /** This machine cannot read it. */
+  readonly needsIdentity: boolean;
+}
+
+/**
+ * The next search may replace a saved history. Under a second name, this one stays until it is a day old. One that is
+ * to be encrypted is kept in that form, so that advice holds during the run and after it.
+ */
+export async function keepHistory(saved: string, sealer?: Sealer): Promise<KeptHistory> {
+  // The end of the run reports a history that cannot be encrypted.
+  const path =
+    sealer !== undefined && isExposed({ path: saved }) ? await sealedCopy(saved, sealer).catch(() => saved) : saved;
+  const kept = join(dirname(path), basename(path).replace(".", `${advised}.`));
   await link(path, kept).catch(({ code, message }: NodeJS.ErrnoException) => {
     if (code !== "EEXIST")
       throw new QuorateError("E_JOURNAL", `etcd's history cannot be kept: ${message}`, { where: kept });
   });
-  return kept;
+  return { file: kept, needsIdentity: path !== saved };
 }
 
 export const forgetHistory = (path: string): Promise<void> => rm(path, { force: true });

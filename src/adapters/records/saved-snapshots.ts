@@ -1,12 +1,13 @@
 /** The copies of the database in `snapshots` of the records. Their names say whether they are encrypted. */
 import { createReadStream } from "node:fs";
 import { mkdir, open, readdir, rename, rm, stat, utimes } from "node:fs/promises";
-import { dirname, join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { QuorateError } from "../../base/errors/errors.js";
 import { syncFolder } from "../../base/files/durable-file.js";
 import { ifThere } from "../../base/files/if-there.js";
 import { processRuns } from "../../base/files/process-runs.js";
 import { digestBytes, endsWithDigest } from "../../base/files/snapshot-digest.js";
+import { spanPart } from "./history-span.js";
 import type { SavedSnapshot, Seal, Sealer } from "./ledger.js";
 import { recordKeyFiles } from "./snapshot-keys.js";
 
@@ -14,7 +15,7 @@ type Bytes = AsyncIterable<Uint8Array>;
 
 /** exposed: it should be encrypted and is not, so it is removed once a backup has made up for it. */
 const endings = { plain: ".db", encrypted: ".db.age", exposed: ".unencrypted.db" } as const;
-const fileNames = /^(.*?)(?:\.\d+)?(?:\.unencrypted\.db|\.db|\.db\.age)$/;
+const fileNames = /^(.*?)(?:\.\d+)?(?:\.revisions-\d+-\d+)?(?:\.unencrypted\.db|\.db|\.db\.age)$/;
 
 export const isEncrypted = ({ path }: Pick<SavedSnapshot, "path">): boolean => path.endsWith(endings.encrypted);
 export const isExposed = ({ path }: Pick<SavedSnapshot, "path">): boolean => path.endsWith(endings.exposed);
@@ -62,9 +63,7 @@ export async function saveIn(folder: string, label: string, stream: Bytes, seale
   const path = join(folder, `${label}.${Date.now()}${ending}`);
   await writeSnapshot(path, stream, seal);
   if (typeof opened === "string")
-    sealer?.warn(
-      `${path} is not encrypted, since this machine could not read it back: ${opened}. ${isHistory(label) ? untilBackup : untilRunEnds}`,
-    );
+    sealer?.warn(`${path} is not encrypted, since this machine could not read it back: ${opened}. ${untilRunEnds}`);
 }
 
 const untilRunEnds = "It is encrypted as soon as a run has come to its end";
@@ -73,22 +72,43 @@ const untilBackup = "Once it is a day old, and a later backup is restore-tested,
 /** A later search for deleted keys reads such a snapshot. */
 export const isHistory = (label: string): boolean => label.startsWith("history-");
 
-/** Replaces each exposed snapshot, except a history, by an encrypted one. After a kill, the next call goes on. */
-export async function sealExposed(folder: string, sealer: Sealer): Promise<void> {
+/**
+ * Replaces each exposed snapshot by an encrypted one. After a kill, the next call goes on.
+ * @param isDue by its label, whether no run needs it any more
+ */
+export async function sealExposed(
+  folder: string,
+  sealer: Sealer,
+  isDue: (label: string) => boolean = () => true,
+): Promise<void> {
   const saved = await savedIn(folder).catch((): SavedSnapshot[] => []);
-  for (const { path, at } of saved.filter((one) => isExposed(one) && !isHistory(one.label))) {
-    const sealed = `${path.slice(0, -endings.exposed.length)}${endings.encrypted}`;
+  for (const { path } of saved.filter((one) => isExposed(one) && isDue(one.label))) {
     try {
-      await removeAbandoned(folder);
-      await writeSnapshot(sealed, createReadStream(path, { highWaterMark: 1 << 20 }), await sealer.openForOthers());
-      // The time of the file says how old its data is.
-      await utimes(sealed, new Date(at), new Date(at));
-      await rm(path);
+      const sealed = await sealedCopy(path, sealer);
+      await rm(path, { force: true });
       sealer.warn(`the snapshot is now encrypted, as ${sealed}; to read it, add --identity with a recipient's key`);
     } catch (error) {
       sealer.warn(`${path} stays in clear: ${error instanceof Error ? error.message : String(error)}. ${untilBackup}`);
     }
   }
+}
+
+/**
+ * Encrypts an exposed snapshot for the recipients, unless that is done, and leaves it in place.
+ * @returns the path of the copy @throws QuorateError E_BACKUP_KEY; like `saveIn`; the errors of the file system
+ */
+export async function sealedCopy(path: string, sealer: Sealer): Promise<string> {
+  const span = isHistory(basename(path)) ? spanPart(path) : "";
+  const sealed = `${path.slice(0, -endings.exposed.length)}${span}${endings.encrypted}`;
+  const { mtime } = await stat(path);
+  if ((await ifThere(stat(sealed))) === undefined) {
+    await removeAbandoned(dirname(path));
+    const seal = await sealer.openForOthers();
+    await writeSnapshot(sealed, createReadStream(path, { highWaterMark: 1 << 20 }), seal);
+  }
+  // The time of the file says how old its data is.
+  await utimes(sealed, mtime, mtime);
+  return sealed;
 }
 
 async function writeSnapshot(path: string, stream: Bytes, seal: Seal | undefined): Promise<void> {

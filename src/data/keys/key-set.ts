@@ -4,7 +4,12 @@ import type { Bytes } from "../../adapters/etcd/keys/bytes.js";
 
 /** A snapshot file or a backup, as a command names it. */
 export type KeyOrigin =
-  | { readonly file: string; readonly skipHashCheck?: boolean | undefined }
+  | {
+      readonly file: string;
+      readonly skipHashCheck?: boolean | undefined;
+      /** It is encrypted, and this machine has no key. */
+      readonly needsIdentity?: boolean | undefined;
+    }
   | { readonly backup: string };
 
 export interface KeySet {

@@ -1,5 +1,5 @@
 /** Advised commands that read keys again from where they came. */
-import { quorate } from "../../base/errors/advice.js";
+import { quorate, withBlank } from "../../base/errors/advice.js";
 import type { Command } from "../../base/errors/remedy.js";
 import type { KeyValue } from "../../adapters/etcd/keys/api.js";
 import type { KeyOrigin, KeySet } from "./key-set.js";
@@ -9,7 +9,8 @@ import { keyText } from "./key-text.js";
 export function commandOn(origin: KeyOrigin | undefined, ...args: readonly string[]): Command {
   if (origin === undefined) return quorate(...args);
   if ("backup" in origin) return quorate(...args, "--from", origin.backup);
-  return quorate(...args, "--snapshot", origin.file, ...(origin.skipHashCheck === true ? ["--skip-hash-check"] : []));
+  const words = [...args, "--snapshot", origin.file, ...(origin.skipHashCheck === true ? ["--skip-hash-check"] : [])];
+  return origin.needsIdentity === true ? withBlank(quorate(...words, "--identity", "KEY_FILE")) : quorate(...words);
 }
 
 /** @returns undefined when no command prints this value, as for one that only a WAL has */

@@ -1,6 +1,8 @@
 /** The keys from just before a deletion, as the source of a restore. */
+import type { Sealer } from "../../adapters/records/ledger.js";
 import { keepHistory, savePossibleValues } from "../../adapters/records/saved-histories.js";
-import { adviceWord, byHand, repeating } from "../../base/errors/advice.js";
+import { isExposed } from "../../adapters/records/saved-snapshots.js";
+import { adviceWord, byHand, joined, repeating } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { hasClusterFile } from "../../cluster-file/connection.js";
 import type { KeyOrigin, KeySet } from "../../data/keys/key-set.js";
@@ -23,6 +25,7 @@ import { withSnapshotFile } from "../connect/snapshot/snapshot-file.js";
 import type { ReadingChoice } from "../connect/snapshot/source-choice.js";
 import { inTransfer, type JobOptions } from "../run/job.js";
 import type { KeyChoice } from "./key-choice.js";
+import { sealingHistories, withIdentity } from "./save-history.js";
 import { searchDeletions, type FoundDeletions } from "./search-deletions.js";
 
 /** What is restored. */
@@ -42,43 +45,50 @@ export function withKeysBeforeDeletion<T>(
 ): Promise<T> {
   const { subject, place } = target;
   const { backup, snapshot, skipHashCheck, onEvent } = options;
-  return context.inConnection(async (connection, world) => {
-    await demandClient(connection, world);
-    const found = await inTransfer(options, (transfer) =>
-      searchDeletions(connection, world, {
-        ...transfer,
-        subject,
-        place,
-        backup,
-        origin: snapshot === undefined ? undefined : { file: snapshot, skipHashCheck },
-        withFile: snapshot === undefined ? undefined : (read) => withSnapshotFile(context, snapshot, options, read),
-        withMembers: (read) => withMemberPlaces(context, read),
-        onSaved: (path) => void onEvent?.({ type: "history-saved", path }),
-      }),
-    );
-    const candidates = target.names === undefined ? found.candidates : found.candidates.map(ofNamedKeys);
-    const chosen = chosenAmong(candidates, options.deletions ?? [], target);
-    const undone = chosen.map(({ deletion }) => deletion);
-    const deletions = candidates.map(({ deletion }) => deletion);
-    if (chosen.some(({ isHidden }) => isHidden))
-      throw new QuorateError(
-        "E_NAMESPACE",
-        "the Namespace is encrypted, so the beginning of its deletion is not seen",
-        {
-          next: "choose a revision before the deletion with --revision, and give --snapshot the file in which quorate has saved the history",
-        },
+  return context.inConnection((connection, world) =>
+    sealingHistories(world, async () => {
+      await demandClient(connection, world);
+      const found = await inTransfer(options, (transfer) =>
+        searchDeletions(connection, world, {
+          ...transfer,
+          subject,
+          place,
+          backup,
+          origin: snapshot === undefined ? undefined : { file: snapshot, skipHashCheck },
+          withFile: snapshot === undefined ? undefined : (read) => withSnapshotFile(context, snapshot, options, read),
+          withMembers: (read) => withMemberPlaces(context, read),
+          onSaved: (path) => void onEvent?.({ type: "history-saved", path }),
+        }),
       );
-    onEvent?.({ type: "deletions-found", deletions, chosen: undone, unread: found.unread });
-    if (chosen.length === 0) throw await noChoice(found, target, options.deletions ?? []);
-    const possible = possibleValues(chosen);
-    if (possible.size > 0) {
-      const path = await savePossibleValues(await world.recordsFolder(), possibleLines(possible));
-      onEvent?.({ type: "possible-values", path, keys: openKeys(possible, subject.kubernetesRoot) });
-    }
-    const present = place && (await clusterKeys(connection, world, undefined, place.root));
-    const doubt = doubtAbout(chosen, options.missingOnly === true);
-    return work({ ...undoingKeys(chosen, found.histories, present), locate: locateIn(found.histories), doubt }, undone);
-  });
+      const candidates = target.names === undefined ? found.candidates : found.candidates.map(ofNamedKeys);
+      const chosen = chosenAmong(candidates, options.deletions ?? [], target);
+      const undone = chosen.map(({ deletion }) => deletion);
+      const deletions = candidates.map(({ deletion }) => deletion);
+      if (chosen.some(({ isHidden }) => isHidden))
+        throw new QuorateError(
+          "E_NAMESPACE",
+          "the Namespace is encrypted, so the beginning of its deletion is not seen",
+          {
+            next: getsSealed(found)
+              ? "choose a revision before the deletion with --revision, give --snapshot the file in which quorate has encrypted the history, and --identity the key of a recipient"
+              : "choose a revision before the deletion with --revision, and give --snapshot the file in which quorate has saved the history",
+          },
+        );
+      onEvent?.({ type: "deletions-found", deletions, chosen: undone, unread: found.unread });
+      if (chosen.length === 0) throw await noChoice(found, target, options.deletions ?? [], world.sealer);
+      const possible = possibleValues(chosen);
+      if (possible.size > 0) {
+        const path = await savePossibleValues(await world.recordsFolder(), possibleLines(possible));
+        onEvent?.({ type: "possible-values", path, keys: openKeys(possible, subject.kubernetesRoot) });
+      }
+      const present = place && (await clusterKeys(connection, world, undefined, place.root));
+      const doubt = doubtAbout(chosen, options.missingOnly === true);
+      return work(
+        { ...undoingKeys(chosen, found.histories, present), locate: locateIn(found.histories, world.sealer), doubt },
+        undone,
+      );
+    }),
+  );
 }
 
 /** Where the operator names each key, no key without a name can be lacking. */
@@ -96,11 +106,22 @@ function chosenAmong(candidates: readonly Candidate[], ids: readonly string[], {
   return obvious.includes(undefined) ? [] : candidates.filter((one) => obvious.includes(one));
 }
 
+/** Whether this machine cannot read the history of this run once the run has ended. */
+const getsSealed = ({ histories }: FoundDeletions): boolean =>
+  histories.some(
+    ({ source, origin }) =>
+      source.kind === "history" && origin !== undefined && "file" in origin && isExposed({ path: origin.file }),
+  );
+
+const afterCompaction = byHand`if etcd compacts its history before that, also add \`--identity KEY_FILE\`, the key of a recipient`;
+
 async function noChoice(
-  { candidates, histories }: FoundDeletions,
+  found: FoundDeletions,
   target: Target,
   ids: readonly string[],
+  sealer: Sealer | undefined,
 ): Promise<QuorateError> {
+  const { candidates, locked } = found;
   const { subject, place } = target;
   const prefix = textOf(subject.prefix);
   const names = target.names && [...target.names].map(textOf);
@@ -108,7 +129,8 @@ async function noChoice(
   const what = place === undefined ? `of ${keys}` : `in the namespace ${place.namespace}`;
   const open = candidates.filter(({ deletion }) => !deletion.isUndone);
   const example = (open[0] ?? candidates[0])?.deletion.id;
-  if (example === undefined) return noDeletion(histories, what, place === undefined ? { prefix, names } : undefined);
+  if (example === undefined)
+    return noDeletion(found, what, place === undefined ? { prefix, names } : undefined, sealer);
   const absent = ids.find((id) => !candidates.some(({ deletion }) => deletion.id === id));
   const message =
     absent === undefined
@@ -117,6 +139,7 @@ async function noChoice(
   return new QuorateError("E_WHICH_DELETION", message, {
     remedies: [
       repeating`choose one by its ID: run the same command with, for example, \`--deletion ${adviceWord(example)}\``,
+      ...(locked.length > 0 ? [joined("; ", withIdentity)] : getsSealed(found) ? [joined("; ", afterCompaction)] : []),
     ],
   });
 }
@@ -149,9 +172,10 @@ const textOf = (key: string): string => keyText(Buffer.from(key, "latin1"));
  * @param keys undefined for a namespace, whose restore overwrites nothing
  */
 async function noDeletion(
-  histories: readonly KeyHistory[],
+  { histories, locked }: FoundDeletions,
   what: string,
   keys: { readonly prefix: string; readonly names: readonly string[] | undefined } | undefined,
+  sealer: Sealer | undefined,
 ): Promise<QuorateError> {
   const message = `no source has a deletion ${what} with the values before it`;
   for (const history of histories) {
@@ -164,17 +188,23 @@ async function noDeletion(
     const revision = String(largest.first - 1n);
     const lost = keys.names && [...largest.keys].map((key) => keyArgument(Buffer.from(key, "latin1")));
     const choice = [...(lost ?? ["--prefix", keys.prefix]), "--revision", revision];
-    const restore = commandOn(await lastingOrigin(origin, history), "keys", "restore", ...choice);
+    const restore = commandOn(await lastingOrigin(origin, history, sealer), "keys", "restore", ...choice);
     return new QuorateError("E_NO_DELETION", message, {
       found: [...new Set([largest, newest])].map(lossText).join("\n"),
-      remedies: [byHand`to get the values of revision ${revision} back, run ${restore}`],
+      remedies: [
+        byHand`to get the values of revision ${revision} back, run ${restore}`,
+        ...(locked.length > 0 ? [joined("; ", withIdentity)] : []),
+      ],
     });
   }
   const spans = histories.map(
     ({ source, unit, first, last }) =>
       `${source.name}: ${unit === "entry" ? "entries" : "revisions"} ${first} to ${last}`,
   );
-  return new QuorateError("E_NO_DELETION", message, { found: spans.join("\n") });
+  return new QuorateError("E_NO_DELETION", message, {
+    found: [...spans, ...locked.map((path) => `${path}: encrypted, and not read`)].join("\n"),
+    ...(locked.length > 0 && { remedies: [withIdentity] }),
+  });
 }
 
 function lossText({ kind, first, keys }: Loss): string {
@@ -198,11 +228,14 @@ export interface DeletionChoice {
  * Where an advised command finds the values of a history.
  * The next search may replace a saved history, so advice names a link to it that stays.
  */
-const lastingOrigin = async (origin: KeyOrigin, { source }: KeyHistory): Promise<KeyOrigin> =>
-  "file" in origin && source.kind === "history" ? { file: await keepHistory(origin.file) } : origin;
+const lastingOrigin = async (
+  origin: KeyOrigin,
+  { source }: KeyHistory,
+  sealer: Sealer | undefined,
+): Promise<KeyOrigin> => ("file" in origin && source.kind === "history" ? keepHistory(origin.file, sealer) : origin);
 
 const locateIn =
-  (histories: readonly KeyHistory[]): NonNullable<KeySet["locate"]> =>
+  (histories: readonly KeyHistory[], sealer: Sealer | undefined): NonNullable<KeySet["locate"]> =>
   async (kv) => {
     const writesIt = ({ value }: Change): boolean =>
       value !== undefined &&
@@ -211,7 +244,7 @@ const locateIn =
     for (const history of histories) {
       const step = history.steps.find(({ changes }) => changes.some(writesIt));
       if (history.origin !== undefined && step !== undefined)
-        return { origin: await lastingOrigin(history.origin, history), revision: step.position };
+        return { origin: await lastingOrigin(history.origin, history, sealer), revision: step.position };
     }
     return undefined;
   };

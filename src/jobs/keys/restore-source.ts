@@ -1,5 +1,6 @@
 /** Where a restore into the running cluster gets its keys: from a backup or a file, or else from the history. */
 import type { Member } from "../../adapters/etcd/cluster.js";
+import { covers, spanInName } from "../../adapters/records/history-span.js";
 import type { SavedHistories } from "../../adapters/records/saved-histories.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { Reached } from "../../data/archive/events.js";
@@ -22,7 +23,7 @@ import { withKeysBeforeDeletion, type DeletionChoice, type Target } from "./befo
 import { breakFromKeys } from "./cluster-past.js";
 import { readKeys, type ReadKeysOptions } from "./read-keys.js";
 import { askCluster, breakFromSource, readCheckedKeys, revisionInCluster } from "./revision-source.js";
-import { saveClusterHistory } from "./save-history.js";
+import { saveClusterHistory, sealingHistories, withIdentity } from "./save-history.js";
 
 type Options = ReadKeysOptions & DeletionChoice & JobOptions & { readonly deleteExtra?: boolean | undefined };
 
@@ -61,7 +62,7 @@ export async function readKeysToRestore<T>(
       : withKeysBeforeDeletion(context, options, target, opened),
   );
   if (history.kind === "used") return history.result;
-  if (history.failure.code === "E_WHICH_DELETION") throw history.failure;
+  if (history.failure.code === "E_WHICH_DELETION" || history.failure.code === "E_BACKUP_KEY") throw history.failure;
   const { code, message, details } = history.failure;
   if (code === "E_NO_DELETION" && details.remedies !== undefined)
     throw new QuorateError(failure.code, failure.message, { found: details.found, remedies: details.remedies });
@@ -121,18 +122,21 @@ async function isForHistory(context: Context, options: Options, { code }: Quorat
 
 /** The history is saved first, so that no compaction takes the values while the operator reads the plan. */
 function withKeysAt<T>(context: Context, options: Options, revision: bigint, work: Work<T>): Promise<T> {
-  return context.inConnection(async (connection, world) => {
-    await demandClient(connection, world);
-    const saved = await inTransfer(options, (transfer) => saveClusterHistory(connection, world, transfer)).catch(
-      asFailure,
-    );
-    if (saved instanceof QuorateError) return work(await clusterKeys(connection, world, revision, options.prefix), []);
-    options.onEvent?.({ type: "history-saved", path: saved.newest });
-    const path = await newestWith(await currentMember(connection, world), revision, saved);
-    return withSavedHistory(path, (database) =>
-      work(storedKeys({ ...database, source: "etcd's history" }, revision), []),
-    );
-  });
+  return context.inConnection((connection, world) =>
+    sealingHistories(world, async () => {
+      await demandClient(connection, world);
+      const saved = await inTransfer(options, (transfer) => saveClusterHistory(connection, world, transfer)).catch(
+        asFailure,
+      );
+      if (saved instanceof QuorateError)
+        return work(await clusterKeys(connection, world, revision, options.prefix), []);
+      options.onEvent?.({ type: "history-saved", path: saved.newest });
+      const path = await newestWith(await currentMember(connection, world), revision, saved);
+      return withSavedHistory(path, (database) =>
+        work(storedKeys({ ...database, source: "etcd's history" }, revision), []),
+      );
+    }),
+  );
 }
 
 /** etcd's history lacks the TTL of a lease that has ended, and a backup or the archive may have it. */
@@ -156,16 +160,26 @@ async function hasEndedLease(keys: KeySet, { subject }: Target): Promise<boolean
   return false;
 }
 
-/** An earlier run may have saved a history that a restore has discarded since. */
+/**
+ * An earlier run may have saved a history that a restore has discarded since.
+ * @throws QuorateError E_BACKUP_KEY when the revision is only in a history that this machine cannot decrypt
+ */
 async function newestWith(member: Member, revision: bigint, { newest, earlier }: SavedHistories): Promise<string> {
+  let locked: string | undefined;
   for (const path of [newest, ...earlier]) {
     const fits = await withSavedHistory(path, async (database) => {
       const keys = storedKeys(database, revision);
       return path === newest || (await breakFromKeys(member, keys)) === undefined;
     }).catch(asFailure);
     if (fits === true) return path;
+    const hasIt = covers(spanInName(path), { first: revision, last: revision });
+    if (hasIt && fits !== false && fits.code === "E_BACKUP_KEY") locked ??= path;
   }
-  return newest;
+  if (locked === undefined) return newest;
+  throw new QuorateError("E_BACKUP_KEY", `revision ${revision} is only in a saved history, which is encrypted`, {
+    where: locked,
+    remedies: [withIdentity],
+  });
 }
 
 /** A cluster that cannot be read is reported by the plan. */

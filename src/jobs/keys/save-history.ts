@@ -3,9 +3,10 @@
  * the member's clients while it is far behind.
  */
 import { asEtcdError, type Member } from "../../adapters/etcd/cluster.js";
-import { saveHistory, type SavedHistories } from "../../adapters/records/saved-histories.js";
+import { saveHistory, sealHistories, type SavedHistories } from "../../adapters/records/saved-histories.js";
 import { QuorateError } from "../../base/errors/errors.js";
-import { again, byHand, joined } from "../../base/errors/advice.js";
+import { again, byHand, joined, repeating } from "../../base/errors/advice.js";
+import type { Remedy } from "../../base/errors/remedy.js";
 import type { Connection } from "../../cluster-file/connection.js";
 import { stopIfAborted } from "../../data/backup/failure.js";
 import type { Transfer } from "../../data/backup/fetch.js";
@@ -23,6 +24,24 @@ export async function saveClusterHistory(
     saveHistory(await world.recordsFolder(), { ...about, now: world.clock.now() }, snapshot, world.sealer),
   );
 }
+
+/** However `work` ends, no history stays in clear after it where the backups are encrypted. */
+export async function sealingHistories<T>(world: ConnectedWorld, work: () => Promise<T>): Promise<T> {
+  const { sealer, clock } = world;
+  try {
+    return await work();
+  } finally {
+    // Records that cannot be found or listed have got no history, and the result of `work` says more.
+    if (sealer !== undefined)
+      await world
+        .recordsFolder()
+        .then((records) => sealHistories(records, sealer, clock.now()))
+        .catch(() => undefined);
+  }
+}
+
+/** For a run that has lacked the key of a saved history. */
+export const withIdentity: Remedy = repeating`to read the history that an earlier run has saved, run the same command with \`--identity KEY_FILE\`, the key of a recipient`;
 
 /** @throws QuorateError E_KEYS_READ, E_SNAPSHOT, E_INTERRUPTED; the errors of `save` */
 export async function readHistoryOf<T>(

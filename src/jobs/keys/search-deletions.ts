@@ -1,5 +1,6 @@
 /** Gathers the history of some keys from every source that can be reached, and finds the deletions in it. */
 import type { Member } from "../../adapters/etcd/cluster.js";
+import { covers, spanInName } from "../../adapters/records/history-span.js";
 import { forgetHistory } from "../../adapters/records/saved-histories.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { Connection } from "../../cluster-file/connection.js";
@@ -53,11 +54,14 @@ export interface FoundDeletions {
   readonly histories: readonly KeyHistory[];
   /** The sources that could not be read, and why: one sentence each. */
   readonly unread: readonly string[];
+  /** The saved histories among them that are encrypted for a key which this machine lacks. */
+  readonly locked: readonly string[];
 }
 
 interface Gathered {
   readonly histories: KeyHistory[];
   readonly unread: string[];
+  readonly locked: string[];
 }
 
 /** Each takes a download, so an older one must be named. */
@@ -72,8 +76,8 @@ export async function searchDeletions(
   search: DeletionSearch,
 ): Promise<FoundDeletions> {
   const reading = { ...search, budget: new ValueBudget() };
-  const gathered: Gathered = { histories: [], unread: [] };
-  const { histories, unread } = gathered;
+  const gathered: Gathered = { histories: [], unread: [], locked: [] };
+  const { histories, unread, locked } = gathered;
   const { history: live, state, restrictions } = await readSnapshots(connection, world, reading, gathered);
   const isWhole = (): boolean =>
     histories.some(({ unit, first, last }) => unit === "revision" && first === 1n && last === live.last);
@@ -96,7 +100,7 @@ export async function searchDeletions(
       if (search.backup !== undefined) throw error;
       unread.push(`no backup was read: ${asUnread(error).message}`);
     });
-  return { candidates: candidatesIn(histories, search.place), histories, unread };
+  return { candidates: candidatesIn(histories, search.place), histories, unread, locked };
 }
 
 /** @returns the newest: that of the running cluster, or else the named file */
@@ -104,7 +108,7 @@ async function readSnapshots(
   connection: Connection,
   world: ConnectedWorld,
   reading: DeletionSearch & HistoryReading,
-  { histories, unread }: Gathered,
+  { histories, unread, locked }: Gathered,
 ): Promise<SnapshotHistory> {
   const saved = await saveClusterHistory(connection, world, reading).catch(asFailure);
   if (!(saved instanceof QuorateError)) reading.onSaved(saved.newest);
@@ -123,14 +127,24 @@ async function readSnapshots(
   const member = await currentMember(connection, world);
   const breakFrom = async (database: OpenDatabase, history: KeyHistory): Promise<Reason | undefined> =>
     breakFromHistory(live.history, history) ?? breakFromKeys(member, storedKeys(database));
-  for (const path of saved.earlier)
+  function noteUnread(path: string, { code, message }: QuorateError): void {
+    const isLocked = code === "E_BACKUP_KEY" && spanInName(path) !== undefined;
+    if (isLocked) locked.push(path);
+    unread.push(`${path} was not read: ${isLocked ? "it needs --identity with a recipient's key" : message}`);
+  }
+  for (const path of saved.earlier) {
+    if (covers(live.history, spanInName(path))) {
+      await forgetHistory(path);
+      continue;
+    }
     await withSavedHistory(path, async (database) => {
       if (firstRevisionOf(database) >= live.history.first) return forgetHistory(path);
       const { history } = await snapshotHistory(database, etcdHistory, reading);
       const reason = await breakFrom(database, history);
       if (reason === undefined) histories.push({ ...history, origin: { file: path } });
       else unread.push(notContinued(path, reason));
-    }).catch((error: unknown) => void unread.push(`${path} was not read: ${asUnread(error).message}`));
+    }).catch((error: unknown) => noteUnread(path, asUnread(error)));
+  }
   await reading.withFile?.(async (database) => {
     const { history } = await readFile(database);
     const reason = await breakFrom(database, history);
