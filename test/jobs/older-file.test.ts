@@ -2,10 +2,15 @@
 import { expect, it } from "vitest";
 import type { AppliedFile } from "../../src/adapters/records/applied-file.js";
 import { parseSpec } from "../../src/cluster-file/load.js";
+import type { Spec } from "../../src/cluster-file/spec.js";
 import { fieldsOf } from "../../src/cluster-file/text/fields.js";
 import { withOwnFields } from "../../src/cluster-file/text/own-fields.js";
+import { checkFile } from "../../src/jobs/run/applied/guard-plan.js";
 import { afterApplying, latestOf, maySupply, seenIn, takenBack } from "../../src/jobs/run/applied/history.js";
 import { changesText } from "../../src/jobs/run/applied/older-file.js";
+import { survey } from "../../src/jobs/run/survey/survey.js";
+import { FakeWorld } from "../fake/fake-world.js";
+import { sampleSpec } from "../fake/sample-spec.js";
 
 const three = "members: { a: 10.0.0.1, b: 10.0.0.2, c: 10.0.0.3 }\n";
 const fileWith = (more: string) => `name: etcd\n${more.includes("members") ? "" : three}${more}\n`;
@@ -113,6 +118,20 @@ it("records that have missed each other's changes refuse for both", () => {
   const [one, other] = [applied("", "heal: on"), applied("", "", "tls: off")];
   const names = takenBack(fields(""), latestOf([one, other])!.changes, () => false).map(({ name }) => name);
   expect(names.toSorted()).toEqual(["heal", "tls"]);
+});
+
+it.each(["machines", "workload"])("%s found without a cluster file: nothing is compared or recorded", async (kind) => {
+  const world = new FakeWorld(sampleSpec());
+  const session = world.session();
+  const surveyed = await survey(world.spec, session);
+  const record = applied("", "heal: on");
+  await session.ledger.recordAppliedFile(record);
+  const source = { readText: async () => fileWith(""), options: {} };
+  const checkOf = (spec: Spec) => checkFile(source, session, { ...surveyed, spec }, "running", {});
+  expect((await checkOf(world.spec)).takenBack).toMatchObject([{ name: "heal" }]);
+  const found = await checkOf({ ...world.spec, [kind]: {} });
+  await found.record(fileWith(""));
+  expect([found.takenBack, await session.ledger.appliedFile()]).toEqual([[], record]);
 });
 
 it("the message names a member once, and each change with its author", () => {

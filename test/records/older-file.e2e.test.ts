@@ -4,6 +4,8 @@ import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { loadSpec, openWorld, plan, survey } from "../../src/index.js";
+import { etcdFolder } from "../support/etcd-binaries.js";
+import { freePorts } from "../support/free-ports.js";
 import { Colleagues, type Colleague } from "./colleagues.js";
 
 const version = "3.7.3";
@@ -84,11 +86,32 @@ describe("after a colleague has added two members and raised the quota", () => {
     expect(await bob.ends(1, "plan")).toContain("(3GiB → 1GiB)");
     await bob.ends(2, "plan", "--accept-revert");
   });
+
+  it("after a member was replaced, `plan` blames the old file, and no member", async () => {
+    const ports = await freePorts(2);
+    bob.text = alice.text.replace(/m2: .*/, (line) =>
+      line
+        .replace("m2", "m3")
+        .replaceAll("host-2", "host-3")
+        .replaceAll(/port: \d+/g, () => `port: ${ports.pop()}`),
+    );
+    await bob.ends(0, "up", "--yes");
+    const refusal = await alice.ends(1, "plan");
+    expect(refusal).not.toMatch(/cannot be removed yet|bring back/);
+    expect(refusal).toMatch(/older than the applied one: bob on .*members.m2 \(removed\) and members.m3 \(added\)/);
+    expect((await team.etcdctl(["member", "list"])).stdout.match(/(?<=, started, )m\d/g)?.toSorted()).toEqual([
+      "m0",
+      "m1",
+      "m3",
+    ]);
+    alice.text = bob.text;
+    await alice.ends(0, "plan");
+  });
 });
 
 describe("on one member", () => {
-  async function founded(more = ""): Promise<Colleagues> {
-    const team = new Colleagues(version);
+  async function founded(more = "", etcd = version): Promise<Colleagues> {
+    const team = new Colleagues(etcd);
     teams.push(team);
     team.founder.text = await team.file(1, more);
     await team.founder.ends(0, "up", "--yes");
@@ -96,6 +119,16 @@ describe("on one member", () => {
   }
   const teams: Colleagues[] = [];
   afterAll(() => Promise.all(teams.map((team) => team.leave())));
+
+  it("a file from before a colleague's upgrade does not downgrade etcd", async () => {
+    const team = await founded("", "3.5.35");
+    const folder = etcdFolder(team.version);
+    team.founder.text = team.founder.text.replace(folder, join(folder, ".."));
+    const other = await (await team.exported("--for", "bob"))(team.founder.text);
+    await other.ends(0, "upgrade", "--to", "3.6.16", "--yes", "--accept-downtime");
+    expect(await team.founder.ends(1, "up", "--yes", "--accept-downtime")).toContain("etcd.version (3.5.35 → 3.6.16)");
+    expect((await team.etcdctl(["endpoint", "status"])).stdout).toContain(", 3.6.16, ");
+  });
 
   it("a pipeline's revert passes, and its old job does not, also where `up` has no step", async () => {
     const team = await founded();
