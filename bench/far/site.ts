@@ -34,16 +34,21 @@ export class Site {
   #credentials: Readonly<Record<string, string>> = {};
   /** A quorate that is killed leaves its temporary files here. The path is short, since ssh puts sockets below it. */
   readonly #temporary = mkdtempSync(join(tmpdir(), "qb-"));
+  readonly lab: Lab;
+  readonly link: Link;
+  /** The same operator, without the link and behind it. */
+  readonly near: Operator;
+  readonly far: Operator;
+  /** The backup location. A reset does not change it. */
+  readonly vault: string;
 
-  private constructor(
-    readonly lab: Lab,
-    readonly link: Link,
-    /** The same operator, without the link and behind it. */
-    readonly near: Operator,
-    readonly far: Operator,
-    /** The backup location. A reset does not change it. */
-    readonly vault: string,
-  ) {}
+  private constructor(lab: Lab, link: Link, near: Operator, far: Operator, vault: string) {
+    this.lab = lab;
+    this.link = link;
+    this.near = near;
+    this.far = far;
+    this.vault = vault;
+  }
 
   /** The hosts are switched off afterwards. */
   static async filled(): Promise<Site> {

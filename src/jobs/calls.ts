@@ -6,9 +6,12 @@ import type { Context } from "./connect/context.js";
 export class Calls {
   readonly #running = new Map<AbortController, Promise<unknown>>();
   #closed = false;
+  private readonly contextFor: (call: string) => Context;
 
   /** @param contextFor makes a new context for a call with this name */
-  constructor(private readonly contextFor: (call: string) => Context) {}
+  constructor(contextFor: (call: string) => Context) {
+    this.contextFor = contextFor;
+  }
 
   /** @param job gets a signal that is aborted with `signal`, and at `close` */
   async run<T>(

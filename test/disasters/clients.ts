@@ -19,9 +19,12 @@ export class KnownClients {
   readonly prefix = `/known/${randomUUID().slice(0, 8)}/`;
   readonly answers: Answer[] = [];
   stop = (): void => undefined;
+  private readonly operator: () => Operator;
 
   /** @param operator returns the present operator, whose members and certificate the clients use */
-  constructor(private readonly operator: () => Operator) {}
+  constructor(operator: () => Operator) {
+    this.operator = operator;
+  }
 
   get written(): Written[] {
     return this.answers.filter((answer) => answer.type === "written");

@@ -11,13 +11,16 @@ import { KnownClients } from "./clients.js";
 export class Scene {
   /** New for each disaster. */
   clients = new KnownClients(() => this.operator);
+  readonly lab: Lab;
+  /** A disaster may put another operator here, such as one on a clean machine. */
+  operator: Operator;
+  options: OperatorOptions;
 
-  constructor(
-    readonly lab: Lab,
-    /** A disaster may put another operator here, such as one on a clean machine. */
-    public operator: Operator,
-    public options: OperatorOptions,
-  ) {}
+  constructor(lab: Lab, operator: Operator, options: OperatorOptions) {
+    this.lab = lab;
+    this.operator = operator;
+    this.options = options;
+  }
 
   /** Run `quorate ARGS`, which must succeed. */
   async must(...args: readonly string[]): Promise<Ended> {

@@ -40,8 +40,10 @@ const isRefusal = (error: unknown): error is Error =>
 
 export class FakeSite {
   readonly #passwords = new FakePasswords();
+  readonly world: FakeWorld;
 
-  private constructor(readonly world: FakeWorld) {
+  private constructor(world: FakeWorld) {
+    this.world = world;
     world.operator.passwords = this.#passwords;
   }
 

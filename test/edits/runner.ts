@@ -29,9 +29,11 @@ export class Runner {
   readonly #work = mkdtempSync(join(tmpdir(), "quorate-edits-"));
   readonly #prepared = new Map<string, Promise<string>>();
   readonly #cores = new Cores();
+  private readonly main: string;
 
   /** @param main the script of the build that is judged */
-  constructor(private readonly main: string) {
+  constructor(main: string) {
+    this.main = main;
     mkdirSync(join(this.#work, "site"));
     makeCertificates(join(this.#work, "pki"));
   }

@@ -5,11 +5,13 @@ export const names = ["a", "b", "c"] as const;
 
 export class Dice {
   #throws = 0;
+  private readonly seed: number;
+  private readonly graceMs: number;
 
-  constructor(
-    private readonly seed: number,
-    private readonly graceMs: number,
-  ) {}
+  constructor(seed: number, graceMs: number) {
+    this.seed = seed;
+    this.graceMs = graceMs;
+  }
 
   between(low: number, high: number): number {
     const share =

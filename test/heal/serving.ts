@@ -8,8 +8,10 @@ export const quickPaces = "pace: { api: 1s, hosts: 10s, standby: 3s }\nnotify: {
 
 export class Serving {
   log = "";
+  readonly child: ChildProcess;
 
-  constructor(readonly child: ChildProcess) {
+  constructor(child: ChildProcess) {
+    this.child = child;
     for (const stream of [child.stdout, child.stderr]) stream?.on("data", (text) => (this.log += text));
   }
 

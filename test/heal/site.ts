@@ -31,11 +31,13 @@ export class Site {
   #monitors: Monitor[] = [];
   #sessions = new Set<FakeSession>();
   #runsBefore: readonly string[] = [];
+  readonly folder: string;
+  readonly world: FakeWorld;
 
-  private constructor(
-    readonly folder: string,
-    readonly world: FakeWorld,
-  ) {}
+  private constructor(folder: string, world: FakeWorld) {
+    this.folder = folder;
+    this.world = world;
+  }
 
   /** A cluster of a, b and c, and the machines of its spares. Timers are fake until `close`. */
   static async create(text = fileWith()): Promise<Site> {

@@ -23,12 +23,11 @@ export class Scene {
   place!: Place;
   keys: Record<string, string> = {};
   objects: readonly string[] = [];
+  readonly name: (place: Place) => string;
 
   /** @param name what `--name` must repeat */
-  constructor(
-    create: () => Promise<Place>,
-    readonly name: (place: Place) => string,
-  ) {
+  constructor(create: () => Promise<Place>, name: (place: Place) => string) {
+    this.name = name;
     beforeAll(async () => {
       this.place = await create();
       this.objects = await this.place.objects();

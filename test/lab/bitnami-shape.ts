@@ -55,15 +55,12 @@ export const loadImage = ({ host }: PodsLab, image: Image): Promise<void> =>
 export class BitnamiPlace extends PodPlace {
   /** With `tls`: the files of a client, on the operator's machine. */
   clientFiles: { ca: string; cert: string; key: string } | undefined;
+  readonly serviceAddress: string;
 
   /** @param serviceAddress that of the clients' Service */
-  constructor(
-    site: PodsLab,
-    namespace: string,
-    options: PodOptions,
-    readonly serviceAddress: string,
-  ) {
+  constructor(site: PodsLab, namespace: string, options: PodOptions, serviceAddress: string) {
     super(site, namespace, options);
+    this.serviceAddress = serviceAddress;
   }
 
   override get image(): Image {

@@ -31,13 +31,15 @@ for path; do layers; mkdir -p "$root$path"; mkdir -m 700 "$memory/upper/lost+fou
 export class Disk {
   #refilling: NodeJS.Timeout | undefined;
   readonly #memory: string;
+  private readonly host: LabHost;
+  /** Where the host has mounted it. */
+  readonly path: string;
+  private readonly canHang: boolean;
 
-  private constructor(
-    private readonly host: LabHost,
-    /** Where the host has mounted it. */
-    readonly path: string,
-    private readonly canHang: boolean,
-  ) {
+  private constructor(host: LabHost, path: string, canHang: boolean) {
+    this.host = host;
+    this.path = path;
+    this.canHang = canHang;
     this.#memory = join(host.root, "run/disks", path, "memory");
   }
 

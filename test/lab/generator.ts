@@ -69,11 +69,13 @@ export function lastFailures<Case extends Named>(results: string, release: strin
 class Run<Case extends Named, CaseSite extends Site> {
   readonly #sites = new Set<Site>();
   isInterrupted = false;
+  private readonly generator: Generator<Case, CaseSite>;
+  private readonly options: Options<Case>;
 
-  constructor(
-    private readonly generator: Generator<Case, CaseSite>,
-    private readonly options: Options<Case>,
-  ) {}
+  constructor(generator: Generator<Case, CaseSite>, options: Options<Case>) {
+    this.generator = generator;
+    this.options = options;
+  }
 
   async runAll(): Promise<Result<Case>[]> {
     const lacks = this.generator.lacks();

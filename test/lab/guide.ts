@@ -39,15 +39,14 @@ const partialSuccess = 3;
 
 export class Guide {
   readonly #open: Section[];
+  readonly name: string;
 
   /**
    * @param name of the guide's file, without its extension
    * @param chapter a heading of the second level: only the sections below it are followed
    */
-  constructor(
-    readonly name: string,
-    chapter?: string,
-  ) {
+  constructor(name: string, chapter?: string) {
+    this.name = name;
     const page = readFileSync(join(project, "docs", `${name}.md`), "utf8");
     this.#open = sectionsOf(chapter === undefined ? page : chapterOf(page, chapter)).filter(
       ({ blocks }) => blocks.length > 0,

@@ -17,14 +17,17 @@ export class LabHost {
   rootfs = "";
   private nspawn: number | undefined;
   private readonly machine: string;
+  readonly lab: string;
+  readonly name: string;
+  readonly address: string;
+  /** Holds the host's disk, console log and pid. */
+  readonly folder: string;
 
-  constructor(
-    readonly lab: string,
-    readonly name: string,
-    readonly address: string,
-    /** Holds the host's disk, console log and pid. */
-    readonly folder: string,
-  ) {
+  constructor(lab: string, name: string, address: string, folder: string) {
+    this.lab = lab;
+    this.name = name;
+    this.address = address;
+    this.folder = folder;
     this.root = join(folder, "root");
     this.ipv6 = ipv6Of(address);
     this.machine = namespaceOf(lab, name);

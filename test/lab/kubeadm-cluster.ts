@@ -26,11 +26,12 @@ const withEtcdOnPath = () => ({ PATH: `${etcdFolder("3.5.30")}:${process.env["PA
 
 export class KubeadmCluster {
   readonly nodes: readonly [LabHost, LabHost, LabHost];
+  readonly lab: Lab;
+  readonly operator: Operator;
 
-  private constructor(
-    readonly lab: Lab,
-    readonly operator: Operator,
-  ) {
+  private constructor(lab: Lab, operator: Operator) {
+    this.lab = lab;
+    this.operator = operator;
     this.nodes = lab.hosts as [LabHost, LabHost, LabHost];
   }
 

@@ -8,11 +8,15 @@ import { said } from "./operator.js";
 export const programs = "/opt/quorate/3.5.30";
 
 export class OnTheHost {
-  private constructor(
-    readonly host: LabHost,
-    private readonly command: string,
-    private readonly programs: string,
-  ) {}
+  readonly host: LabHost;
+  private readonly command: string;
+  private readonly programs: string;
+
+  private constructor(host: LabHost, command: string, programs: string) {
+    this.host = host;
+    this.command = command;
+    this.programs = programs;
+  }
 
   /** @param version of the etcd on the operator's PATH */
   static async of(host: LabHost, version = "3.5.30"): Promise<OnTheHost> {

@@ -35,13 +35,16 @@ export interface OperatorOptions {
 
 export class Operator {
   readonly file: string;
+  readonly lab: Lab;
+  readonly folder: string;
+  readonly etcd: string;
+  private readonly command: readonly string[];
 
-  private constructor(
-    readonly lab: Lab,
-    readonly folder: string,
-    readonly etcd: string,
-    private readonly command: readonly string[],
-  ) {
+  private constructor(lab: Lab, folder: string, etcd: string, command: readonly string[]) {
+    this.lab = lab;
+    this.folder = folder;
+    this.etcd = etcd;
+    this.command = command;
     this.file = join(folder, "cluster.yaml");
   }
 

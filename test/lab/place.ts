@@ -60,14 +60,17 @@ export abstract class Place<Options extends PlaceOptions = PlaceOptions> impleme
   /** quorate's flag that selects this cluster, with its value. */
   abstract readonly words: readonly string[];
   protected readonly scheme: "http" | "https";
+  readonly lab: Lab;
+  readonly host: LabHost;
+  /** Of the Compose project, the container or the namespace. */
+  readonly name: string;
+  readonly options: Options;
 
-  constructor(
-    readonly lab: Lab,
-    readonly host: LabHost,
-    /** Of the Compose project, the container or the namespace. */
-    readonly name: string,
-    readonly options: Options,
-  ) {
+  constructor(lab: Lab, host: LabHost, name: string, options: Options) {
+    this.lab = lab;
+    this.host = host;
+    this.name = name;
+    this.options = options;
     this.folder = mkdtempSync(join(lab.folder, `${name}-`));
     this.members = Array.from({ length: options.members ?? 3 }, (_, index) => `etcd-${index}`);
     this.version = options.version ?? "3.5.30";

@@ -18,8 +18,10 @@ const all: Serve[] = [];
 class Serve {
   readonly child: ChildProcess;
   log = "";
+  readonly operator: Operator;
 
-  constructor(readonly operator: Operator) {
+  constructor(operator: Operator) {
+    this.operator = operator;
     const notify = 'notify: { after: 3s, command: [sh, -c, "cat >>notified"] }';
     writeFileSync(join(operator.folder, "serve.yaml"), `pace: { api: 1s, standby: 2s }\n${notify}\n`);
     this.child = operator.start(["serve", "--listen", `${9400 + all.push(this)}`]);

@@ -8,11 +8,13 @@ import { etcdVersion, type Site } from "./site.js";
 
 export class Etcd {
   #variables: string | undefined;
+  private readonly site: Site;
+  private readonly transcript: Transcript;
 
-  constructor(
-    private readonly site: Site,
-    private readonly transcript: Transcript,
-  ) {}
+  constructor(site: Site, transcript: Transcript) {
+    this.site = site;
+    this.transcript = transcript;
+  }
 
   /** New ports or a new CA may have outdated the export, so a failure gets a second attempt with a new one. */
   async must(...words: string[]): Promise<string> {

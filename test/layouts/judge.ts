@@ -54,12 +54,15 @@ export class Judge {
   #writes = 0;
   #bystanders: Starts = {};
   #dropIns: Starts = {};
+  private readonly site: Site;
+  private readonly etcd: Etcd;
+  private readonly kubernetes: Kubernetes;
 
-  constructor(
-    private readonly site: Site,
-    private readonly etcd: Etcd,
-    private readonly kubernetes: Kubernetes,
-  ) {}
+  constructor(site: Site, etcd: Etcd, kubernetes: Kubernetes) {
+    this.site = site;
+    this.etcd = etcd;
+    this.kubernetes = kubernetes;
+  }
 
   async begin(): Promise<void> {
     await this.served();

@@ -21,11 +21,12 @@ const urlOf = ({ host }: Client): string => `https://${host.address}:6443`;
 
 export class Kubernetes {
   readonly rounds: Round[] = [];
+  private readonly site: Site;
+  private readonly caFile: string;
 
-  constructor(
-    private readonly site: Site,
-    private readonly caFile: string,
-  ) {
+  constructor(site: Site, caFile: string) {
+    this.site = site;
+    this.caFile = caFile;
     const child = site.startScript("api-rounds.mjs", [caFile, token, ...site.apiServers.map(urlOf)]);
     createInterface({ input: child.stdout! }).on("line", (line) => this.rounds.push(JSON.parse(line) as Round));
   }

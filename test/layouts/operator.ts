@@ -23,14 +23,18 @@ const stagesOf = ({ documents }: Answer): string[] =>
 export class Operator {
   /** The commands with their exit codes, and the numbers of edits. */
   readonly acts: string[] = [];
+  private readonly site: Site;
+  private readonly judge: Judge;
+  private readonly transcript: Transcript;
+  /** The edits are printed as in the release f9c5b456. */
+  private readonly hasFirstForms: boolean;
 
-  constructor(
-    private readonly site: Site,
-    private readonly judge: Judge,
-    private readonly transcript: Transcript,
-    /** The edits are printed as in the release f9c5b456. */
-    private readonly hasFirstForms: boolean,
-  ) {}
+  constructor(site: Site, judge: Judge, transcript: Transcript, hasFirstForms: boolean) {
+    this.site = site;
+    this.judge = judge;
+    this.transcript = transcript;
+    this.hasFirstForms = hasFirstForms;
+  }
 
   /** Runs one command, which must end as done or as waiting, with every client served and nothing else restarted. */
   async run(words: readonly string[]): Promise<Answer> {

@@ -46,12 +46,14 @@ export class Site {
   /** What the owner and the operator have written, by the files' paths on this machine. */
   readonly ownersFiles = new Map<string, string>();
   readonly #children: ChildProcess[] = [];
+  readonly lab: Lab;
+  readonly layout: Layout;
+  private readonly build: string;
 
-  private constructor(
-    readonly lab: Lab,
-    readonly layout: Layout,
-    private readonly build: string,
-  ) {
+  private constructor(lab: Lab, layout: Layout, build: string) {
+    this.lab = lab;
+    this.layout = layout;
+    this.build = build;
     this.folder = mkdtempSync(join(lab.folder, "cluster-"));
     const hosts = apiServerHosts(layout).map((name) => lab.host(name));
     this.node = hosts[0]!;

@@ -30,11 +30,10 @@ class Model {
   readonly pods: { name: string; template: Template; age: number }[];
   readonly moves: Move[] = [];
   brokenImage: string | undefined;
+  leader: string;
 
-  constructor(
-    count: number,
-    public leader: string,
-  ) {
+  constructor(count: number, leader: string) {
+    this.leader = leader;
     this.pods = Array.from({ length: count }, (_, at) => ({ name: `etcd-${at}`, template: this.settled, age: 9 }));
   }
 

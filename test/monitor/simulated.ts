@@ -15,8 +15,11 @@ export class Simulated {
   /** Worlds that were opened, and those of them that were not closed. */
   opened = 0;
   unclosed = 0;
+  readonly folder: string;
 
-  constructor(readonly folder: string) {}
+  constructor(folder: string) {
+    this.folder = folder;
+  }
 
   /** Writes the file, and creates the cluster. */
   async add(name: string, file = `${name}.yaml`): Promise<FakeWorld> {

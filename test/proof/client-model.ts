@@ -20,11 +20,10 @@ const hostOf = (url: string): string => (URL.canParse(url) ? new URL(url).hostna
 
 export class ClientModel {
   readonly #clients: Map<string, ModelClient>;
+  private readonly request: PlanRequest;
 
-  constructor(
-    private readonly request: PlanRequest,
-    { clients = {} }: Facts,
-  ) {
+  constructor(request: PlanRequest, { clients = {} }: Facts) {
+    this.request = request;
     const entries = Object.entries(clients).map(([name, { uses, source, isReady, requires }]) => {
       const common = { dials: uses.endpoints, written: uses.endpoints, follows: source === "delivered" };
       return [name, { ...common, isReady, requires, neighbour: uses.aliases?.[0]?.member }] as const;

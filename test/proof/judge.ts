@@ -128,13 +128,14 @@ class Watch {
   private readonly copies: number;
   private readonly versionsClose: boolean;
   private readonly quorate: boolean;
+  private readonly request: PlanRequest;
+  private readonly violations: Set<string>;
+  private readonly noSpare: Record<string, number>;
 
-  constructor(
-    private readonly request: PlanRequest,
-    state: Members,
-    private readonly violations: Set<string>,
-    private readonly noSpare: Record<string, number>,
-  ) {
+  constructor(request: PlanRequest, state: Members, violations: Set<string>, noSpare: Record<string, number>) {
+    this.request = request;
+    this.violations = violations;
+    this.noSpare = noSpare;
     const { spare, copies, minorsApart } = sumOf(state);
     this.quorate = spare >= 0;
     this.best = spare;

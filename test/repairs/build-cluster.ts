@@ -37,11 +37,13 @@ export async function buildCluster(site: Site, one: RepairCase): Promise<void> {
 
 class Owner {
   readonly #defined = new Map<string, Bootstrap>();
+  private readonly site: Site;
+  private readonly one: RepairCase;
 
-  constructor(
-    private readonly site: Site,
-    private readonly one: RepairCase,
-  ) {}
+  constructor(site: Site, one: RepairCase) {
+    this.site = site;
+    this.one = one;
+  }
 
   /** Restarts only the members whose settings change, and those with equal settings together. */
   async define(members: readonly string[], bootstrapOf: (member: string) => Bootstrap): Promise<void> {

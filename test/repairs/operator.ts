@@ -35,12 +35,15 @@ export class Operator {
   readonly #rehearsals = new Map<string, "would work" | "not fully tried" | "would not work">();
   #hasAnswered = false;
   #hasUnreadBundle = false;
+  private readonly shell: Shell;
+  private readonly one: RepairCase;
+  private readonly transcript: Transcript;
 
-  constructor(
-    private readonly shell: Shell,
-    private readonly one: RepairCase,
-    private readonly transcript: Transcript,
-  ) {}
+  constructor(shell: Shell, one: RepairCase, transcript: Transcript) {
+    this.shell = shell;
+    this.one = one;
+    this.transcript = transcript;
+  }
 
   async backUp(): Promise<Complaint> {
     return complaintAbout("backup", await this.#run(["backup", ...this.shell.target()]));

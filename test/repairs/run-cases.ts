@@ -13,11 +13,13 @@ import { Transcript } from "./transcript.js";
 export class Run {
   readonly #labs = new Set<RepairLab>();
   #isClosed = false;
+  private readonly options: Options;
+  private readonly build: string;
 
-  constructor(
-    private readonly options: Options,
-    private readonly build: string,
-  ) {}
+  constructor(options: Options, build: string) {
+    this.options = options;
+    this.build = build;
+  }
 
   async runAll(): Promise<void> {
     for (const place of places) {

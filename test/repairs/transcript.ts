@@ -5,8 +5,10 @@ import { join } from "node:path";
 export class Transcript {
   readonly path: string;
   readonly #began = performance.now();
+  readonly directory: string;
 
-  constructor(readonly directory: string) {
+  constructor(directory: string) {
+    this.directory = directory;
     this.path = join(directory, "transcript.txt");
     rmSync(directory, { recursive: true, force: true });
     mkdirSync(directory, { recursive: true });

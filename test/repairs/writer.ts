@@ -13,11 +13,13 @@ export class Writer {
   #acknowledged: string[] = [];
   #isStopped = false;
   #running: Promise<void> | undefined;
+  private readonly site: WithEtcdctl;
+  private readonly traits: Traits;
 
-  constructor(
-    private readonly site: WithEtcdctl,
-    private readonly traits: Traits,
-  ) {}
+  constructor(site: WithEtcdctl, traits: Traits) {
+    this.site = site;
+    this.traits = traits;
+  }
 
   start(): void {
     if (this.traits.client === "writing") this.#running = this.#write();

@@ -17,13 +17,15 @@ export abstract class Subject {
   readonly disks = new Map<number, "mounted" | "missing">();
   /** A command that still runs then is killed. */
   protected readonly commandLimitMs: number = 120_000;
+  readonly folder: string;
+  readonly main: string;
+  readonly layout: Layout;
 
   /** @param main the script of the build that is judged */
-  constructor(
-    readonly folder: string,
-    readonly main: string,
-    readonly layout: Layout,
-  ) {
+  constructor(folder: string, main: string, layout: Layout) {
+    this.folder = folder;
+    this.main = main;
+    this.layout = layout;
     this.members = Array.from({ length: layout.size }, (_, member) => member);
   }
 

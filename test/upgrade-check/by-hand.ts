@@ -24,14 +24,19 @@ export interface Start {
 export class HandMember {
   pid: number | undefined;
   #ended: Promise<unknown> = Promise.resolve();
+  readonly name: string;
+  readonly folder: string;
+  version: string;
+  readonly flags: Settings;
+  readonly variables: Settings;
 
-  constructor(
-    readonly name: string,
-    readonly folder: string,
-    public version: string,
-    readonly flags: Settings,
-    readonly variables: Settings,
-  ) {}
+  constructor(name: string, folder: string, version: string, flags: Settings, variables: Settings) {
+    this.name = name;
+    this.folder = folder;
+    this.version = version;
+    this.flags = flags;
+    this.variables = variables;
+  }
 
   get url() {
     return this.flags["listen-client-urls"] ?? "";
@@ -82,8 +87,11 @@ export class HandMember {
 export class HandCluster {
   readonly folder = mkdtempSync(join(tmpdir(), "by-hand-"));
   members: HandMember[] = [];
+  private readonly begun: Start;
 
-  constructor(private readonly begun: Start) {}
+  constructor(begun: Start) {
+    this.begun = begun;
+  }
 
   static async start(start: Start) {
     const cluster = new HandCluster(start);

@@ -17,12 +17,14 @@ export class OutputReader {
   private room: Buffer = Buffer.alloc(0);
   private scanned = 0;
   private ready = false;
+  private readonly nonce: string;
+  private readonly limit: number;
 
   /** @param limit maximum size of an incomplete answer, in bytes */
-  constructor(
-    private readonly nonce: string,
-    private readonly limit: number,
-  ) {}
+  constructor(nonce: string, limit: number) {
+    this.nonce = nonce;
+    this.limit = limit;
+  }
 
   /** Whether a part of an answer has come, and its end has not. */
   get isWithinAnswer(): boolean {
@@ -98,8 +100,11 @@ export class ErrorReader {
   /** Output since the last marker; before the first one, everything that ssh, sudo and the login shell printed. */
   pending = "";
   private static readonly keep = 65_536;
+  private readonly nonce: string;
 
-  constructor(private readonly nonce: string) {}
+  constructor(nonce: string) {
+    this.nonce = nonce;
+  }
 
   push(chunk: Uint8Array): { readonly id: number; readonly stderr: string }[] {
     this.pending += Buffer.from(chunk).toString("utf8");

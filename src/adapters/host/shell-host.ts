@@ -47,17 +47,21 @@ export class ShellHost implements Host {
   private isAbandoned = false;
   /** undefined until the host has been asked. */
   private isInputLogged: boolean | undefined;
+  readonly name: string;
+  private readonly open: () => Shell;
+  private readonly options: ShellHostOptions;
+  private readonly isLocal: boolean;
 
   /**
    * @param open starts a shell. It must return at once; if the start fails, the shell rejects all requests
    * @param isLocal whether the host is this machine
    */
-  constructor(
-    readonly name: string,
-    private readonly open: () => Shell,
-    private readonly options: ShellHostOptions,
-    private readonly isLocal: boolean = false,
-  ) {}
+  constructor(name: string, open: () => Shell, options: ShellHostOptions, isLocal: boolean = false) {
+    this.name = name;
+    this.open = open;
+    this.options = options;
+    this.isLocal = isLocal;
+  }
 
   observe(question: HostQuestion): Promise<HostObservation> {
     return this.count(async () => {

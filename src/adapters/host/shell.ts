@@ -115,11 +115,12 @@ export class Shell {
   private hasBegun = false;
   private passwordAsked = false;
   private ending: Promise<void> | undefined;
+  private readonly child: ChildProcessWithoutNullStreams;
+  private readonly options: ShellOptions;
 
-  constructor(
-    private readonly child: ChildProcessWithoutNullStreams,
-    private readonly options: ShellOptions,
-  ) {
+  constructor(child: ChildProcessWithoutNullStreams, options: ShellOptions) {
+    this.child = child;
+    this.options = options;
     const { outputLimit = 8_388_608 } = options;
     this.output = new OutputReader(options.nonce, outputLimit);
     this.traffic = new ShellTraffic(options.links, outputLimit);

@@ -5,8 +5,11 @@ import { reasonOf, sendRequest, type HttpRequest } from "./request.js";
 const timeoutMs = 15_000;
 
 class StatusError extends Error {
-  constructor(readonly status: number) {
+  readonly status: number;
+
+  constructor(status: number) {
     super(`HTTP status ${status}`);
+    this.status = status;
   }
 }
 

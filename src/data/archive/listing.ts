@@ -40,12 +40,12 @@ export class Listing {
   readonly #segments: Uint32Array;
   /** For each segment, the row with the highest last revision among it and those before it. */
   readonly #furthest: Uint32Array;
+  readonly vault: Vault;
+  readonly backup: string;
 
-  constructor(
-    readonly vault: Vault,
-    readonly backup: string,
-    table: NameTable,
-  ) {
+  constructor(vault: Vault, backup: string, table: NameTable) {
+    this.vault = vault;
+    this.backup = backup;
     const objects = table.sortedRows();
     const followsHeader = (row: number, before: number | undefined): boolean =>
       before !== undefined &&

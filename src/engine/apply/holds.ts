@@ -20,8 +20,10 @@ export class Holds {
   readonly #names: Set<string>;
   /** Those that were held when this run began. */
   readonly #earlier: ReadonlySet<string>;
+  private readonly context: HostStageContext;
 
-  constructor(private readonly context: HostStageContext) {
+  constructor(context: HostStageContext) {
+    this.context = context;
     const isHeld = (name: string): boolean => {
       const host = context.watcher.host(name);
       return host?.reach === "reachable" && host.service.hold !== undefined;

@@ -18,12 +18,14 @@ export class ListWatch {
   /** The plan has warned that the member's own script may replace the run's entry at these URLs. It may do so once. */
   readonly #replaceable = new Set<string>();
   #error: QuorateError | undefined;
+  private readonly clusterId: string;
+  private readonly scripts: Spec["startScripts"];
 
   /** @param clusterId that of the cluster at the end of the run */
-  constructor(
-    private readonly clusterId: string,
-    private readonly scripts: Spec["startScripts"],
-  ) {}
+  constructor(clusterId: string, scripts: Spec["startScripts"]) {
+    this.clusterId = clusterId;
+    this.scripts = scripts;
+  }
 
   /** To be called before the step runs. */
   expect(step: Step): void {

@@ -49,12 +49,15 @@ export async function runMigration(site: SetSite, upkeep: UpkeepWorld, run: Migr
 class Mover {
   #isCompared = false;
   #earlier: Earlier | undefined;
+  private readonly site: SetSite;
+  private readonly run: MigrationRun;
+  private readonly lease: LeaseLock;
 
-  constructor(
-    private readonly site: SetSite,
-    private readonly run: MigrationRun,
-    private readonly lease: LeaseLock,
-  ) {}
+  constructor(site: SetSite, run: MigrationRun, lease: LeaseLock) {
+    this.site = site;
+    this.run = run;
+    this.lease = lease;
+  }
 
   async toEnd(): Promise<void> {
     const { clock } = this.site.world;

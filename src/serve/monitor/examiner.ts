@@ -76,8 +76,11 @@ export class Examiner {
   #pausedUntil = -Infinity;
   /** The end of the last one that has a result. */
   #examinedAt = -Infinity;
+  private readonly options: ExaminerOptions;
 
-  constructor(private readonly options: ExaminerOptions) {}
+  constructor(options: ExaminerOptions) {
+    this.options = options;
+  }
 
   /** With masked names of keys. That of the last examination as long as it applies, since it has seen more. */
   get diagnosis(): Diagnosis | undefined {

@@ -14,12 +14,14 @@ export class Fleet {
   readonly #byFile = new Map<string, Watched>();
   readonly #closing = new Set<Promise<unknown>>();
   #found = new Set<string>();
+  private readonly paths: readonly string[];
+  private readonly shared: Shared;
 
   /** @param paths absolute paths of files and folders */
-  constructor(
-    private readonly paths: readonly string[],
-    private readonly shared: Shared,
-  ) {}
+  constructor(paths: readonly string[], shared: Shared) {
+    this.paths = paths;
+    this.shared = shared;
+  }
 
   scan(): void {
     const [before, known] = [this.#found, new Set(this.#byFile.keys())];

@@ -19,8 +19,11 @@ export class FolderLease {
   /** The file of this process, while it holds the lease. */
   #held: string | undefined;
   #turn: Promise<unknown> = Promise.resolve();
+  private readonly self: LockHolder;
 
-  constructor(private readonly self: LockHolder) {}
+  constructor(self: LockHolder) {
+    this.self = self;
+  }
 
   /** Takes or renews the lease. @param everyMs the pause until the next call @throws Error of the disk */
   claim(records: string, everyMs: number): Promise<Duty> {

@@ -14,8 +14,11 @@ export class KeptWorld {
   #current: Opened | undefined;
   readonly #all = new Set<Opened>();
   #closed = false;
+  private readonly open: (connection: Connection) => Promise<OpenCluster>;
 
-  constructor(private readonly open: (connection: Connection) => Promise<OpenCluster>) {}
+  constructor(open: (connection: Connection) => Promise<OpenCluster>) {
+    this.open = open;
+  }
 
   /** Opens a world first if there is none for this connection. It shares nothing with a run that calls this. */
   use<T>(connection: Connection, work: (cluster: OpenCluster) => Promise<T>): Promise<T> {

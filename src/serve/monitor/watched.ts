@@ -93,13 +93,15 @@ export class Watched {
   readonly signal: AbortSignal = this.#closing.signal;
   readonly #saving = limitOf(1);
   #stamp = "";
+  readonly file: string;
+  readonly shared: Shared;
+  private readonly given: Connection | undefined;
 
   /** @param given a cluster that no file describes; `file` then only names it */
-  constructor(
-    readonly file: string,
-    readonly shared: Shared,
-    private readonly given?: Connection,
-  ) {
+  constructor(file: string, shared: Shared, given?: Connection) {
+    this.file = file;
+    this.shared = shared;
+    this.given = given;
     const { paces } = shared;
     // An examination has several waits for each member.
     setMaxListeners(0, this.signal);

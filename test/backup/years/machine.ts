@@ -17,11 +17,13 @@ export class Machine {
   readonly trusted = new Set<KeyObject>([this.key.publicKey]);
   /** Milliseconds by which its clock is ahead. */
   skewMs = 0;
+  isReleased: boolean;
+  readonly keep: Keep;
 
-  constructor(
-    public isReleased: boolean,
-    readonly keep: Keep,
-  ) {}
+  constructor(isReleased: boolean, keep: Keep) {
+    this.isReleased = isReleased;
+    this.keep = keep;
+  }
 
   store(vault: Vault, owner: Pick<Store, "cluster" | "connected" | "namedBy" | "target">): Store {
     const keys = {

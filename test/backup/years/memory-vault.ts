@@ -6,8 +6,11 @@ export class Killed extends Error {}
 export class Location {
   readonly objects = new Map<string, Buffer>();
   manifestsRead = 0;
+  readonly url: string;
 
-  constructor(readonly url = "/location") {}
+  constructor(url = "/location") {
+    this.url = url;
+  }
 
   /** The backups that have a manifest. */
   names(): string[] {

@@ -49,8 +49,10 @@ export class Model {
   #staging = emptied("b1", 0);
   #highest = 0n;
   #isReleased: boolean;
+  readonly setting: Setting;
 
-  constructor(readonly setting: Setting) {
+  constructor(setting: Setting) {
+    this.setting = setting;
     this.#isReleased = setting.beginsReleased;
     for (const place of [0, 1, 2]) this.replaceMachine(place);
   }

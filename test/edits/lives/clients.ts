@@ -15,8 +15,11 @@ export const application = "application";
 export class Clients {
   readonly all: Client[] = [];
   #directories = 0;
+  private readonly parent: string;
 
-  constructor(private readonly parent: string) {}
+  constructor(parent: string) {
+    this.parent = parent;
+  }
 
   get application(): Client {
     return this.all.findLast(({ name }) => name === application)!;

@@ -50,11 +50,13 @@ export class Commands {
   lastLastingRun: { readonly verb: LastingRun; readonly run: string } | undefined;
   /** There is none before the application has its certificate. */
   writer: Writer | undefined;
+  private readonly scene: Scene;
+  private readonly toleratedFailures: number;
 
-  constructor(
-    private readonly scene: Scene,
-    private readonly toleratedFailures: number,
-  ) {}
+  constructor(scene: Scene, toleratedFailures: number) {
+    this.scene = scene;
+    this.toleratedFailures = toleratedFailures;
+  }
 
   /** Consents to the plan, whatever it says. */
   async run(words: readonly string[], { desk = "operator", blow }: Circumstances = {}): Promise<Answer> {

@@ -26,12 +26,17 @@ async function patiently(seconds: number, ask: () => Promise<string[]>): Promise
 }
 
 export class Judge {
-  constructor(
-    private readonly site: Site,
-    private readonly clients: Clients,
-    private readonly ledger: Ledger,
-    private readonly transcript: Transcript,
-  ) {}
+  private readonly site: Site;
+  private readonly clients: Clients;
+  private readonly ledger: Ledger;
+  private readonly transcript: Transcript;
+
+  constructor(site: Site, clients: Clients, ledger: Ledger, transcript: Transcript) {
+    this.site = site;
+    this.clients = clients;
+    this.ledger = ledger;
+    this.transcript = transcript;
+  }
 
   /** Every cluster of a life has three voters, or two that it both needs. */
   get runsQuorum(): boolean {

@@ -15,15 +15,19 @@ const nothingElse: Task = { words: ["up"], isDone: () => true };
 export class Performance {
   readonly #before: LifeFile;
   readonly #blow: Blow | undefined;
+  private readonly scene: Scene;
+  private readonly commands: Commands;
+  private readonly operator: Operator;
+  private readonly turn: Turn;
+  private readonly number: number;
 
   /** @param number of the turn in its life, which makes new names unique */
-  constructor(
-    private readonly scene: Scene,
-    private readonly commands: Commands,
-    private readonly operator: Operator,
-    private readonly turn: Turn,
-    private readonly number: number,
-  ) {
+  constructor(scene: Scene, commands: Commands, operator: Operator, turn: Turn, number: number) {
+    this.scene = scene;
+    this.commands = commands;
+    this.operator = operator;
+    this.turn = turn;
+    this.number = number;
     const { fault } = turn;
     this.#before = scene.site.file;
     this.#blow = fault && { fault, member: scene.site.memberIn(fault.kind === "kill" ? 0 : fault.seat) };

@@ -31,11 +31,13 @@ export class Operator {
   /** The cluster file has edits that no `up` has applied yet. */
   hasEdits = false;
   #succeeded = new Set<string>();
+  private readonly scene: Scene;
+  private readonly commands: Commands;
 
-  constructor(
-    private readonly scene: Scene,
-    private readonly commands: Commands,
-  ) {}
+  constructor(scene: Scene, commands: Commands) {
+    this.scene = scene;
+    this.commands = commands;
+  }
 
   async issue(name: string, blow?: Blow): Promise<void> {
     const directory = this.scene.clients.newDirectory();

@@ -37,11 +37,13 @@ export class Hosts {
   readonly sicknesses = new Set<Sickness>();
   readonly #slow = new Set<LabHost>();
   #underWay: Promise<unknown> = Promise.resolve();
+  private readonly site: Site;
+  private readonly transcript: Transcript;
 
-  constructor(
-    private readonly site: Site,
-    private readonly transcript: Transcript,
-  ) {}
+  constructor(site: Site, transcript: Transcript) {
+    this.site = site;
+    this.transcript = transcript;
+  }
 
   sicknessesOf(member: Member): Sickness[] {
     return [...this.sicknesses].filter(({ host }) => host.address === member.address);

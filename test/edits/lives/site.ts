@@ -39,12 +39,12 @@ export class Site {
   hasUsedWholeDisk = false;
   readonly #disksCanHang: boolean;
   readonly #disks = new Map<LabHost, Disk[]>();
+  readonly lab: Lab;
+  private readonly build: string;
 
-  private constructor(
-    readonly lab: Lab,
-    private readonly build: string,
-    life: Traits,
-  ) {
+  private constructor(lab: Lab, build: string, life: Traits) {
+    this.lab = lab;
+    this.build = build;
     this.#disksCanHang = life.disksCanHang === true;
     const members = seats.map((seat) => memberAt(`etcd-${seat}`, lab.hosts[seat]!.address));
     this.file = edited(

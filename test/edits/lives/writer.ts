@@ -18,13 +18,16 @@ export class Writer {
   #mostInARow = 0;
   #isStopped = false;
   readonly #running: Promise<void>;
+  private readonly site: Site;
+  private readonly credentials: () => Credentials;
+  private readonly ledger: Ledger;
+  private readonly transcript: Transcript;
 
-  constructor(
-    private readonly site: Site,
-    private readonly credentials: () => Credentials,
-    private readonly ledger: Ledger,
-    private readonly transcript: Transcript,
-  ) {
+  constructor(site: Site, credentials: () => Credentials, ledger: Ledger, transcript: Transcript) {
+    this.site = site;
+    this.credentials = credentials;
+    this.ledger = ledger;
+    this.transcript = transcript;
     this.#running = this.#write();
   }
 

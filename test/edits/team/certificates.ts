@@ -38,11 +38,13 @@ const noCas = ["-no-CAfile", "-no-CApath", "-no-CAstore"];
 
 export class Certificates {
   readonly all: Certificate[] = [];
+  private readonly site: Site;
+  private readonly clients: Clients;
 
-  constructor(
-    private readonly site: Site,
-    private readonly clients: Clients,
-  ) {}
+  constructor(site: Site, clients: Clients) {
+    this.site = site;
+    this.clients = clients;
+  }
 
   /** The application is the first to get a certificate of a new CA. */
   get newestAuthority(): string {

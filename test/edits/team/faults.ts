@@ -17,8 +17,11 @@ export class Faults {
   present: { readonly member: Member; readonly lacksSignatures: boolean } | undefined;
   /** For each host with a kept disk, what the CA had signed for the hosts by then. */
   readonly #kept = new Map<LabHost, string>();
+  private readonly team: Team;
 
-  constructor(private readonly team: Team) {}
+  constructor(team: Team) {
+    this.team = team;
+  }
 
   /** Like the snapshot of a virtual machine, this pauses etcd for a moment. A host keeps its first one. */
   async keepDisk(seat: Seat): Promise<void> {

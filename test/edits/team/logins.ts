@@ -28,8 +28,11 @@ export class Logins {
   readonly #removed: string[] = [];
   #watches: Watch[] = [];
   #values = 0;
+  private readonly team: Team;
 
-  constructor(private readonly team: Team) {}
+  constructor(team: Team) {
+    this.team = team;
+  }
 
   get areUsed(): boolean {
     return this.team.site.file.auth !== undefined;

@@ -33,14 +33,18 @@ export class Machine {
   isRevoked = false;
   #secret: Secret | undefined;
   readonly #directory: string;
+  private readonly site: Site;
+  private readonly transcript: Transcript;
+  readonly actor: Actor;
+  readonly hasCaKey: boolean;
+  private readonly remembersFile: boolean;
 
-  constructor(
-    private readonly site: Site,
-    private readonly transcript: Transcript,
-    readonly actor: Actor,
-    readonly hasCaKey: boolean,
-    private readonly remembersFile: boolean,
-  ) {
+  constructor(site: Site, transcript: Transcript, actor: Actor, hasCaKey: boolean, remembersFile: boolean) {
+    this.site = site;
+    this.transcript = transcript;
+    this.actor = actor;
+    this.hasCaKey = hasCaKey;
+    this.remembersFile = remembersFile;
     this.hostname = hostnames[actor];
     this.#directory = join(site.lab.folder, "machines", actor);
     mkdirSync(this.#directory, { recursive: true });

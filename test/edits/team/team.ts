@@ -40,15 +40,21 @@ export class Team {
   hasUnsignedEdit = false;
   /** The name of a member to which the cluster file gives a new host, until an `up` has succeeded. */
   unbuilt: string | undefined;
+  readonly site: Site;
+  readonly transcript: Transcript;
+  readonly hasPeople: boolean;
 
   /** @param hasPeople the build has `state export --for` @param remembersFile it has `--file-time` */
   constructor(
-    readonly site: Site,
-    readonly transcript: Transcript,
+    site: Site,
+    transcript: Transcript,
     { keyHolders }: TeamLife,
-    readonly hasPeople: boolean,
+    hasPeople: boolean,
     remembersFile: boolean,
   ) {
+    this.site = site;
+    this.transcript = transcript;
+    this.hasPeople = hasPeople;
     this.clients = new Clients(site.lab.folder);
     this.certificates = new Certificates(site, this.clients);
     this.judge = new Judge(site, this.clients, this.ledger, transcript);

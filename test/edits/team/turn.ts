@@ -17,11 +17,13 @@ export class Performance {
   #users = 0;
   /** The users that the present turn removes. */
   #leaving: string[] = [];
+  private readonly team: Team;
+  private readonly work: Work;
 
-  constructor(
-    private readonly team: Team,
-    private readonly work: Work,
-  ) {}
+  constructor(team: Team, work: Work) {
+    this.team = team;
+    this.work = work;
+  }
 
   async perform(turn: Turn): Promise<void> {
     const { team, work } = this;

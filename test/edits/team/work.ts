@@ -31,8 +31,11 @@ const mostWaits = 3;
 export class Work {
   /** Who runs `up` after the present fault. */
   mender: Machine | undefined;
+  private readonly team: Team;
 
-  constructor(private readonly team: Team) {}
+  constructor(team: Team) {
+    this.team = team;
+  }
 
   async perform(machine: Machine, job: Job): Promise<void> {
     await this.finish(await this.#attempt({ machine, job }));

@@ -70,11 +70,12 @@ export class FakeClient {
   /** The addresses that its host finds for names. */
   names: Record<string, string[]> = {};
   failsWith: (endpoints: readonly string[]) => boolean = () => false;
+  readonly client: ListedClient;
+  private readonly around: Surroundings;
 
-  constructor(
-    readonly client: ListedClient,
-    private readonly around: Surroundings,
-  ) {
+  constructor(client: ListedClient, around: Surroundings) {
+    this.client = client;
+    this.around = around;
     this.environmentFile = client.paths.settings;
   }
 

@@ -31,13 +31,15 @@ export class SetUpCluster implements OwnedPlace {
   readonly operatorHome: string;
   /** Each command of quorate, with all that it printed. */
   readonly transcript: string[] = [];
+  readonly lab: Lab;
+  readonly setUp: SetUp;
+  private readonly certificates: TutorialFiles | undefined;
 
   /** @param certificates those of etcdctl, if the set-up has TLS */
-  private constructor(
-    readonly lab: Lab,
-    readonly setUp: SetUp,
-    private readonly certificates: TutorialFiles | undefined,
-  ) {
+  private constructor(lab: Lab, setUp: SetUp, certificates: TutorialFiles | undefined) {
+    this.lab = lab;
+    this.setUp = setUp;
+    this.certificates = certificates;
     this.members = setUp.members;
     this.operatorHome = join(lab.folder, "home");
   }

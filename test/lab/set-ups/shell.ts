@@ -17,13 +17,23 @@ const installed = new WeakMap<LabHost, string>();
 const assignments = (variables: object): string[] => Object.entries(variables).map((pair) => pair.join("="));
 
 export class Shell {
+  private readonly cluster: SetUpCluster;
+  private readonly prompt: string;
+  /** The flags that name the cluster. */
+  private readonly flags: readonly string[];
+  private readonly run: (args: readonly string[]) => Promise<Ended>;
+
   private constructor(
-    private readonly cluster: SetUpCluster,
-    private readonly prompt: string,
-    /** The flags that name the cluster. */
-    private readonly flags: readonly string[],
-    private readonly run: (args: readonly string[]) => Promise<Ended>,
-  ) {}
+    cluster: SetUpCluster,
+    prompt: string,
+    flags: readonly string[],
+    run: (args: readonly string[]) => Promise<Ended>,
+  ) {
+    this.cluster = cluster;
+    this.prompt = prompt;
+    this.flags = flags;
+    this.run = run;
+  }
 
   /** As root on the host of the member with this index. No flag names the cluster. */
   static async onHostOf(cluster: SetUpCluster, index: number): Promise<Shell> {

@@ -24,12 +24,12 @@ export class ComposeSite implements Site {
   readonly etcdctl: Site["etcdctl"];
   readonly #defined = new Map<string, Settings>();
   readonly #hosted = new Set<string>();
+  private readonly host: LabHost;
+  private readonly one: RepairCase;
 
-  constructor(
-    private readonly host: LabHost,
-    private readonly one: RepairCase,
-    certificatesFor: CertificatesFor,
-  ) {
+  constructor(host: LabHost, one: RepairCase, certificatesFor: CertificatesFor) {
+    this.host = host;
+    this.one = one;
     const layout = composeLayout(one);
     this.members = membersOf(one);
     this.layout = layout;

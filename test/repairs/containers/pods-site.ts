@@ -41,14 +41,16 @@ export class PodsSite implements Site {
   readonly #lost = new Set<string>();
   #reading: Promise<readonly Pod[]> | undefined;
   #isDefined = false;
+  private readonly node: PodsLab;
+  private readonly namespace: string;
+  private readonly one: RepairCase;
+  private readonly certificatesFor: CertificatesFor;
 
-  constructor(
-    private readonly node: PodsLab,
-    private readonly namespace: string,
-    private readonly one: RepairCase,
-    build: string,
-    private readonly certificatesFor: CertificatesFor,
-  ) {
+  constructor(node: PodsLab, namespace: string, one: RepairCase, build: string, certificatesFor: CertificatesFor) {
+    this.node = node;
+    this.namespace = namespace;
+    this.one = one;
+    this.certificatesFor = certificatesFor;
     this.members = membersOf(one);
     this.layout = podsLayout(one, namespace);
     this.shell = shellWithKubectl(node, namespace, one.version, build);

@@ -22,8 +22,11 @@ const stop = "timeout 2 systemctl stop etcd || { systemctl kill --signal=KILL et
 export class Clusters {
   #lab: RepairLab | undefined;
   #present: Cluster | undefined;
+  private readonly build: string;
 
-  constructor(private readonly build: string) {}
+  constructor(build: string) {
+    this.build = build;
+  }
 
   /** The member runs on its sound files, and its log has only that start. */
   async soundFor(setUp: RepairCase, member: string): Promise<Cluster> {
@@ -51,13 +54,17 @@ export class Clusters {
 export class Cluster {
   /** The member whose files are not the sound ones. */
   #spoilt: string | undefined;
+  readonly site: UnitsSite;
+  readonly setUp: RepairCase;
+  private readonly keys: Keys;
+  private readonly listed: readonly ListedMember[];
 
-  constructor(
-    readonly site: UnitsSite,
-    readonly setUp: RepairCase,
-    private readonly keys: Keys,
-    private readonly listed: readonly ListedMember[],
-  ) {}
+  constructor(site: UnitsSite, setUp: RepairCase, keys: Keys, listed: readonly ListedMember[]) {
+    this.site = site;
+    this.setUp = setUp;
+    this.keys = keys;
+    this.listed = listed;
+  }
 
   hostOf(member: string): LabHost {
     return this.site.layout.of(member);

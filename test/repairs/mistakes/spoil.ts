@@ -14,8 +14,11 @@ export const unitPath = "/etc/systemd/system/etcd.service";
 /** The same label always gives the same choices. */
 export class Dice {
   #count = 0;
+  private readonly label: string;
 
-  constructor(private readonly label: string) {}
+  constructor(label: string) {
+    this.label = label;
+  }
 
   below(limit: number): number {
     this.#count += 1;

@@ -19,11 +19,13 @@ export class Hosts implements Layout {
   /** The first hosts of these members are gone. */
   readonly lost = new Set<string>();
   readonly replaced = new Set<string>();
+  private readonly lab: Lab;
+  private readonly traits: Traits;
 
-  constructor(
-    private readonly lab: Lab,
-    private readonly traits: Traits,
-  ) {}
+  constructor(lab: Lab, traits: Traits) {
+    this.lab = lab;
+    this.traits = traits;
+  }
 
   get hostedMembers(): string[] {
     return membersOf(this.traits).filter((member) => !this.lost.has(member) || this.replaced.has(member));

@@ -33,13 +33,19 @@ export class UnitsSite implements Site {
   readonly members: readonly string[];
   readonly layout: Hosts;
   readonly shell: Shell;
+  private readonly lab: Lab;
+  private readonly one: RepairCase;
+  private readonly authorities: Readonly<Record<"usual" | "ofPeers", CertificatesFor>>;
 
   constructor(
-    private readonly lab: Lab,
-    private readonly one: RepairCase,
+    lab: Lab,
+    one: RepairCase,
     build: string,
-    private readonly authorities: Readonly<Record<"usual" | "ofPeers", CertificatesFor>>,
+    authorities: Readonly<Record<"usual" | "ofPeers", CertificatesFor>>,
   ) {
+    this.lab = lab;
+    this.one = one;
+    this.authorities = authorities;
     this.members = membersOf(one);
     this.layout = new Hosts(lab, one);
     this.shell = one.seenFrom === "host" ? shellOnHost(this.layout, one) : shellOverSsh(lab, this.layout, one, build);

@@ -38,8 +38,11 @@ export class Scene {
   /** etcd's default. */
   #maxTxnOps = 128;
   #writes = 0;
+  readonly cluster: SetUpCluster;
 
-  constructor(readonly cluster: SetUpCluster) {}
+  constructor(cluster: SetUpCluster) {
+    this.cluster = cluster;
+  }
 
   get leader(): string {
     return this.cluster.memberAt(0);

@@ -19,13 +19,13 @@ export interface Setting {
 
 export class HostsSite extends Subject {
   readonly spare: number;
+  readonly lab: Lab;
+  private readonly setting: Setting;
 
-  private constructor(
-    readonly lab: Lab,
-    private readonly setting: Setting,
-    layout: Layout,
-  ) {
+  private constructor(lab: Lab, setting: Setting, layout: Layout) {
     super(setting.folder, setting.main, layout);
+    this.lab = lab;
+    this.setting = setting;
     this.spare = layout.size;
   }
 

@@ -41,7 +41,11 @@ export interface Commands {
 }
 
 export class Flow {
-  constructor(private readonly commands: Commands) {}
+  private readonly commands: Commands;
+
+  constructor(commands: Commands) {
+    this.commands = commands;
+  }
 
   /** @param state undefined when no way leads to the node */
   follow(node: ShellNode, state: ShellState | undefined, outer: Scope): Outcome {

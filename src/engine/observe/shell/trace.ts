@@ -64,8 +64,11 @@ class Tracer implements Commands {
   #nodes = 0;
   #isCut = false;
   #startsPastFailure = false;
+  private readonly surroundings: Surroundings;
 
-  constructor(private readonly surroundings: Surroundings) {}
+  constructor(surroundings: Surroundings) {
+    this.surroundings = surroundings;
+  }
 
   result({ ok }: Outcome): Trace {
     const survivesFailure = this.#startsPastFailure || ok?.isPastFailure === true;

@@ -47,10 +47,13 @@ export async function prepareTrial(
 }
 
 class Asking {
-  constructor(
-    private readonly host: Host,
-    private readonly member: DiscoveredMember,
-  ) {}
+  private readonly host: Host;
+  private readonly member: DiscoveredMember;
+
+  constructor(host: Host, member: DiscoveredMember) {
+    this.host = host;
+    this.member = member;
+  }
 
   async starts(trial: Trial): Promise<PastStart[]> {
     const { written } = nextStartAfter(trial, []);

@@ -65,11 +65,13 @@ class Attempt {
   #run: string | undefined;
   #report: Report | undefined;
   #drop: Drop | undefined;
+  private readonly watched: Watched;
+  private readonly decision: Act;
 
-  constructor(
-    private readonly watched: Watched,
-    private readonly decision: Act,
-  ) {}
+  constructor(watched: Watched, decision: Act) {
+    this.watched = watched;
+    this.decision = decision;
+  }
 
   async run(): Promise<void> {
     const { watched, decision } = this;

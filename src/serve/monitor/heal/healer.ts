@@ -56,8 +56,10 @@ export class Healer {
   #paused: HealingPause | undefined;
   #loggedMode: HealSpec["mode"] = "off";
   readonly #ownRuns = new Set<string>();
+  private readonly watched: Watched;
 
-  constructor(private readonly watched: Watched) {
+  constructor(watched: Watched) {
+    this.watched = watched;
     this.incidents = new IncidentLog(watched);
   }
 

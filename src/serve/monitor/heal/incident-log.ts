@@ -35,8 +35,11 @@ interface Phase {
 
 export class IncidentLog {
   #phase: Phase | undefined;
+  private readonly watched: Watched;
 
-  constructor(private readonly watched: Watched) {}
+  constructor(watched: Watched) {
+    this.watched = watched;
+  }
 
   get all(): StoredIncident[] {
     return this.watched.memory.incidents ?? [];

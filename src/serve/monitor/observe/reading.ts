@@ -10,8 +10,11 @@ export class Reading<T extends object> {
   #at: number | undefined;
   #error: string | undefined;
   #forgotten = 0;
+  private readonly everyMs: number;
 
-  constructor(private readonly everyMs: number) {}
+  constructor(everyMs: number) {
+    this.everyMs = everyMs;
+  }
 
   /** The earlier value stays when `observe` throws, and the error is thrown again. */
   async take(observe: () => Promise<T & { readonly error?: string | undefined }>): Promise<T> {

@@ -16,8 +16,11 @@ export class Archiver {
     | undefined;
   #lag: (Extract<ArchiveEvent, { type: "archive-lag" }> & { readonly at: number }) | undefined;
   #error: string | undefined;
+  private readonly watched: Watched;
 
-  constructor(private readonly watched: Watched) {}
+  constructor(watched: Watched) {
+    this.watched = watched;
+  }
 
   get state(): ArchiveState | undefined {
     if (this.watched.loaded?.connection.backup?.archive !== true) return undefined;

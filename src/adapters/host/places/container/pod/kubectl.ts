@@ -7,13 +7,15 @@ import { missing, runProgram } from "../program.js";
 export class Kubectl {
   /** The program, with the flags that every call needs. */
   readonly argv: readonly string[];
+  readonly access: KubectlAccess;
+  readonly namespace: string | undefined;
+  readonly env: NodeJS.ProcessEnv;
 
   /** @param namespace undefined: that of the context */
-  constructor(
-    readonly access: KubectlAccess,
-    readonly namespace: string | undefined,
-    readonly env: NodeJS.ProcessEnv,
-  ) {
+  constructor(access: KubectlAccess, namespace: string | undefined, env: NodeJS.ProcessEnv) {
+    this.access = access;
+    this.namespace = namespace;
+    this.env = env;
     const flags = { context: access.context, kubeconfig: access.kubeconfig, namespace };
     const words = Object.entries(flags).flatMap(([flag, value]) => (value === undefined ? [] : [`--${flag}=${value}`]));
     this.argv = ["kubectl", ...words];

@@ -13,8 +13,11 @@ export class LineReader {
   private readonly prefixes = new Map<string, string>();
   private readonly parts = new Map<boolean, Envelope>();
   private previous: ParsedLine | undefined;
+  private readonly clock: SyslogClock;
 
-  constructor(private readonly clock: SyslogClock) {}
+  constructor(clock: SyslogClock) {
+    this.clock = clock;
+  }
 
   /** @returns undefined for a part of a line, and "skipped" for one that is cut, huge or binary */
   read(text: string): ParsedLine | "skipped" | undefined {

@@ -56,12 +56,14 @@ export class Piece {
   private program: string | undefined;
   private readonly tally = new Tally();
   private tail: TailLine[] = [];
+  readonly place: string;
+  private readonly counts: (at: number, hasZone: boolean) => boolean;
 
   /** @param place where its lines come from @param counts false for a line that only tells who the member is */
-  constructor(
-    readonly place: string,
-    private readonly counts: (at: number, hasZone: boolean) => boolean = () => true,
-  ) {}
+  constructor(place: string, counts: (at: number, hasZone: boolean) => boolean = () => true) {
+    this.place = place;
+    this.counts = counts;
+  }
 
   /** A process that ends at once leaves only plain text. */
   get isEtcd(): boolean {

@@ -71,12 +71,13 @@ export class Sorter {
   private cut = 0;
   /** The events of the pieces that were closed since they were last joined. */
   private addedEvents = 0;
+  private readonly file: string;
+  private readonly options: DigestOptions;
 
   /** @param file names the place of lines that have no prefix; the same for the rotated files of one log */
-  constructor(
-    private readonly file: string,
-    private readonly options: DigestOptions,
-  ) {
+  constructor(file: string, options: DigestOptions) {
+    this.file = file;
+    this.options = options;
     const clock = new SyslogClock(options.now, (offsetMs, isZone) => {
       const open = [...this.strands.values()].map(({ current }) => current);
       for (const piece of [...this.closed, ...open]) piece.shift(offsetMs, isZone);

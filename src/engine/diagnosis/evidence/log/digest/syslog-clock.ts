@@ -12,12 +12,11 @@ export class SyslogClock {
   private written: number | undefined;
 
   private isYearKnown = false;
+  private readonly onShift: (offsetMs: number, isZone: boolean) => void;
 
   /** @param onShift called when the year or the zone is learnt, with what must be added to the earlier times */
-  constructor(
-    now: number | undefined,
-    private readonly onShift: (offsetMs: number, isZone: boolean) => void,
-  ) {
+  constructor(now: number | undefined, onShift: (offsetMs: number, isZone: boolean) => void) {
+    this.onShift = onShift;
     this.latest = now === undefined ? undefined : now + 2 * dayMs;
   }
 

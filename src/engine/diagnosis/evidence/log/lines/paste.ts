@@ -33,8 +33,11 @@ export class Paste {
   private parts: string[] = [];
   private held = 0;
   private isRecord = false;
+  private readonly emit: (line: string) => void;
 
-  constructor(private readonly emit: (line: string) => void) {}
+  constructor(emit: (line: string) => void) {
+    this.emit = emit;
+  }
 
   add(line: string): void {
     if (!line.includes("\r")) return this.addText(line);
